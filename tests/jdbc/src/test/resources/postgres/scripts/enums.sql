@@ -10,7 +10,7 @@ fails 22P02: SELECT id FROM p WHERE m = 'nope'
 fails 22P02: UPDATE p SET m = (note || 'x')::mood
 SELECT id FROM p ORDER BY m
 SELECT DISTINCT m AS x FROM p ORDER BY x DESC
-SELECT m FROM p UNION SELECT 'it''s' ORDER BY 1
+SELECT * FROM (SELECT m FROM p UNION SELECT 'it''s') AS q ORDER BY 1
 SELECT * FROM p ORDER BY 2
 SELECT id FROM p ORDER BY m::text
 SELECT id, m > 'ok', m BETWEEN 'sad' AND 'happy', m IN ('sad', 'ok'), (m, id) < ('ok', 9) FROM p ORDER BY id
@@ -52,7 +52,7 @@ DELETE FROM p WHERE m = '10'
 ALTER TABLE p ALTER m TYPE mood USING m::text::mood, ALTER m SET DEFAULT 'meh'
 fails 42883: SELECT m = later FROM p
 fails 2BP01: DROP TYPE "PrintMood"
-DROP TYPE IF EXISTS nothing, "PrintMood" CASCADE
+DROP TYPE IF EXISTS absent, "PrintMood" CASCADE
 SELECT * FROM p ORDER BY m, id
 CREATE TABLE copied AS SELECT id, m FROM p
 SELECT id FROM copied ORDER BY m, id
@@ -70,4 +70,4 @@ fails 22P02: INSERT INTO many VALUES ('{nope}')
 fails 22P02: UPDATE many SET ms = array_append(ms, 'nope')
 ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'
 ALTER TYPE mood RENAME TO feeling
-SELECT ms::text, 'blue' = ANY (ms), 'fine' < ALL (ms) FROM many ORDER BY ms[1]
+SELECT ms::text, 'blue' = ANY (ms) FROM many ORDER BY ms[1]

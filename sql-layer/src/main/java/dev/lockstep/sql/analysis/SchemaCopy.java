@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.CancellationHandler;
 import dev.lockstep.sql.runtime.connection.Connections;
@@ -101,7 +102,12 @@ final class SchemaCopy implements AutoCloseable {
 
   /** Copies only the tables, except one. */
   static SchemaCopy ofOtherTables(Connection source, String except) throws SQLException {
-    return of(source, "type = 'table' AND name <> " + Words.string(except), List.of(), true);
+    return of(
+        source,
+        "(type = 'table' OR name GLOB '%s*') AND name <> %s"
+            .formatted(UserTypes.VIEW_PREFIX, Words.string(except)),
+        List.of(),
+        true);
   }
 
   /** Copies only the objects with these CREATE statements. */

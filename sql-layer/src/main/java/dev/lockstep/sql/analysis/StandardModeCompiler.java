@@ -11,11 +11,13 @@ import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.ddl.CompoundDefinition;
 import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
 import dev.lockstep.sql.translate.ddl.NextValues;
+import dev.lockstep.sql.translate.ddl.SequenceCalls;
 import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.LocalTimeWord;
 import dev.lockstep.sql.translate.expand.StatementForms;
 import dev.lockstep.sql.translate.query.QueryTranslation;
 import dev.lockstep.sql.translate.type.DeclaredTypes;
+import dev.lockstep.sql.translate.type.UserTypeExpander;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -76,6 +78,9 @@ final class StandardModeCompiler {
       throws StatementException, SQLException {
     ParsedStatement statement = written;
     try {
+      statement =
+          next(statement, UserTypeExpander.expand(statement, compiler.mode().catalog().types()));
+      statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
       statement =
           next(statement, DeclaredTypes.withStoredNames(statement, compiler.mode().catalog()));
       statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));

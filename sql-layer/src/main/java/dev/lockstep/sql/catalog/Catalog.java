@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Definition;
@@ -50,9 +51,44 @@ public final class Catalog {
   private final Map<String, CatalogTable> tables = new HashMap<>();
   private final boolean standard;
 
+  private final UserTypes types;
+
   public Catalog(Connection connection) throws SQLException {
     this.connection = connection;
     this.standard = SqlMode.isStandard(connection);
+    this.types = new UserTypes(standard ? viewsOfTypes() : List.of());
+  }
+
+  private List<String> viewsOfTypes() throws SQLException {
+    return rows(
+            "SELECT sql FROM main.sqlite_schema WHERE type = 'view' AND name GLOB ?",
+            UserTypes.VIEW_PREFIX + "*")
+        .stream()
+        .map(row -> row.get(0))
+        .toList();
+  }
+
+  public UserTypes types() {
+    return types;
+  }
+
+  /** Reads all sequences, which parses each table that has a counter. */
+  public SequenceCatalog sequences() throws SQLException {
+    return sequencesAround(null);
+  }
+
+  /** Reads the sequences, but may leave out the counters of other tables. */
+  public SequenceCatalog sequencesAround(String table) throws SQLException {
+    return new SequenceCatalog(
+        rows(
+                "SELECT name, sql FROM main.sqlite_schema WHERE type = 'table' AND (?1 IS NULL OR"
+                    + " name = ?1 COLLATE NOCASE OR instr(sql, 'SEQUENCE') OR "
+                    + SequenceUpdate.IS_SEQUENCE
+                    + ") ORDER BY name",
+                table)
+            .stream()
+            .map(row -> new StoredDefinition("table", row.get(0), row.get(0), row.get(1)))
+            .toList());
   }
 
   /** Whether values are converted to their columns' types, as in the standard mode. */

@@ -1,21 +1,27 @@
 package dev.lockstep.sql.catalog;
 
-import dev.lockstep.sql.syntax.Constraint;
-import dev.lockstep.sql.syntax.Definition;
-import java.util.Map;
-import java.util.Objects;
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+
 /**
  * A type with constraints. All SQL is as the client wrote it.
  *
  * @param defaultValue null if there is none
  * @param checks the conditions on VALUE, by the names of their constraints
  */
-public record Domain(String name, String baseType, String defaultValue, boolean notNull, Map<String, String> checks) {
+public record Domain(
+    String name,
+    String baseType,
+    String defaultValue,
+    boolean notNull,
+    Map<String, String> checks) {
   public static Domain of(String sql, Definition.CreateDomain create) throws StatementException {
     Domain domain = new Domain(create.name().name(), create.type().text(), null, false, Map.of());
     for (Constraint constraint : create.constraints()) {
@@ -30,17 +36,20 @@ public record Domain(String name, String baseType, String defaultValue, boolean 
       return withDefault(given.value().span().in(sql));
     } else if (constraint.rule() instanceof Constraint.Nullable nullable) {
       return withNotNull(!nullable.allowed());
-    } else if (constraint.rule() instanceof Constraint.Check check && constraint.clauses().isEmpty()) {
+    } else if (constraint.rule() instanceof Constraint.Check check
+        && constraint.clauses().isEmpty()) {
       String key = SqlNames.lower(Objects.requireNonNullElse(constraint.name(), name + "_check"));
       for (int i = 1; checks.containsKey(key); i++) {
         if (constraint.name() != null) {
-          throw Refusal.of(SqlState.DUPLICATE_OBJECT, "domain " + name + " already has a constraint " + key);
+          throw Refusal.of(
+              SqlState.DUPLICATE_OBJECT, "domain " + name + " already has a constraint " + key);
         }
         key = SqlNames.lower(name) + "_check" + i;
       }
       return withCheck(key, check.condition().span().in(sql));
     }
-    throw Refusal.unsupported(constraint.span().in(sql) + " is not supported in a domain; declare it with the columns");
+    throw Refusal.unsupported(
+        constraint.span().in(sql) + " is not supported in a domain; declare it with the columns");
   }
 
   public Domain withName(String other) {
@@ -64,9 +73,13 @@ public record Domain(String name, String baseType, String defaultValue, boolean 
 
   /** Returns the statement that creates this domain. */
   public String sql() {
-    StringBuilder sql = new StringBuilder("CREATE DOMAIN " + SqlNames.quoted(name) + " AS " + baseType);
-    sql.append(notNull ? " NOT NULL" : "").append(defaultValue == null ? "" : " DEFAULT " + defaultValue);
-    checks.forEach((key, condition) -> sql.append(" CONSTRAINT " + SqlNames.quoted(key) + " CHECK (" + condition + ")"));
+    StringBuilder sql =
+        new StringBuilder("CREATE DOMAIN " + SqlNames.quoted(name) + " AS " + baseType);
+    sql.append(notNull ? " NOT NULL" : "")
+        .append(defaultValue == null ? "" : " DEFAULT " + defaultValue);
+    checks.forEach(
+        (key, condition) ->
+            sql.append(" CONSTRAINT " + SqlNames.quoted(key) + " CHECK (" + condition + ")"));
     return sql.toString();
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.sql.catalog;
 
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+
 /**
  * A sequence. Most are tables with one row. The sequence of a serial primary key is instead the
  * AUTOINCREMENT counter of its table, which makes inserts faster.

@@ -1,15 +1,16 @@
 package dev.lockstep.sql.catalog;
 
-import java.util.ArrayList;
-import dev.lockstep.sql.syntax.Definition;
-import java.util.List;
-import java.util.Map;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+
 /** The sequences of one version of the schema. */
 public final class SequenceCatalog {
   private final Map<String, Sequence> sequences = new TreeMap<>(SqlNames.ORDER);
@@ -19,7 +20,8 @@ public final class SequenceCatalog {
     for (StoredDefinition table : tables) {
       if (SequenceUpdate.isSequence(table.sql())) {
         add(new Sequence(table.name(), null, null, false, SequenceNotes.startIn(table.sql())));
-      } else if ((SqlNames.upper(table.sql()).contains("AUTOINCREMENT") || !SequenceNotes.ownedIn(table.sql()).isEmpty())
+      } else if ((SqlNames.upper(table.sql()).contains("AUTOINCREMENT")
+              || !SequenceNotes.ownedIn(table.sql()).isEmpty())
           && SqlParser.tryParse(table.sql()) instanceof Definition.CreateTable tree) {
         owners.add(new TableModel(new SourceText(table.sql()), tree));
       }
@@ -39,7 +41,9 @@ public final class SequenceCatalog {
         Sequence known = find(name);
         if (known != null && known.table() == null) {
           add(new Sequence(known.name(), table.name(), column.name(), false, known.start()));
-        } else if (known == null && table.hasAutoincrement() && column.name().equals(table.rowidAlias())) {
+        } else if (known == null
+            && table.hasAutoincrement()
+            && column.name().equals(table.rowidAlias())) {
           addCounter(name, table);
         }
       }
@@ -47,7 +51,9 @@ public final class SequenceCatalog {
   }
 
   private void addCounter(String name, TableModel table) {
-    add(new Sequence(name, table.name(), table.rowidAlias(), true, SequenceNotes.startIn(table.sql())));
+    add(
+        new Sequence(
+            name, table.name(), table.rowidAlias(), true, SequenceNotes.startIn(table.sql())));
   }
 
   private void add(Sequence sequence) {
@@ -70,7 +76,10 @@ public final class SequenceCatalog {
 
   /** Returns the sequence that a column owns, or null. */
   public Sequence ownedBy(String table, String column) {
-    return ownedBy(table).stream().filter(each -> SqlNames.same(column, each.column())).findFirst().orElse(null);
+    return ownedBy(table).stream()
+        .filter(each -> SqlNames.same(column, each.column()))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the table's AUTOINCREMENT counter, or null. */
@@ -80,10 +89,9 @@ public final class SequenceCatalog {
 
   /** Returns PostgreSQL's name for a column's new sequence. */
   public String unusedName(String table, String column) {
-    String usual = table + "_" + column + "_seq";
-    String name = usual;
+    String name = GeneratedNames.of(table, List.of(column), "seq", 0);
     for (int i = 1; sequences.containsKey(name); i++) {
-      name = usual + i;
+      name = GeneratedNames.of(table, List.of(column), "seq", i);
     }
     return name;
   }

@@ -1,17 +1,19 @@
 package dev.lockstep.sql.catalog;
 
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
+
 /**
  * The comments in a stored CREATE TABLE that say what SQLite does not know about sequences. They
  * follow their table through renames, rebuilds and backups.
  */
 public final class SequenceNotes {
-  private static final Pattern OWNED = Pattern.compile("/\\* OWNS SEQUENCE ((?:[\\w.*+-]|%\\p{XDigit}{2})++) \\*/");
+  private static final Pattern OWNED =
+      Pattern.compile("/\\* OWNS SEQUENCE ((?:[\\w.*+-]|%\\p{XDigit}{2})++) \\*/");
   private static final Pattern START = Pattern.compile("/\\* STARTS WITH (-?\\d{1,18}) \\*/");
 
   private SequenceNotes() {}
@@ -27,7 +29,11 @@ public final class SequenceNotes {
   }
 
   static List<String> ownedIn(String sql) {
-    return OWNED.matcher(sql).results().map(note -> URLDecoder.decode(note.group(1), StandardCharsets.UTF_8)).toList();
+    return OWNED
+        .matcher(sql)
+        .results()
+        .map(note -> URLDecoder.decode(note.group(1), StandardCharsets.UTF_8))
+        .toList();
   }
 
   static long startIn(String sql) {

@@ -1,16 +1,17 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
-import dev.lockstep.sql.runtime.value.EnumType;
-import java.util.List;
-import java.util.Map;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.StatementException;
-import java.util.TreeMap;
 import dev.lockstep.sql.text.Words;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * The enums and domains of one version of the schema. Each is stored as a view that returns its
  * CREATE statement. So whatever copies, compares or drops the schema includes the types.
@@ -43,7 +44,8 @@ public final class UserTypes {
 
   /** Returns the definition of the view that stores a type. */
   public static String view(String type, String definition) {
-    return "CREATE VIEW %s AS SELECT %s AS definition".formatted(SqlNames.quoted(VIEW_PREFIX + type), Words.string(definition));
+    return "CREATE VIEW %s AS SELECT %s AS definition"
+        .formatted(SqlNames.quoted(VIEW_PREFIX + type), Words.string(definition));
   }
 
   public boolean isEmpty() {

@@ -57,6 +57,9 @@ public sealed interface Alteration {
   /** ALTER COLUMN … ADD GENERATED … AS IDENTITY. */
   record AddIdentity(String column, Constraint.Identity identity) implements OfColumn {}
 
+  /** ALTER COLUMN … DROP IDENTITY. */
+  record DropIdentity(String column, boolean ifExists) implements OfColumn {}
+
   /** ALTER COLUMN … RESTART. */
   record RestartIdentity(String column, SequenceOption restart) implements OfColumn {}
 

@@ -75,6 +75,12 @@ public sealed interface Definition extends StatementTree {
   record CreateDomain(ObjectName name, TypeName type, List<Constraint> constraints)
       implements Definition {}
 
+  /** A statement on an existing enum or domain. */
+  record ChangeType(ObjectName name, TypeAction action) implements Definition {}
+
+  /** ALTER SEQUENCE … RENAME TO. */
+  record RenameSequence(boolean ifExists, ObjectName name, String newName) implements Definition {}
+
   /** CREATE SEQUENCE. */
   record CreateSequence(Head head, List<SequenceOption> options, List<Clause> clauses)
       implements Definition {}

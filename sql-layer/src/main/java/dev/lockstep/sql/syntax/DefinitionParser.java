@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition.Head;
 import dev.lockstep.sql.syntax.Definition.ObjectKind;
@@ -26,6 +27,8 @@ final class DefinitionParser {
   Definition definition() throws StatementException {
     if (tokens.isExtended() && tokens.peek(1).equals("FEED")) {
       return feed();
+    } else if (TypeDefinitionParser.isAt(tokens)) {
+      return new TypeDefinitionParser(tokens, queries.expressions).definition();
     } else if (tokens.acceptExtended("CREATE", "TYPE")) {
       return enumType();
     } else if (tokens.acceptExtended("CREATE", "DOMAIN")) {
@@ -37,12 +40,7 @@ final class DefinitionParser {
     } else if (tokens.acceptExtended("COMMENT", "ON")) {
       return comment();
     } else if (tokens.acceptExtended("ALTER", "SEQUENCE")) {
-      SequenceParser sequence = new SequenceParser(tokens);
-      return new Definition.AlterSequence(
-          tokens.accept("IF", "EXISTS"),
-          tokens.objectName(tokens::anyName),
-          sequence.options(),
-          sequence.clauses);
+      return alterSequence();
     }
     tokens.expect("ALTER", tables.atRenamedIndexOrView() ? tokens.peek(1) : "TABLE");
     return tables.alter();
@@ -85,8 +83,22 @@ final class DefinitionParser {
     return new Definition.CreateSequence(head, sequence.options(), sequence.clauses);
   }
 
+  private Definition alterSequence() throws StatementException {
+    boolean ifExists = tokens.accept("IF", "EXISTS");
+    ObjectName name = tokens.objectName(tokens::anyName);
+    SequenceParser sequence = new SequenceParser(tokens);
+    return !tokens.isDump() && tokens.accept("RENAME", "TO")
+        ? new Definition.RenameSequence(ifExists, name, tokens.name())
+        : new Definition.AlterSequence(ifExists, name, sequence.options(), sequence.clauses);
+  }
+
   private Definition enumType() throws StatementException {
     ObjectName name = tokens.objectName();
+    if (!tokens.isDump() && (tokens.at("AS", "(") || tokens.at("AS", "RANGE"))) {
+      throw Refusal.unsupported(
+          (tokens.at("AS", "(") ? "a composite" : "a range")
+              + " type is not supported; use several columns");
+    }
     tokens.expect("AS", "ENUM");
     return new Definition.CreateEnum(
         name, tokens.accept("(", ")") ? List.of() : tokens.listInParentheses(this::label));

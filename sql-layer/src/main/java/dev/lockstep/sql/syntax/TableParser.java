@@ -214,6 +214,8 @@ final class TableParser {
       return new Alteration.Redefine(column, column());
     } else if (tokens.accept("ADD")) {
       return new Alteration.AddIdentity(column, constraints.identity());
+    } else if (!tokens.isDump() && tokens.accept("DROP", "IDENTITY")) {
+      return new Alteration.DropIdentity(column, tokens.accept("IF", "EXISTS"));
     } else if (tokens.at("RESTART")) {
       return new Alteration.RestartIdentity(column, new SequenceParser(tokens).option());
     }

@@ -1,17 +1,20 @@
 package dev.lockstep.sql.syntax;
 
 import java.util.List;
+
 /** What a statement does to an existing enum or domain. */
 public sealed interface TypeAction {
 
   /** DROP TYPE or DROP DOMAIN, which may list further types. */
-  record DropType(boolean ifExists, List<ObjectName> names, Definition.DropBehavior behavior) implements TypeAction {}
+  record DropType(boolean ifExists, List<ObjectName> names, Definition.DropBehavior behavior)
+      implements TypeAction {}
 
   /** RENAME TO. */
   record RenameType(String newName) implements TypeAction {}
 
   /** ADD VALUE. Without a neighbor, the label comes last. */
-  record AddValue(boolean ifNotExists, String label, boolean before, String neighbor) implements TypeAction {}
+  record AddValue(boolean ifNotExists, String label, boolean before, String neighbor)
+      implements TypeAction {}
 
   /** RENAME VALUE. */
   record RenameValue(String label, String newLabel) implements TypeAction {}

@@ -1,10 +1,11 @@
 package dev.lockstep.sql.syntax;
 
-import java.util.List;
 import dev.lockstep.sql.error.Refusal;
-import java.util.Set;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.List;
+import java.util.Set;
+
 /** Parses a {@link Definition.ChangeType}. */
 final class TypeDefinitionParser {
   private static final Set<String> TEXT_TYPES = Set.of("TEXT", "VARCHAR", "CHARACTER VARYING");
@@ -18,8 +19,11 @@ final class TypeDefinitionParser {
   }
 
   static boolean isAt(TokenCursor tokens) {
-    return tokens.isExtended() && !tokens.isDump()
-        && (tokens.peek(1).equals("CAST") || (tokens.atAny("ALTER", "DROP") && Set.of("TYPE", "DOMAIN").contains(tokens.peek(1))));
+    return tokens.isExtended()
+        && !tokens.isDump()
+        && (tokens.peek(1).equals("CAST")
+            || (tokens.atAny("ALTER", "DROP")
+                && Set.of("TYPE", "DOMAIN").contains(tokens.peek(1))));
   }
 
   Definition.ChangeType definition() throws StatementException {
@@ -34,7 +38,8 @@ final class TypeDefinitionParser {
     tokens.skip(1);
     boolean ifExists = tokens.accept("IF", "EXISTS");
     List<ObjectName> names = tokens.list(tokens::objectName);
-    return new Definition.ChangeType(names.get(0), new TypeAction.DropType(ifExists, names, behavior()));
+    return new Definition.ChangeType(
+        names.get(0), new TypeAction.DropType(ifExists, names, behavior()));
   }
 
   private Definition.DropBehavior behavior() {
@@ -43,7 +48,11 @@ final class TypeDefinitionParser {
 
   private TypeAction ofEnum() throws StatementException {
     if (tokens.accept("ADD", "VALUE")) {
-      return new TypeAction.AddValue(tokens.accept("IF", "NOT", "EXISTS"), label(), tokens.at("BEFORE"), tokens.acceptAny("BEFORE", "AFTER") ? label() : null);
+      return new TypeAction.AddValue(
+          tokens.accept("IF", "NOT", "EXISTS"),
+          label(),
+          tokens.at("BEFORE"),
+          tokens.acceptAny("BEFORE", "AFTER") ? label() : null);
     } else if (tokens.accept("RENAME", "VALUE")) {
       String label = label();
       tokens.expect("TO");
@@ -94,10 +103,13 @@ final class TypeDefinitionParser {
     }
     behavior();
     if (!tokens.atEnd() || isText(source) == isText(target)) {
-      throw Refusal.unsupported("CREATE CAST is supported only WITH INOUT between a text and an enum; cast in the statements");
+      throw Refusal.unsupported(
+          "CREATE CAST is supported only WITH INOUT between a text and an enum; cast in the"
+              + " statements");
     }
     TypeName type = isText(source) ? target : source;
-    return new Definition.ChangeType(new ObjectName(type.span(), null, type.name()), new TypeAction.TextCast());
+    return new Definition.ChangeType(
+        new ObjectName(type.span(), null, type.name()), new TypeAction.TextCast());
   }
 
   private static boolean isText(TypeName type) {

@@ -18,7 +18,7 @@ final class PostgresDefinitionsTest {
     for (int i = 0; i < 2_000; i++) {
       String sql = grammar.text("<unsupported>");
       StatementTree tree = new SqlParser(sql, Dialect.EXTENDED).parseStatement();
-      assertThatThrownBy(() -> UnsupportedDefinitions.check(tree), "%s", sql)
+      assertThatThrownBy(() -> UnsupportedDefinitions.check(tree, false), "%s", sql)
           .hasMessageContainingAll(" is not supported; ", "0AL01");
     }
   }
@@ -32,7 +32,7 @@ final class PostgresDefinitionsTest {
       })
   void whatSqliteAcceptsKeepsItsMeaning(String sql) throws Exception {
     StatementTree tree = new SqlParser(sql, Dialect.EXTENDED).parseStatement();
-    UnsupportedDefinitions.check(tree);
+    UnsupportedDefinitions.check(tree, false);
     assertThat(tree).isEqualTo(new SqlParser(sql, Dialect.SQLITE).parseStatement());
   }
 

@@ -2,6 +2,7 @@ package dev.lockstep.sql.runtime.stored;
 
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+
 /** Builds and recognizes the SQL that uses a table's AUTOINCREMENT counter as a sequence. */
 public final class CounterUpdate {
   /** The table of all counters. It gets a row with a table's first insert. */
@@ -16,13 +17,16 @@ public final class CounterUpdate {
 
   /** Returns an expression for the number that precedes the table's next key. */
   public static String last(String table) {
-    return ("max((SELECT ifnull(max(seq), 0) FROM %s WHERE name = %s), (SELECT ifnull(max(_rowid_), 0) FROM %s))")
+    return ("max((SELECT ifnull(max(seq), 0) FROM %s WHERE name = %s), (SELECT ifnull(max(_rowid_),"
+            + " 0) FROM %s))")
         .formatted(TABLE, Words.string(table), Words.name(table));
   }
 
   /** Returns a statement that sets the last number. A FROM or WHERE clause may be appended. */
   public static String set(String table, String last) {
-    return HEAD + "(SELECT rowid FROM %s WHERE name = %2$s), %2$s, %3$s".formatted(TABLE, Words.string(table), last);
+    return HEAD
+        + "(SELECT rowid FROM %s WHERE name = %2$s), %2$s, %3$s"
+            .formatted(TABLE, Words.string(table), last);
   }
 
   /** Returns a statement that takes the next number, or {@code floor} if that is greater. */
@@ -43,6 +47,8 @@ public final class CounterUpdate {
     }
     String table = words.unquoted(NAME_TOKEN);
     String label = words.unquoted(words.size() - 1);
-    return sql.equals(ofQuery(table, label)) ? new SequenceUpdate.Query(SqlNames.lower(table), label, table) : null;
+    return sql.equals(ofQuery(table, label))
+        ? new SequenceUpdate.Query(SqlNames.lower(table), label, table)
+        : null;
   }
 }

@@ -58,7 +58,8 @@ public final class SequenceUpdate {
    *
    * @param sequence the sequence name in lower case
    * @param label the label of the result column
-   * @param counter the table as declared, if the sequence is its {@linkplain CounterUpdate counter}; otherwise null. A counter goes by its table's name
+   * @param counter the table as declared, if the sequence is its {@linkplain CounterUpdate
+   *     counter}; otherwise null. A counter goes by its table's name
    */
   public record Query(String sequence, String label, String counter) {}
 
@@ -76,12 +77,14 @@ public final class SequenceUpdate {
   public static Query queryOf(String sql) {
     if (!sql.startsWith("UPDATE `")) {
       // Fast path: this method is called for every write.
- return CounterUpdate.queryOf(sql);
+      return CounterUpdate.queryOf(sql);
     }
     Matcher update = OF_QUERY.matcher(sql);
     return update.matches()
         ? new Query(
-            SqlNames.lower(update.group(1).replace("``", "`")), update.group(2).replace("``", "`"), null)
+            SqlNames.lower(update.group(1).replace("``", "`")),
+            update.group(2).replace("``", "`"),
+            null)
         : null;
   }
 

@@ -1,9 +1,10 @@
 package dev.lockstep.sql.runtime.value;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import dev.lockstep.sql.error.SqlState;
+import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
 /**
  * A type whose values are labels in a declared order. The labels themselves are stored.
  *
@@ -15,7 +16,8 @@ public record EnumType(String name, List<String> labels) implements CustomType {
 
   static EnumType parse(String argument) {
     List<String> parts = List.of(argument.split(SEPARATOR, -1));
-    return new EnumType(parts.get(0), parts.size() == 1 ? null : parts.subList(1, parts.size() - 1));
+    return new EnumType(
+        parts.get(0), parts.size() == 1 ? null : parts.subList(1, parts.size() - 1));
   }
 
   @Override
@@ -25,15 +27,24 @@ public record EnumType(String name, List<String> labels) implements CustomType {
 
   @Override
   public String specification() {
-    return labels == null ? storedName() : StoredTypeName.of("ENUM", labels.stream().map(label -> SEPARATOR + label).collect(Collectors.joining("", name, SEPARATOR)));
+    return labels == null
+        ? storedName()
+        : StoredTypeName.of(
+            "ENUM",
+            labels.stream()
+                .map(label -> SEPARATOR + label)
+                .collect(Collectors.joining("", name, SEPARATOR)));
   }
 
   @Override
   public Object convert(Object value) throws InvalidValueException {
     if (!(value instanceof String label)) {
-      throw new InvalidValueException(SqlState.DATATYPE_MISMATCH.code(), "a value of the enum " + name + " must be a text");
+      throw new InvalidValueException(
+          SqlState.DATATYPE_MISMATCH.code(), "a value of the enum " + name + " must be a text");
     } else if (labels != null && !labels.contains(label)) {
-      throw new InvalidValueException(InvalidValueException.INVALID_TEXT, "invalid input value for enum %s: \"%.100s\"".formatted(name, label));
+      throw new InvalidValueException(
+          InvalidValueException.INVALID_TEXT,
+          "invalid input value for enum %s: \"%.100s\"".formatted(name, label));
     }
     return value;
   }
@@ -43,6 +54,8 @@ public record EnumType(String name, List<String> labels) implements CustomType {
     if (type.custom() instanceof ArrayType array) {
       return ColumnType.of(new ArrayType(replaceIn(array.element(), replacement)));
     }
-    return type.custom() instanceof EnumType labelled ? ColumnType.of(replacement.apply(labelled)) : type;
+    return type.custom() instanceof EnumType labelled
+        ? ColumnType.of(replacement.apply(labelled))
+        : type;
   }
 }

@@ -23,6 +23,7 @@ final class AlterConditions {
     if (tree instanceof Definition.AlterSequence alter && alter.ifExists()) {
       String sequence = alter.name().name();
       return catalog.isUsed(sequence)
+              || (catalog.convertsValues() && catalog.sequences().find(sequence) != null)
           ? "ALTER SEQUENCE " + text.from(alter.name().span())
           : nothing(sequence);
     }

@@ -67,7 +67,7 @@ public final class DefinitionPlanner {
     if (!simpler.equals(sql)) {
       return plan(statement.withText(simpler, Dialect.EXTENDED));
     }
-    UnsupportedDefinitions.check(tree);
+    UnsupportedDefinitions.check(tree, standard);
     new UnsupportedClauses(text, standard).statement(tree);
     if (tree instanceof Definition.CreateTable table) {
       return IdentityColumn.translate(new TableModel(text, table), catalog);

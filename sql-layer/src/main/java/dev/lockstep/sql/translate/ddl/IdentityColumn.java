@@ -1,19 +1,20 @@
 package dev.lockstep.sql.translate.ddl;
 
-import java.util.stream.Collectors;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.syntax.Dialect;
-import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.SequenceNotes;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.Clause.SequenceName;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SequenceOption;
@@ -22,16 +23,17 @@ import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.syntax.Clause.SequenceName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Translates {@code GENERATED … AS IDENTITY} in CREATE TABLE to {@code INTEGER PRIMARY KEY
- * AUTOINCREMENT}. A column that AUTOINCREMENT cannot number, such as one that starts below 1 or is not the primary key, takes its default from a sequence instead. The standard mode treats SERIAL, AUTO_INCREMENT and IDENTITY
- * alike; in SQLite's mode they are words of a type.
+ * AUTOINCREMENT}. A column that AUTOINCREMENT cannot number, such as one that starts below 1 or is
+ * not the primary key, takes its default from a sequence instead. The standard mode treats SERIAL,
+ * AUTO_INCREMENT and IDENTITY alike; in SQLite's mode they are words of a type.
  */
 public final class IdentityColumn {
   private static final Set<String> SERIAL_TYPES =
@@ -61,8 +63,17 @@ public final class IdentityColumn {
     } else if (numbered.size() > 1 && !catalog.convertsValues()) {
       throw new UntranslatableException("a second identity column; use a sequence as its default");
     }
-    Definition.Column other = catalog.convertsValues() ? numbered.stream().filter(each -> !suitsCounter(table, each, numbered.size() == 1)).findFirst().orElse(null) : null;
- List<String> statements = other == null ? new IdentityColumn(table, numbered.get(0)).statements(catalog) : new IdentityColumn(table, other).withOwnSequence(catalog);
+    Definition.Column other =
+        catalog.convertsValues()
+            ? numbered.stream()
+                .filter(each -> !suitsCounter(table, each, numbered.size() == 1))
+                .findFirst()
+                .orElse(null)
+            : null;
+    List<String> statements =
+        other == null
+            ? new IdentityColumn(table, numbered.get(0)).statements(catalog)
+            : new IdentityColumn(table, other).withOwnSequence(catalog);
     // If IF NOT EXISTS finds a table, the later statements must not change that table's counter.
     return table.tree().head().ifNotExists() && catalog.isUsed(table.name())
         ? statements.subList(0, 1)
@@ -89,8 +100,13 @@ public final class IdentityColumn {
 
   private static boolean suitsCounter(TableModel table, Definition.Column column, boolean isAlone) {
     List<Clause> keys = table.clauses(TableModel.Kind.PRIMARY_KEY);
-    return (keys.isEmpty() ? isAlone : keys.get(0).columns().size() == 1 && keys.get(0).covers(column.name()))
-        && identityOf(column).options().stream().noneMatch(option -> option.kind() == SequenceOption.Kind.INCREMENT && !"1".equals(option.value()));
+    return (keys.isEmpty()
+            ? isAlone
+            : keys.get(0).columns().size() == 1 && keys.get(0).covers(column.name()))
+        && identityOf(column).options().stream()
+            .noneMatch(
+                option ->
+                    option.kind() == SequenceOption.Kind.INCREMENT && !"1".equals(option.value()));
   }
 
   /** Returns a column's identity clause, or the one that its serial type stands for. */
@@ -104,7 +120,9 @@ public final class IdentityColumn {
   }
 
   /** Returns the name for the sequence of a new identity column. */
-  public static String sequenceName(String table, String column, Constraint.Identity identity, Catalog catalog) throws SQLException {
+  public static String sequenceName(
+      String table, String column, Constraint.Identity identity, Catalog catalog)
+      throws SQLException {
     for (var clause : identity.clauses()) {
       if (clause instanceof SequenceName given) {
         return given.name().name();
@@ -114,33 +132,54 @@ public final class IdentityColumn {
   }
 
   /** Returns the definition of an ordinary column that the sequence numbers in its place. */
-  public static String withDefault(SourceText text, Definition.Column column, String sequence) throws StatementException {
-    ColumnType type = column.type().text().isEmpty() ? ColumnType.BIGINT : ColumnType.of(column.type().text());
+  public static String withDefault(SourceText text, Definition.Column column, String sequence)
+      throws StatementException {
+    ColumnType type =
+        column.type().text().isEmpty() ? ColumnType.BIGINT : ColumnType.of(column.type().text());
     if (type.kind() != ColumnType.Kind.INTEGER) {
-      throw Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "the identity column " + column.name() + " needs an integer type");
+      throw Refusal.of(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "the identity column " + column.name() + " needs an integer type");
     }
-    return "%s %s%s NOT NULL DEFAULT (nextval(%s))%s".formatted(
-        text.of(text.firstToken(column.span())),
-        SequenceNotes.owning(sequence),
-        // SQLite ignores the default of a primary key that is declared INTEGER.
-        type.equals(ColumnType.INTEGER) ? "INT" : type.sql(),
-        Sequence.literal(sequence),
-        column.constraints().stream().filter(each -> !(each.rule() instanceof Constraint.Identity || each.rule() instanceof Constraint.Nullable)).map(each -> " " + text.of(each.span())).collect(Collectors.joining()));
+    return "%s %s%s NOT NULL DEFAULT (nextval(%s))%s"
+        .formatted(
+            text.of(text.firstToken(column.span())),
+            SequenceNotes.owning(sequence),
+            // SQLite ignores the default of a primary key that is declared INTEGER.
+            type.equals(ColumnType.INTEGER) ? "INT" : type.sql(),
+            Sequence.literal(sequence),
+            column.constraints().stream()
+                .filter(
+                    each ->
+                        !(each.rule() instanceof Constraint.Identity
+                            || each.rule() instanceof Constraint.Nullable))
+                .map(each -> " " + text.of(each.span()))
+                .collect(Collectors.joining()));
   }
 
-  private List<String> withOwnSequence(Catalog catalog) throws UntranslatableException, StatementException, SQLException {
+  private List<String> withOwnSequence(Catalog catalog)
+      throws UntranslatableException, StatementException, SQLException {
     Constraint.Identity identity = identityOf(column);
     String sequence = sequenceName(table.name(), column.name(), identity, catalog);
     String rest = text.replace(column.span(), withDefault(text, column, sequence));
-    List<String> statements = new ArrayList<>(translate(TableModel.parse(rest, Dialect.EXTENDED), catalog));
-    statements.addAll(Sequences.statements(SqlNames.quoted(sequence), false, SequenceOptions.of(identity.options(), catalog), catalog));
+    List<String> statements =
+        new ArrayList<>(translate(TableModel.parse(rest, Dialect.EXTENDED), catalog));
+    statements.addAll(
+        Sequences.statements(
+            SqlNames.quoted(sequence),
+            false,
+            SequenceOptions.of(identity.options(), catalog),
+            catalog));
     return statements;
   }
 
   /** Returns the note on the counter's name, which is empty for the usual name. */
   private String counterNote(Catalog catalog) throws SQLException {
-    String usual = table.name() + "_" + column.name() + "_seq";
-    String name = catalog.convertsValues() && !catalog.isUsed(table.name()) ? sequenceName(table.name(), column.name(), identityOf(column), catalog) : usual;
+    String usual = GeneratedNames.of(table.name(), List.of(column.name()), "seq", 0);
+    String name =
+        catalog.convertsValues() && !catalog.isUsed(table.name())
+            ? sequenceName(table.name(), column.name(), identityOf(column), catalog)
+            : usual;
     return name.equals(usual) ? "" : SequenceNotes.owning(name);
   }
 
@@ -153,7 +192,10 @@ public final class IdentityColumn {
     if (options.start() < 1) {
       return withSequence(options, key == null ? " PRIMARY KEY" : "", catalog);
     }
-    declare(counterNote(catalog) + options.note(catalog) + (key == null ? "INTEGER PRIMARY KEY AUTOINCREMENT" : "INTEGER"));
+    declare(
+        counterNote(catalog)
+            + options.note(catalog)
+            + (key == null ? "INTEGER PRIMARY KEY AUTOINCREMENT" : "INTEGER"));
     if (key != null && !table.hasAutoincrement()) {
       List<Expression> sortKeys = ((Constraint.PrimaryKey) key.rule()).sortKeys();
       Span end = text.lastToken(sortKeys.isEmpty() ? key.span() : sortKeys.get(0).span());
@@ -184,8 +226,13 @@ public final class IdentityColumn {
   private List<String> withSequence(SequenceOptions options, String key, Catalog catalog)
       throws UntranslatableException, SQLException {
     String name = sequenceName(table.name(), column.name(), identityOf(column), catalog);
- String sequence = Words.name(name);
- declare((catalog.convertsValues() ? SequenceNotes.owning(name) : "") + "BIGINT NOT NULL DEFAULT (nextval(" + Words.string(sequence) + "))" + key);
+    String sequence = Words.name(name);
+    declare(
+        (catalog.convertsValues() ? SequenceNotes.owning(name) : "")
+            + "BIGINT NOT NULL DEFAULT (nextval("
+            + Words.string(sequence)
+            + "))"
+            + key);
     List<String> statements = new ArrayList<>(List.of(edited.current()));
     statements.addAll(Sequences.statements(sequence, true, options, catalog));
     return statements;

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.runtime.stored.CounterUpdate;
-import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -45,10 +45,14 @@ public final class NextValues {
         value.form() == Form.COLUMN && SqlNames.same("nextval", value.name())
             ? value.qualifier()
             : catalog.convertsValues() ? SequenceCalls.takenBy(value, catalog) : sequenceOf(value);
- if (sequence == null) { return null; }
- String label = output.alias() == null ? value.span().in(sql) : output.alias();
- Sequence counter = catalog.convertsValues() ? SequenceCalls.counter(sequence, catalog) : null;
- if (counter != null) { return CounterUpdate.ofQuery(counter.table(), label); }
+    if (sequence == null) {
+      return null;
+    }
+    String label = output.alias() == null ? value.span().in(sql) : output.alias();
+    Sequence counter = catalog.convertsValues() ? SequenceCalls.counter(sequence, catalog) : null;
+    if (counter != null) {
+      return CounterUpdate.ofQuery(counter.table(), label);
+    }
     try {
       Sequences.check(sequence, catalog);
     } catch (InvalidStatementException e) {

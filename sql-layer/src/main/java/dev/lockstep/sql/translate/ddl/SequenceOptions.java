@@ -22,7 +22,8 @@ record SequenceOptions(long start, long increment) {
   private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
 
   /** Evaluates the options of a new sequence. */
-  static SequenceOptions of(List<SequenceOption> options, Catalog catalog) throws UntranslatableException {
+  static SequenceOptions of(List<SequenceOption> options, Catalog catalog)
+      throws UntranslatableException {
     Map<Kind, BigInteger> numbers = new HashMap<>();
     for (SequenceOption option : options) {
       switch (option.kind()) {
@@ -40,10 +41,10 @@ record SequenceOptions(long start, long increment) {
       }
     }
     if (catalog.convertsValues()) {
- // Tools write this limit for the sequence of an INTEGER column, which enforces it itself.
- numbers.remove(Kind.MAXVALUE, BigInteger.valueOf(Integer.MAX_VALUE));
- }
- return ofNumbers(numbers);
+      // Tools write this limit for the sequence of an INTEGER column, which enforces it itself.
+      numbers.remove(Kind.MAXVALUE, BigInteger.valueOf(Integer.MAX_VALUE));
+    }
+    return ofNumbers(numbers);
   }
 
   private static SequenceOptions ofNumbers(Map<Kind, BigInteger> numbers)
@@ -68,9 +69,11 @@ record SequenceOptions(long start, long increment) {
   }
 
   /** Returns the note on the first value, which only the standard mode stores. */
- String note(Catalog catalog) { return catalog.convertsValues() ? SequenceNotes.starting(start) : ""; }
+  String note(Catalog catalog) {
+    return catalog.convertsValues() ? SequenceNotes.starting(start) : "";
+  }
 
- static InvalidStatementException cannotCount() {
+  static InvalidStatementException cannotCount() {
     return new InvalidStatementException(
         SqlState.INVALID_PARAMETER_VALUE.code(), "a sequence cannot count like that");
   }

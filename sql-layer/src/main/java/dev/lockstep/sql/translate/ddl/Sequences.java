@@ -1,23 +1,23 @@
 package dev.lockstep.sql.translate.ddl;
 
-import dev.lockstep.sql.runtime.stored.CounterUpdate;
-import java.util.Objects;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.catalog.Sequence;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Translates statements on sequences. A sequence is a one-row table holding the next value and the
@@ -36,7 +36,8 @@ public final class Sequences {
     SequenceOptions options = SequenceOptions.of(create.options(), catalog);
 
     Definition.Head head = create.head();
-    List<String> statements = statements(head.name().span().in(sql), head.ifNotExists(), options, catalog);
+    List<String> statements =
+        statements(head.name().span().in(sql), head.ifNotExists(), options, catalog);
     return head.ifNotExists() && catalog.isUsed(head.name().name())
         ? statements.subList(0, 1)
         : statements;
@@ -47,10 +48,14 @@ public final class Sequences {
    *
    * @param sequence the name as written in SQL
    */
-  static List<String> statements(String sequence, boolean ifNotExists, SequenceOptions options, Catalog catalog) {
+  static List<String> statements(
+      String sequence, boolean ifNotExists, SequenceOptions options, Catalog catalog) {
     return List.of(
         "CREATE TABLE %s%s %s"
-            .formatted(ifNotExists ? "IF NOT EXISTS " : "", sequence, options.note(catalog) + SequenceUpdate.COLUMNS),
+            .formatted(
+                ifNotExists ? "IF NOT EXISTS " : "",
+                sequence,
+                options.note(catalog) + SequenceUpdate.COLUMNS),
         "INSERT INTO %s (%s, %s) SELECT %d, %d WHERE NOT EXISTS (SELECT 1 FROM %s)"
             .formatted(sequence, NEXT, INCREMENT, options.start(), options.increment(), sequence));
   }
@@ -72,9 +77,14 @@ public final class Sequences {
   static List<String> alter(String sql, Definition.AlterSequence alter, Catalog catalog)
       throws UntranslatableException, StatementException, SQLException {
     if (catalog.convertsValues()) {
- return List.of(update(require(alter.name().name(), catalog), alter.name().span().in(sql), alter.options(), catalog));
- }
- List<String> changes = new ArrayList<>();
+      return List.of(
+          update(
+              require(alter.name().name(), catalog),
+              alter.name().span().in(sql),
+              alter.options(),
+              catalog));
+    }
+    List<String> changes = new ArrayList<>();
     for (SequenceOption option : alter.options()) {
       boolean restarts = option.kind() == SequenceOption.Kind.RESTART;
       if (!restarts && option.kind() != SequenceOption.Kind.INCREMENT) {
@@ -99,7 +109,9 @@ public final class Sequences {
   }
 
   /** Translates the options of ALTER SEQUENCE in the standard mode. */
-  private static String update(Sequence sequence, String table, List<SequenceOption> options, Catalog catalog) throws UntranslatableException {
+  private static String update(
+      Sequence sequence, String table, List<SequenceOption> options, Catalog catalog)
+      throws UntranslatableException {
     Long next = null;
     List<SequenceOption> others = new ArrayList<>();
     for (SequenceOption option : options) {
@@ -110,26 +122,37 @@ public final class Sequences {
       }
     }
     long step = SequenceOptions.of(others, catalog).increment();
-    if (sequence.isCounter() || others.stream().noneMatch(option -> option.kind() == SequenceOption.Kind.INCREMENT)) {
-      return next == null ? AlterConditions.nothing(sequence.isCounter() ? sequence.table() : sequence.name()) : restart(sequence, table, next);
+    if (sequence.isCounter()
+        || others.stream().noneMatch(option -> option.kind() == SequenceOption.Kind.INCREMENT)) {
+      return next == null
+          ? AlterConditions.nothing(sequence.isCounter() ? sequence.table() : sequence.name())
+          : restart(sequence, table, next);
     }
     // A longer step counts from the last value, because Hibernate uses the numbers below a value.
     // A shorter one does not, because the next value may come from a RESTART.
-    String moved = "iif(next_val <> %1$s AND %2$s / increment_by > 0, next_val - increment_by + %2$s, next_val)".formatted(sequence.start(), step);
-    return "UPDATE %s SET %s = %s, %s = %s".formatted(table, NEXT, next == null ? moved : next, INCREMENT, step);
+    String moved =
+        "iif(next_val <> %1$s AND %2$s / increment_by > 0, next_val - increment_by + %2$s, next_val)"
+            .formatted(sequence.start(), step);
+    return "UPDATE %s SET %s = %s, %s = %s"
+        .formatted(table, NEXT, next == null ? moved : next, INCREMENT, step);
   }
 
   private static String restart(Sequence sequence, String table, long next) {
-    return sequence.isCounter() ? CounterUpdate.set(sequence.table(), Long.toString(next - 1)) : "UPDATE " + table + " SET " + NEXT + " = " + next;
+    return sequence.isCounter()
+        ? CounterUpdate.set(sequence.table(), Long.toString(next - 1))
+        : "UPDATE " + table + " SET " + NEXT + " = " + next;
   }
 
   /** Returns the statements that restart the sequences that a table owns. */
   public static List<String> restartsOf(String table, Catalog catalog) throws SQLException {
-    return catalog.sequencesAround(table).ownedBy(table).stream().map(each -> restart(each, Words.name(each.name()), each.start())).toList();
+    return catalog.sequencesAround(table).ownedBy(table).stream()
+        .map(each -> restart(each, Words.name(each.name()), each.start()))
+        .toList();
   }
 
   /** Returns a sequence of the standard mode, or throws. */
-  public static Sequence require(String name, Catalog catalog) throws StatementException, SQLException {
+  public static Sequence require(String name, Catalog catalog)
+      throws StatementException, SQLException {
     if (SequenceCalls.counter(name, catalog) == null) {
       try {
         check(name, catalog);
@@ -138,11 +161,13 @@ public final class Sequences {
       }
     }
     // A client's own table with the right columns serves as a sequence too.
-    return Objects.requireNonNullElse(catalog.sequences().find(name), new Sequence(name, null, null, false, 1));
+    return Objects.requireNonNullElse(
+        catalog.sequences().find(name), new Sequence(name, null, null, false, 1));
   }
 
   /** Throws unless an ordinary table has this column. */
-  public static void requireColumn(String table, String column, Catalog catalog) throws StatementException, SQLException {
+  public static void requireColumn(String table, String column, Catalog catalog)
+      throws StatementException, SQLException {
     if (!catalog.isTable(table)) {
       throw Refusal.of(SqlState.UNDEFINED_TABLE, "no such table: " + table);
     } else if (catalog.table(table).column(column) == null) {

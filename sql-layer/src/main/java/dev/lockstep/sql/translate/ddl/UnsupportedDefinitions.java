@@ -22,15 +22,19 @@ public final class UnsupportedDefinitions extends TreeWalker<StatementException>
   /** SQLite cannot store a type with brackets after its parentheses. */
   private static final Pattern SIZED_ARRAY = Pattern.compile("(?i)\\)\\s*(?:\\[|ARRAY)");
 
-  private UnsupportedDefinitions() {}
+  private final boolean standard;
+
+  private UnsupportedDefinitions(boolean standard) {
+    this.standard = standard;
+  }
 
   /**
    * Checks any statement of the extended dialect.
    *
    * @throws StatementException with 0AL01 and a remedy
    */
-  public static void check(StatementTree tree) throws StatementException {
-    new UnsupportedDefinitions().statement(tree);
+  public static void check(StatementTree tree, boolean standard) throws StatementException {
+    new UnsupportedDefinitions(standard).statement(tree);
   }
 
   @Override
@@ -39,6 +43,10 @@ public final class UnsupportedDefinitions extends TreeWalker<StatementException>
       throw refusal("CREATE TYPE", USE_CHECK);
     } else if (tree instanceof Definition.CreateDomain) {
       throw refusal("CREATE DOMAIN", USE_CHECK);
+    } else if (tree instanceof Definition.ChangeType) {
+      throw refusal("changing a type or cast", USE_CHECK);
+    } else if (tree instanceof Definition.RenameSequence) {
+      throw refusal("ALTER SEQUENCE ... RENAME", "use ALTER TABLE");
     } else if (tree instanceof Definition.CreateTable table) {
       refuse(table.clauses());
     } else if (tree instanceof Definition.CreateIndex index) {
@@ -85,6 +93,8 @@ public final class UnsupportedDefinitions extends TreeWalker<StatementException>
     if (action instanceof Alteration.AddIdentity) {
       throw refusal(
           "ADD GENERATED AS IDENTITY", "create a sequence, and use nextval() as the default");
+    } else if (action instanceof Alteration.DropIdentity) {
+      throw refusal("DROP IDENTITY", "rebuild the table");
     } else if (action instanceof Alteration.RestartIdentity) {
       throw refusal(
           "ALTER COLUMN ... RESTART",
@@ -107,9 +117,12 @@ public final class UnsupportedDefinitions extends TreeWalker<StatementException>
     }
   }
 
-  private static void refuse(List<Clause> clauses) throws StatementException {
-    if (!clauses.isEmpty()) {
-      throw refusal(clauses.get(0));
+  private void refuse(List<Clause> clauses) throws StatementException {
+    for (Clause clause : clauses) {
+      if (!standard
+          || !(clause instanceof Clause.OwnedBy || clause instanceof Clause.SequenceName)) {
+        throw refusal(clause);
+      }
     }
   }
 

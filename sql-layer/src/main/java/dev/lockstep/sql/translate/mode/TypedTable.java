@@ -21,6 +21,7 @@ import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.ddl.NotValid;
 import dev.lockstep.sql.translate.rewrite.RewrittenExpression;
 import dev.lockstep.sql.translate.rewrite.StatementRewriter;
+import dev.lockstep.sql.translate.type.DomainSql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,7 +134,8 @@ final class TypedTable {
   }
 
   private void rewrite(TableModel.Clause clause) throws StatementException, SQLException {
-    if (TypeCheck.isTypeCheck(text.of(clause.span()))) {
+    if (TypeCheck.isTypeCheck(text.of(clause.span()))
+        && !DomainSql.isCheck(text.of(clause.span()))) {
       edited.replace(text.withLeadingSpace(clause.span()), "");
     } else if (clause.rule() instanceof Constraint.Check check) {
       rewriteCheck(check.condition().span(), !NotValid.isMarked(text.of(clause.span())));

@@ -32,8 +32,9 @@ final class CastRules {
    * it is bound, and any other expression by an SQL function. Wrapping literals and parameters in a
    * function would change the query plan and the locked key ranges.
    */
-  String convert(Operand operand, ColumnType type, Use use, String column)
+  String convert(Operand operand, ColumnType target, Use use, String column)
       throws StatementException {
+    ColumnType type = customs.catalog.types().withLabels(target);
     Object literal = operand.literal();
     if (literal != null) {
       try {

@@ -1,18 +1,20 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.CustomType;
-import dev.lockstep.sql.translate.type.EnumSql;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.translate.type.EnumSql;
 import java.util.List;
-import dev.lockstep.sql.error.Refusal;
 import java.util.Set;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
+
 /** Orders the labels of an enum as they were declared. */
 final class EnumRules extends TypeRules {
-  private static final Set<String> EXTREMES = Set.of("min", "max", "lockstep_least", "lockstep_greatest");
+  private static final Set<String> EXTREMES =
+      Set.of("min", "max", "lockstep_least", "lockstep_greatest");
 
   EnumRules(RewriteContext context, CustomRules all) {
     super(context, all);
@@ -24,11 +26,17 @@ final class EnumRules extends TypeRules {
   }
 
   @Override
-  Operand apply(Expression node, List<Operand> operands, NameScope scope) throws StatementException {
+  Operand apply(Expression node, List<Operand> operands, NameScope scope)
+      throws StatementException {
     if (node.form() != Form.CALL || !EXTREMES.contains(node.name())) {
       return null;
     }
-    OperandType type = operands.stream().map(Operand::type).filter(each -> owns(each.custom())).findFirst().orElse(null);
+    OperandType type =
+        operands.stream()
+            .map(Operand::type)
+            .filter(each -> owns(each.custom()))
+            .findFirst()
+            .orElse(null);
     if (type == null) {
       return null;
     }
@@ -38,8 +46,10 @@ final class EnumRules extends TypeRules {
   }
 
   @Override
-  List<Operand> compare(String operator, List<Operand> operands, OperandType type) throws StatementException {
-    if (operands.stream().anyMatch(each -> owns(each.type().custom()) && !each.type().matches(type))) {
+  List<Operand> compare(String operator, List<Operand> operands, OperandType type)
+      throws StatementException {
+    if (operands.stream()
+        .anyMatch(each -> owns(each.type().custom()) && !each.type().matches(type))) {
       throw TypeErrors.noOperator(operands.get(0), operator, operands.get(1));
     }
     return super.compare(operator, operands, type);
@@ -47,7 +57,8 @@ final class EnumRules extends TypeRules {
 
   @Override
   String sortKey(Operand operand) throws StatementException {
-    return TypeMarker.around(EnumSql.rankOf(operand.sql(), declared(operand.type())), OperandType.INTEGER);
+    return TypeMarker.around(
+        EnumSql.rankOf(operand.sql(), declared(operand.type())), OperandType.INTEGER);
   }
 
   private EnumType declared(OperandType type) throws StatementException {

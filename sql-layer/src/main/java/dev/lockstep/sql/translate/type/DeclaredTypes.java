@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.CustomType;
+import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
@@ -54,7 +55,7 @@ public final class DeclaredTypes {
       return null;
     }
     CustomType builtIn = BUILT_IN.get(SqlNames.upper(words.unquoted(0)));
-    return builtIn != null ? builtIn : EnumNames.find(words.unquoted(0), catalog);
+    return builtIn != null ? builtIn : enumNamed(words.unquoted(0), catalog);
   }
 
   /** Returns a statement with the stored names for the types of its columns. */
@@ -99,5 +100,11 @@ public final class DeclaredTypes {
     }
     types.removeIf(type -> type.text().isEmpty());
     return types;
+  }
+
+  /** Leaves out the labels, so that the type equals that of a column. */
+  private static CustomType enumNamed(String name, Catalog catalog) {
+    EnumType declared = catalog.types().enumType(name);
+    return declared == null ? null : new EnumType(declared.name(), null);
   }
 }

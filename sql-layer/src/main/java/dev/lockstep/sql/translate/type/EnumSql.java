@@ -1,15 +1,16 @@
 package dev.lockstep.sql.translate.type;
 
-import java.util.stream.Collectors;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.runtime.value.EnumType;
-import java.util.stream.IntStream;
-import java.util.List;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.text.Words;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
  * Writes the SQL that depends on an enum's labels, and renews it in stored definitions after ALTER
  * TYPE. A label's rank is its position. Ranks are only compared and never stored, so a new label
@@ -34,7 +35,9 @@ public final class EnumSql {
     String branch = result.equals(RANK) ? " WHEN %1$s THEN %2$s" : " WHEN %2$s THEN %1$s";
     return IntStream.range(0, type.labels().size())
         .mapToObj(rank -> branch.formatted(Words.string(type.labels().get(rank)), rank))
-        .collect(Collectors.joining("", "WHEN NULL THEN " + Words.string(result + type.storedName()), " END"));
+        .collect(
+            Collectors.joining(
+                "", "WHEN NULL THEN " + Words.string(result + type.storedName()), " END"));
   }
 
   /** Whether a stored definition has a column, conversion or ordering of the enum. */
@@ -50,12 +53,15 @@ public final class EnumSql {
       SqlToken token = words.tokens().get(i);
       String text = words.unquoted(i);
       if (StoredTypeName.isStored(text)) {
-        edited.replace(new Span(token.start(), token.end()), words.text(i, i + 1).replace(text, renewedName(text, old, now)));
+        edited.replace(
+            new Span(token.start(), token.end()),
+            words.text(i, i + 1).replace(text, renewedName(text, old, now)));
       } else if (words.are(i, "WHEN", "NULL", "THEN")) {
         for (String result : List.of(RANK, LABEL)) {
           String outdated = branches(result, old);
           if (stored.startsWith(outdated, token.start())) {
-            edited.replace(new Span(token.start(), token.start() + outdated.length()), branches(result, now));
+            edited.replace(
+                new Span(token.start(), token.start() + outdated.length()), branches(result, now));
           }
         }
       }
@@ -65,7 +71,13 @@ public final class EnumSql {
 
   private static String renewedName(String specification, EnumType old, EnumType now) {
     ColumnType type = ColumnType.of(specification);
-    ColumnType renewed = EnumType.replaceIn(type, found -> found.name().equals(old.name()) ? new EnumType(now.name(), found.labels() == null ? null : now.labels()) : found);
+    ColumnType renewed =
+        EnumType.replaceIn(
+            type,
+            found ->
+                found.name().equals(old.name())
+                    ? new EnumType(now.name(), found.labels() == null ? null : now.labels())
+                    : found);
     return renewed.equals(type) ? specification : renewed.custom().specification();
   }
 }

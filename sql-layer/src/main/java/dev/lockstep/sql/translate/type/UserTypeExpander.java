@@ -1,24 +1,25 @@
 package dev.lockstep.sql.translate.type;
 
-import dev.lockstep.sql.runtime.value.ArrayText;
-import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.catalog.Domain;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.runtime.value.EnumType;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.error.Refusal;
-import java.util.Set;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.EnumType;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /** Replaces domains with their base types and checks, and the functions on enums with constants. */
 public final class UserTypeExpander extends TreeWalker<StatementException> {
   private static final Set<String> ENUM_FUNCTIONS = Set.of("enum_range", "enum_first", "enum_last");
@@ -33,7 +34,8 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
     this.text = new EditedText(statement.sql());
   }
 
-  public static String expand(ParsedStatement statement, UserTypes types) throws StatementException {
+  public static String expand(ParsedStatement statement, UserTypes types)
+      throws StatementException {
     if (types.isEmpty()) {
       return statement.sql();
     }
@@ -81,9 +83,15 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
   private String cast(Expression operand, Domain domain) {
     String value = "CAST(" + text.current(operand.span()) + " AS " + domain.baseType() + ")";
     // Repeating nested casts would make the text grow exponentially.
-    boolean isRepeatable = text.current(operand.span()).equals(text.original(operand.span()))
-        && !operand.contains(part -> part.form() == Form.PARAMETER || part.query() != null || part.isVolatileCall());
-    return isRepeatable ? checked(value, domain) : "(SELECT %s FROM (SELECT %s AS lockstep_value))".formatted(checked("lockstep_value", domain), value);
+    boolean isRepeatable =
+        text.current(operand.span()).equals(text.original(operand.span()))
+            && !operand.contains(
+                part ->
+                    part.form() == Form.PARAMETER || part.query() != null || part.isVolatileCall());
+    return isRepeatable
+        ? checked(value, domain)
+        : "(SELECT %s FROM (SELECT %s AS lockstep_value))"
+            .formatted(checked("lockstep_value", domain), value);
   }
 
   private static String checked(String value, Domain domain) {
@@ -95,14 +103,25 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
     Words name = Words.of(isCast(argument) ? argument.name() : "");
     EnumType type = name.size() == 1 ? types.enumType(name.unquoted(0)) : null;
     if (type == null || tree instanceof Definition) {
-      throw Refusal.unsupported("%1$s() is supported only as %1$s(NULL::type), and not in definitions".formatted(call.name())).at(call.span());
+      throw Refusal.unsupported(
+              "%1$s() is supported only as %1$s(NULL::type), and not in definitions"
+                  .formatted(call.name()))
+          .at(call.span());
     }
     List<String> labels = type.labels();
     if (call.isCallOf("enum_range")) {
-      return "CAST(" + Words.string(ArrayText.format(labels)) + " AS " + argument.name() + "[])";
+      return "CAST(ARRAY[%s] AS %s[])"
+          .formatted(
+              labels.stream().map(Words::string).collect(Collectors.joining(", ")),
+              argument.name());
     } else if (labels.isEmpty()) {
-      throw Refusal.of(SqlState.NOT_IN_PREREQUISITE_STATE, "enum " + type.name() + " contains no values");
+      throw Refusal.of(
+          SqlState.NOT_IN_PREREQUISITE_STATE, "enum " + type.name() + " contains no values");
     }
-    return "CAST(" + Words.string(labels.get(call.isCallOf("enum_first") ? 0 : labels.size() - 1)) + " AS " + argument.name() + ")";
+    return "CAST("
+        + Words.string(labels.get(call.isCallOf("enum_first") ? 0 : labels.size() - 1))
+        + " AS "
+        + argument.name()
+        + ")";
   }
 }

@@ -1,29 +1,30 @@
 package dev.lockstep.sql.translate.written;
 
-import java.util.ArrayList;
-import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.translate.mode.Dependents;
 import dev.lockstep.sql.catalog.Domain;
-import dev.lockstep.sql.translate.type.EnumSql;
-import dev.lockstep.sql.runtime.value.EnumType;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import java.util.List;
 import dev.lockstep.sql.error.Refusal;
-import java.sql.SQLException;
-import java.util.Set;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.text.SqlToken;
-import java.nio.charset.StandardCharsets;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.syntax.TypeAction;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.mode.Dependents;
+import dev.lockstep.sql.translate.type.EnumSql;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /** Creates and alters enums. Only RENAME VALUE visits rows. */
 record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
   /** PostgreSQL's limit. */
@@ -32,7 +33,9 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
   /** Each label is two operands of the CASE that gives its rank, which SQLite limits. */
   private static final int LABELS_MAX = 998;
 
-  void create(EnumType type) throws StatementException, SQLException { store.create(type.name(), definition(type)); }
+  void create(EnumType type) throws StatementException, SQLException {
+    store.create(type.name(), definition(type));
+  }
 
   void alter(EnumType type, TypeAction action) throws StatementException, SQLException {
     if (action instanceof TypeAction.RenameType rename) {
@@ -44,18 +47,26 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
     } else if (add.ifNotExists() && type.labels().contains(add.label())) {
       store.patch().doNothing();
     } else {
-      addValue(type, add.neighbor() == null ? type.labels().size() : rank(type, add.neighbor()) + (add.before() ? 0 : 1), add.label());
+      addValue(
+          type,
+          add.neighbor() == null
+              ? type.labels().size()
+              : rank(type, add.neighbor()) + (add.before() ? 0 : 1),
+          add.label());
     }
   }
 
   private static int rank(EnumType type, String label) throws StatementException {
     if (!type.labels().contains(label)) {
-      throw Refusal.of(SqlState.INVALID_PARAMETER_VALUE, Words.string(label) + " is not a label of the enum " + type.name());
+      throw Refusal.of(
+          SqlState.INVALID_PARAMETER_VALUE,
+          Words.string(label) + " is not a label of the enum " + type.name());
     }
     return type.labels().indexOf(label);
   }
 
-  private EnumType addValue(EnumType type, int rank, String label) throws StatementException, SQLException {
+  private EnumType addValue(EnumType type, int rank, String label)
+      throws StatementException, SQLException {
     List<String> labels = new ArrayList<>(type.labels());
     labels.add(rank, label);
     EnumType extended = new EnumType(type.name(), labels);
@@ -72,14 +83,20 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
     Set<String> seen = new HashSet<>();
     for (String label : type.labels()) {
       if (!seen.add(label)) {
-        throw Refusal.of(SqlState.DUPLICATE_OBJECT, "the enum label " + Words.string(label) + " already exists");
+        throw Refusal.of(
+            SqlState.DUPLICATE_OBJECT, "the enum label " + Words.string(label) + " already exists");
       } else if (label.getBytes(StandardCharsets.UTF_8).length > LABEL_BYTES_MAX) {
-        throw Refusal.of(SqlState.INVALID_NAME, "an enum label has at most " + LABEL_BYTES_MAX + " bytes");
+        throw Refusal.of(
+            SqlState.INVALID_NAME, "an enum label has at most " + LABEL_BYTES_MAX + " bytes");
       } else if (seen.size() > LABELS_MAX) {
-        throw Refusal.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "an enum has at most " + LABELS_MAX + " labels");
+        throw Refusal.of(
+            SqlState.PROGRAM_LIMIT_EXCEEDED, "an enum has at most " + LABELS_MAX + " labels");
       }
     }
-    return "CREATE TYPE %s AS ENUM (%s)".formatted(SqlNames.quoted(type.name()), type.labels().stream().map(Words::string).collect(Collectors.joining(", ")));
+    return "CREATE TYPE %s AS ENUM (%s)"
+        .formatted(
+            SqlNames.quoted(type.name()),
+            type.labels().stream().map(Words::string).collect(Collectors.joining(", ")));
   }
 
   /** Returns the columns that have the enum, or an array of it, as their type. */
@@ -93,12 +110,14 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
     return columns;
   }
 
-  private CatalogTable.Column factsOf(TypeStore.Column column) throws StatementException, SQLException {
+  private CatalogTable.Column factsOf(TypeStore.Column column)
+      throws StatementException, SQLException {
     return store.catalog().table(column.table()).column(column.name());
   }
 
   /** Adds the new label, moves the rows and defaults to it, and removes the old one. */
-  private void renameValue(EnumType type, String label, String newLabel) throws StatementException, SQLException {
+  private void renameValue(EnumType type, String label, String newLabel)
+      throws StatementException, SQLException {
     EnumType both = addValue(type, rank(type, label), newLabel);
     List<TypeStore.Column> columns = columnsOf(type);
     for (TypeStore.Column column : columns) {
@@ -107,19 +126,39 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
         steps.define(column.alter() + " SET DEFAULT " + Words.string(newLabel));
       }
       if (!facts.generated()) {
-        update(column, ColumnType.of(facts.declaration()).custom() instanceof ArrayType, label, newLabel);
+        update(
+            column,
+            ColumnType.of(facts.declaration()).custom() instanceof ArrayType,
+            label,
+            newLabel);
       }
     }
-    replace(both, new EnumType(type.name(), both.labels().stream().filter(each -> !each.equals(label)).toList()));
+    replace(
+        both,
+        new EnumType(
+            type.name(), both.labels().stream().filter(each -> !each.equals(label)).toList()));
     requireUnused(type, label);
   }
 
-  private void update(TypeStore.Column column, boolean isArray, String label, String newLabel) throws StatementException, SQLException {
-    String update = isArray ? "UPDATE %1$s SET %2$s = array_replace(%2$s, %3$s, %4$s) WHERE %3$s = ANY (%2$s)" : "UPDATE OR ABORT %1$s SET %2$s = %4$s WHERE %2$s = %3$s";
+  private void update(TypeStore.Column column, boolean isArray, String label, String newLabel)
+      throws StatementException, SQLException {
+    String update =
+        isArray
+            ? "UPDATE %1$s SET %2$s = array_replace(%2$s, %3$s, %4$s) WHERE %3$s = ANY (%2$s)"
+            : "UPDATE OR ABORT %1$s SET %2$s = %4$s WHERE %2$s = %3$s";
     // For the application, the rows stay the same, so its triggers must not fire.
     List<Catalog.SchemaObject> triggers = store.catalog().triggers(column.table());
     triggers.forEach(trigger -> workspace.addVerbatim(trigger.drop()));
-    workspace.addVerbatim(workspace.compile(update.formatted(Words.name(column.table()), Words.name(column.name()), Words.string(label), Words.string(newLabel))).get(0).sql());
+    workspace.addVerbatim(
+        workspace
+            .compile(
+                update.formatted(
+                    Words.name(column.table()),
+                    Words.name(column.name()),
+                    Words.string(label),
+                    Words.string(newLabel)))
+            .get(0)
+            .sql());
     triggers.forEach(trigger -> workspace.addVerbatim(trigger.sql()));
   }
 
@@ -132,7 +171,9 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
       }
     }
     List<StoredDefinition> others = new ArrayList<>(workspace.objects());
-    List<StoredDefinition> users = new ArrayList<>(others.stream().filter(object -> EnumSql.mentions(object.sql(), type)).toList());
+    List<StoredDefinition> users =
+        new ArrayList<>(
+            others.stream().filter(object -> EnumSql.mentions(object.sql(), type)).toList());
     for (int i = 0; i < users.size(); i++) {
       StoredDefinition user = users.get(i);
       if (hasLiteral(user.sql(), label)) {
@@ -140,7 +181,8 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
       }
       others.removeAll(users);
       for (StoredDefinition other : others) {
-        if (!other.type().equals("table") && (SqlNames.same(other.table(), user.name()) || Dependents.uses(other, user.name()))) {
+        if (!other.type().equals("table")
+            && (SqlNames.same(other.table(), user.name()) || Dependents.uses(other, user.name()))) {
           users.add(other);
         }
       }
@@ -149,7 +191,9 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
 
   private static boolean hasLiteral(String sql, String label) {
     Words words = Words.of(sql);
-    return IntStream.range(0, words.size()).filter(i -> words.is(i, SqlToken.Type.STRING)).mapToObj(words::unquoted)
+    return IntStream.range(0, words.size())
+        .filter(i -> words.is(i, SqlToken.Type.STRING))
+        .mapToObj(words::unquoted)
         .anyMatch(text -> text.equals(label) || (text.startsWith("{") && text.contains(label)));
   }
 }

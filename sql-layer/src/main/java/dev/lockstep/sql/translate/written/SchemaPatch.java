@@ -1,22 +1,28 @@
 package dev.lockstep.sql.translate.written;
 
 import dev.lockstep.sql.catalog.Catalog;
-import java.sql.SQLException;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import java.util.function.UnaryOperator;
 import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.function.UnaryOperator;
+
 /**
  * Overwrites parts of stored forms and written texts, without visiting a row. The caller must know
  * that the rows and index entries fit the new definitions.
  */
 record SchemaPatch(TextChanges texts, Workspace workspace) {
   /** Edits the stored forms and the written texts of all objects. */
-  void editAll(UnaryOperator<String> ofStored, UnaryOperator<String> ofWritten) throws StatementException, SQLException {
+  void editAll(UnaryOperator<String> ofStored, UnaryOperator<String> ofWritten)
+      throws StatementException, SQLException {
     Overwrite overwrite = new Overwrite();
     for (StoredDefinition object : workspace.objects()) {
       String text = texts.find(object);
-      set(object, ofStored.apply(object.sql()), text == null ? null : ofWritten.apply(text), overwrite);
+      set(
+          object,
+          ofStored.apply(object.sql()),
+          text == null ? null : ofWritten.apply(text),
+          overwrite);
     }
     finish(overwrite);
   }
@@ -27,30 +33,38 @@ record SchemaPatch(TextChanges texts, Workspace workspace) {
   }
 
   /** Gives a table another stored form, and carries the difference over to its written text. */
- void merge(StoredDefinition table, String stored) throws StatementException, SQLException {
- set(table, stored, new TableMerge(table.sql(), texts.find(table), stored).text());
- }
+  void merge(StoredDefinition table, String stored) throws StatementException, SQLException {
+    set(table, stored, new TableMerge(table.sql(), texts.find(table), stored).text());
+  }
 
- /** Gives one object another stored form and written text. The text may be null. */
-  void set(StoredDefinition object, String stored, String written) throws StatementException, SQLException {
+  /** Gives one object another stored form and written text. The text may be null. */
+  void set(StoredDefinition object, String stored, String written)
+      throws StatementException, SQLException {
     Overwrite overwrite = new Overwrite();
     set(object, stored, written, overwrite);
     finish(overwrite);
   }
 
   /** Adds a statement without effect, because each definition needs one for its result. */
- void doNothing() throws StatementException, SQLException {
- workspace.addVerbatim("DROP INDEX IF EXISTS " + scratchName());
- }
+  void doNothing() throws StatementException, SQLException {
+    workspace.addVerbatim("DROP INDEX IF EXISTS " + scratchName());
+  }
 
- private String scratchName() throws StatementException, SQLException {
- return Words.name(new Catalog(workspace.schema()).scratchName("patch"));
- }
+  private String scratchName() throws StatementException, SQLException {
+    return Words.name(new Catalog(workspace.schema()).scratchName("patch"));
+  }
 
- private void set(StoredDefinition object, String stored, String written, Overwrite overwrite) throws SQLException {
+  private void set(StoredDefinition object, String stored, String written, Overwrite overwrite)
+      throws SQLException {
     boolean changes = !stored.equals(object.sql());
     if (changes) {
-      overwrite.set(object, "CASE sql WHEN %s THEN %s ELSE lockstep_error(%s) END".formatted(Words.string(object.sql()), Words.string(stored), Words.string(object.label() + " was altered meanwhile; try again")));
+      overwrite.set(
+          object,
+          "CASE sql WHEN %s THEN %s ELSE lockstep_error(%s) END"
+              .formatted(
+                  Words.string(object.sql()),
+                  Words.string(stored),
+                  Words.string(object.label() + " was altered meanwhile; try again")));
       texts.supersede(object.sql());
     }
     if (written != null && (changes || !written.equals(texts.find(object)))) {

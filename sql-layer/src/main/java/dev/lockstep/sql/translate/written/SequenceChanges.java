@@ -2,29 +2,31 @@ package dev.lockstep.sql.translate.written;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.syntax.Clause;
-import dev.lockstep.sql.runtime.stored.CounterUpdate;
-import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.translate.mode.Dependents;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.lockstep.sql.runtime.function.NextValueFunction;
-import dev.lockstep.sql.error.Refusal;
-import java.sql.SQLException;
 import dev.lockstep.sql.catalog.Sequence;
-import dev.lockstep.sql.translate.ddl.SequenceCalls;
 import dev.lockstep.sql.catalog.SequenceNotes;
-import dev.lockstep.sql.syntax.SequenceOption;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
-import dev.lockstep.sql.translate.ddl.Sequences;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.Clause;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import java.util.function.UnaryOperator;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.ddl.SequenceCalls;
+import dev.lockstep.sql.translate.ddl.Sequences;
+import dev.lockstep.sql.translate.mode.Dependents;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
 /** Carries out the statements on sequences that also concern the definitions of other objects. */
 final class SequenceChanges {
   private final Workspace workspace;
@@ -41,7 +43,8 @@ final class SequenceChanges {
     return new Catalog(workspace.schema());
   }
 
-  void create(String sql, Definition.CreateSequence create) throws StatementException, SQLException {
+  void create(String sql, Definition.CreateSequence create)
+      throws StatementException, SQLException {
     String name = create.head().name().name();
     if (create.head().ifNotExists()) {
       requireTable(name);
@@ -73,21 +76,28 @@ final class SequenceChanges {
 
   /** AUTOINCREMENT counts by one, and gives only positive numbers. */
   private static boolean suitsCounter(SequenceOption option) {
-    return option.value() == null || switch (option.kind()) {
-      case INCREMENT -> option.value().equals("1");
-      case START, RESTART -> option.value().matches("0*[1-9]\\d*");
-      default -> true;
-    };
+    return option.value() == null
+        || switch (option.kind()) {
+          case INCREMENT -> option.value().equals("1");
+          case START, RESTART -> option.value().matches("0*[1-9]\\d*");
+          default -> true;
+        };
   }
 
   private void setStart(Sequence sequence, String value) throws StatementException, SQLException {
     if (value == null || !value.matches("-?\\d{1,18}")) {
-      throw Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "START needs a whole number of at most 18 digits");
+      throw Refusal.of(
+          SqlState.INVALID_PARAMETER_VALUE, "START needs a whole number of at most 18 digits");
     }
-    StoredDefinition table = catalog().definition(sequence.isCounter() ? sequence.table() : sequence.name());
+    StoredDefinition table =
+        catalog().definition(sequence.isCounter() ? sequence.table() : sequence.name());
     String plain = table.sql().replace(SequenceNotes.starting(sequence.start()), "");
     String note = SequenceNotes.starting(Long.parseLong(value));
-    patch.set(table, sequence.isCounter() ? withNote(plain, sequence.column(), note) : plain.replace(SequenceUpdate.COLUMNS, note + SequenceUpdate.COLUMNS));
+    patch.set(
+        table,
+        sequence.isCounter()
+            ? withNote(plain, sequence.column(), note)
+            : plain.replace(SequenceUpdate.COLUMNS, note + SequenceUpdate.COLUMNS));
   }
 
   private void setOwner(String name, List<Clause> clauses) throws StatementException, SQLException {
@@ -125,9 +135,12 @@ final class SequenceChanges {
     patch.set(owner, withNote(owner.sql(), column, SequenceNotes.owning(sequence)));
   }
 
-  private static String withNote(String table, String column, String note) throws StatementException {
+  private static String withNote(String table, String column, String note)
+      throws StatementException {
     Span declaration = TableText.declaration(TableText.stored(table).column(column));
-    return table.contains(note) ? table : new StringBuilder(table).insert(declaration.start(), note).toString();
+    return table.contains(note)
+        ? table
+        : new StringBuilder(table).insert(declaration.start(), note).toString();
   }
 
   /**
@@ -140,14 +153,19 @@ final class SequenceChanges {
       return;
     }
     String sequence = SqlNames.quoted(counter.name());
-    workspace.add(workspace.compile("CREATE SEQUENCE " + sequence + " START WITH " + counter.start()));
-    workspace.addVerbatim("UPDATE %s SET next_val = %s + 1".formatted(sequence, CounterUpdate.last(counter.table())));
-    workspace.addVerbatim("DELETE FROM %s WHERE name = %s".formatted(CounterUpdate.TABLE, Words.string(counter.table())));
+    workspace.add(
+        workspace.compile("CREATE SEQUENCE " + sequence + " START WITH " + counter.start()));
+    workspace.addVerbatim(
+        "UPDATE %s SET next_val = %s + 1".formatted(sequence, CounterUpdate.last(counter.table())));
+    workspace.addVerbatim(
+        "DELETE FROM %s WHERE name = %s"
+            .formatted(CounterUpdate.TABLE, Words.string(counter.table())));
     StoredDefinition table = catalog().definition(counter.table());
     Words words = Words.of(table.sql());
     String plain = words.replaceEach(i -> words.are(i, "AUTOINCREMENT") ? "" : null);
     patch.merge(table, withNote(plain, counter.column(), SequenceNotes.owning(counter.name())));
-    steps.define(alterColumn(counter.table(), counter.column()) + " SET DEFAULT " + counter.nextValue());
+    steps.define(
+        alterColumn(counter.table(), counter.column()) + " SET DEFAULT " + counter.nextValue());
   }
 
   static String alterColumn(String table, String column) {
@@ -161,7 +179,10 @@ final class SequenceChanges {
       throw Refusal.of(SqlState.DUPLICATE_TABLE, "there is already an object named " + newName);
     }
     if (!sequence.isCounter()) {
-      workspace.add(workspace.compile("ALTER TABLE %s RENAME TO %s".formatted(Words.name(sequence.name()), Words.name(newName))));
+      workspace.add(
+          workspace.compile(
+              "ALTER TABLE %s RENAME TO %s"
+                  .formatted(Words.name(sequence.name()), Words.name(newName))));
       UnaryOperator<String> edit = sql -> withCallsRenamed(sql, sequence.name(), newName);
       patch.editAll(edit, edit);
     }
@@ -173,17 +194,23 @@ final class SequenceChanges {
 
   private static String withCallsRenamed(String sql, String name, String newName) {
     Words words = Words.of(sql);
-    return words.replaceEach(i -> {
-      if (!names(words, i, name)) {
-        return null;
-      }
-      return words.is(i, SqlToken.Type.STRING) ? Sequence.literal(newName) : SqlNames.quoted(newName);
-    });
+    return words.replaceEach(
+        i -> {
+          if (!names(words, i, name)) {
+            return null;
+          }
+          return words.is(i, SqlToken.Type.STRING)
+              ? Sequence.literal(newName)
+              : SqlNames.quoted(newName);
+        });
   }
 
   private static boolean names(Words words, int i, String sequence) {
     return i >= 2
-        && (words.are(i - 2, "VALUE", "FOR") || (words.are(i - 2, "NEXTVAL") && words.isSymbol(i - 1, '(') && words.is(i, SqlToken.Type.STRING)))
+        && (words.are(i - 2, "VALUE", "FOR")
+            || (words.are(i - 2, "NEXTVAL")
+                && words.isSymbol(i - 1, '(')
+                && words.is(i, SqlToken.Type.STRING)))
         && SqlNames.same(sequence, NextValueFunction.sequence(words.unquoted(i)));
   }
 
@@ -194,17 +221,22 @@ final class SequenceChanges {
   }
 
   /** Drops a sequence, and with CASCADE the defaults that use it. */
-  void drop(String sql, Definition.Drop drop) throws StatementException, SQLException {
-    String name = drop.name().name();
+  void drop(String sql, Definition.Drop drop, ObjectName object)
+      throws StatementException, SQLException {
+    String name = object.name();
     if (drop.behavior() == Definition.DropBehavior.CASCADE) {
       requireTable(name);
       dropDefaults(name);
     }
     Sequence sequence = catalog().sequences().find(name);
     if (sequence != null && sequence.isCounter() && !drop.ifExists()) {
-      throw Dependents.refusal("drop sequence " + name, "the default of " + sequence.table() + "." + sequence.column());
+      throw Dependents.refusal(
+          "drop sequence " + name, "the default of " + sequence.table() + "." + sequence.column());
     }
-    workspace.add(workspace.compile(sql));
+    workspace.add(
+        workspace.compile(
+            "DROP SEQUENCE " + (drop.ifExists() ? "IF EXISTS " : "") + object.span().in(sql)));
+    patch.texts().prune();
     if (sequence != null && !sequence.isCounter()) {
       disown(sequence);
     }
@@ -226,7 +258,10 @@ final class SequenceChanges {
   void dropOrphans(List<Sequence> owned) throws StatementException, SQLException {
     for (Sequence sequence : owned) {
       String note = SequenceNotes.owning(sequence.name());
-      if (!sequence.isCounter() && workspace.objects().stream().noneMatch(object -> object.sql().contains(note) || uses(object.sql(), sequence.name()))) {
+      if (!sequence.isCounter()
+          && workspace.objects().stream()
+              .noneMatch(
+                  object -> object.sql().contains(note) || uses(object.sql(), sequence.name()))) {
         workspace.addVerbatim("DROP TABLE IF EXISTS " + Words.name(sequence.name()));
       }
     }

@@ -1,33 +1,59 @@
 package dev.lockstep.sql.translate.written;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.FormatGate;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
-import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.runtime.function.FormatGate;
-import java.util.List;
-import java.util.function.Predicate;
-import dev.lockstep.sql.error.Refusal;
-import java.sql.SQLException;
-import java.util.Set;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
 /** Writes the views of {@link UserTypes}, and finds the uses of a type. */
 record TypeStore(SchemaPatch patch) {
-  private static final Set<String> BUILT_IN = Set.of("bigint", "bool", "boolean", "bytea", "char", "citext", "date", "decimal", "float", "int", "integer", "interval", "json", "jsonb", "numeric", "real", "serial", "smallint", "text", "time", "timestamp", "timestamptz", "uuid", "varchar");
+  private static final Set<String> BUILT_IN =
+      Set.of(
+          "bigint",
+          "bool",
+          "boolean",
+          "bytea",
+          "char",
+          "citext",
+          "date",
+          "decimal",
+          "float",
+          "int",
+          "integer",
+          "interval",
+          "json",
+          "jsonb",
+          "numeric",
+          "real",
+          "serial",
+          "smallint",
+          "text",
+          "time",
+          "timestamp",
+          "timestamptz",
+          "uuid",
+          "varchar");
 
   /** A column of a table. */
   record Column(String table, String name) {
@@ -52,16 +78,26 @@ record TypeStore(SchemaPatch patch) {
   }
 
   void drop(String name) {
-    patch.workspace().addVerbatim("DROP VIEW %s IF EXISTS %s".formatted(FormatGate.mark("CREATE TYPE or DOMAIN"), Words.name(UserTypes.VIEW_PREFIX + name)));
+    patch
+        .workspace()
+        .addVerbatim(
+            "DROP VIEW %s IF EXISTS %s"
+                .formatted(
+                    FormatGate.mark("CREATE TYPE or DOMAIN"),
+                    Words.name(UserTypes.VIEW_PREFIX + name)));
     patch.texts().prune();
   }
 
   /** Stores a type's new definition. A new name also enters the texts that use the type. */
-  void replace(String name, String newName, String definition) throws StatementException, SQLException {
+  void replace(String name, String newName, String definition)
+      throws StatementException, SQLException {
     if (name.equals(newName)) {
       String view = UserTypes.VIEW_PREFIX + name;
       patch.doNothing();
-      patch.set(new StoredDefinition("view", view, view, catalog().table(view).view()), UserTypes.view(name, definition), definition);
+      patch.set(
+          new StoredDefinition("view", view, view, catalog().table(view).view()),
+          UserTypes.view(name, definition),
+          definition);
       return;
     }
     drop(name);
@@ -73,15 +109,20 @@ record TypeStore(SchemaPatch patch) {
   }
 
   List<Domain> domainsUsing(String type) throws StatementException, SQLException {
-    return catalog().types().domains().stream().filter(domain -> !usesIn(domain.sql(), type).isEmpty()).toList();
+    return catalog().types().domains().stream()
+        .filter(domain -> !usesIn(domain.sql(), type).isEmpty())
+        .toList();
   }
 
   /** Returns the columns whose stored definitions pass a test. */
   List<Column> columns(Predicate<String> test) throws StatementException, SQLException {
     List<Column> columns = new ArrayList<>();
     for (StoredDefinition table : patch.workspace().objects()) {
-      if (test.test(table.sql()) && SqlParser.tryParse(table.sql()) instanceof Definition.CreateTable tree) {
-        tree.columns().stream().filter(column -> test.test(column.span().in(table.sql()))).forEach(column -> columns.add(new Column(table.name(), column.name())));
+      if (test.test(table.sql())
+          && SqlParser.tryParse(table.sql()) instanceof Definition.CreateTable tree) {
+        tree.columns().stream()
+            .filter(column -> test.test(column.span().in(table.sql())))
+            .forEach(column -> columns.add(new Column(table.name(), column.name())));
       }
     }
     return columns;
@@ -97,7 +138,10 @@ record TypeStore(SchemaPatch patch) {
   static List<Span> usesIn(String written, String type) {
     SourceText text = new SourceText(written);
     List<Span> types = new ArrayList<>();
-    StatementTree tree = SqlNames.lower(written).contains(SqlNames.lower(type)) ? SqlTexts.tryParse(written, Dialect.EXTENDED) : null;
+    StatementTree tree =
+        SqlNames.lower(written).contains(SqlNames.lower(type))
+            ? SqlTexts.tryParse(written, Dialect.EXTENDED)
+            : null;
     if (tree instanceof Definition.CreateDomain domain) {
       types.add(text.firstToken(domain.type().span()));
     }
@@ -110,7 +154,9 @@ record TypeStore(SchemaPatch patch) {
 
       @Override
       public void expression(Expression node) {
-        Words name = Words.of(node.form() == Form.CAST || node.form() == Form.POSTFIX_CAST ? node.name() : "");
+        Words name =
+            Words.of(
+                node.form() == Form.CAST || node.form() == Form.POSTFIX_CAST ? node.name() : "");
         if (name.size() > 0) {
           String first = name.text(0, 1);
           int start = written.lastIndexOf(first, node.span().end() - first.length());
@@ -119,6 +165,12 @@ record TypeStore(SchemaPatch patch) {
         super.expression(node);
       }
     }.statement(tree);
-    return types.stream().filter(name -> name.start() > 0 && name.end() > name.start() && SqlNames.same(type, Words.of(text.of(name)).unquoted(0))).toList();
+    return types.stream()
+        .filter(
+            name ->
+                name.start() > 0
+                    && name.end() > name.start()
+                    && SqlNames.same(type, Words.of(text.of(name)).unquoted(0)))
+        .toList();
   }
 }

@@ -1,22 +1,23 @@
 package dev.lockstep.sql.translate.written;
 
-import dev.lockstep.sql.syntax.Alteration;
-import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.translate.mode.Dependents;
 import dev.lockstep.sql.catalog.Domain;
-import dev.lockstep.sql.translate.type.EnumSql;
-import dev.lockstep.sql.runtime.value.EnumType;
-import dev.lockstep.sql.syntax.ObjectName;
-import java.util.Objects;
+import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.error.Refusal;
-import java.sql.SQLException;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.value.EnumType;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.TypeAction;
-import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.mode.Dependents;
+import dev.lockstep.sql.translate.type.EnumSql;
+import java.sql.SQLException;
+import java.util.Objects;
+
 /** Carries out the statements on enums and domains. */
 final class UserTypeChanges {
   private final SchemaPatch patch;
@@ -43,7 +44,10 @@ final class UserTypeChanges {
       } else if (tree instanceof Definition.ChangeType change) {
         change(sql, nameOf(change.name()), change.action());
       } else {
-        return tree instanceof Definition.AlterTable alter && alter.actions().size() == 1 && alter.actions().get(0) instanceof Alteration.OfColumn action && domains.alterColumn(sql, alter.name().name(), action);
+        return tree instanceof Definition.AlterTable alter
+            && alter.actions().size() == 1
+            && alter.actions().get(0) instanceof Alteration.OfColumn action
+            && domains.alterColumn(sql, alter.name().name(), action);
       }
       return true;
     } catch (StatementException e) {
@@ -58,7 +62,8 @@ final class UserTypeChanges {
     return type.name();
   }
 
-  private void change(String sql, String name, TypeAction action) throws StatementException, SQLException {
+  private void change(String sql, String name, TypeAction action)
+      throws StatementException, SQLException {
     UserTypes types = store.catalog().types();
     if (action instanceof TypeAction.DropType drop) {
       for (ObjectName each : drop.names()) {
@@ -80,7 +85,8 @@ final class UserTypeChanges {
     return Refusal.of(SqlState.UNDEFINED_OBJECT, "no such type: " + name);
   }
 
-  private void drop(String name, boolean ifExists, boolean cascades) throws StatementException, SQLException {
+  private void drop(String name, boolean ifExists, boolean cascades)
+      throws StatementException, SQLException {
     UserTypes types = store.catalog().types();
     if (!types.contains(name)) {
       if (!ifExists) {
@@ -94,20 +100,28 @@ final class UserTypeChanges {
       require(cascades && !SqlNames.same(name, domain.name()), name, "domain " + domain.name());
       drop(domain.name(), true, true);
     }
-    for (TypeStore.Column column : type == null ? domains.columnsOf(types.domain(name)) : enums.columnsOf(type)) {
+    for (TypeStore.Column column :
+        type == null ? domains.columnsOf(types.domain(name)) : enums.columnsOf(type)) {
       require(cascades, name, "column " + column.table() + "." + column.name());
-      steps.define("ALTER TABLE %s DROP COLUMN IF EXISTS %s CASCADE".formatted(Words.name(column.table()), Words.name(column.name())));
+      steps.define(
+          "ALTER TABLE %s DROP COLUMN IF EXISTS %s CASCADE"
+              .formatted(Words.name(column.table()), Words.name(column.name())));
     }
     for (StoredDefinition object : patch.workspace().objects()) {
-      if (type == null ? !TypeStore.usesIn(Objects.toString(patch.texts().find(object), ""), name).isEmpty() : EnumSql.mentions(object.sql(), type)) {
-        require(cascades && !object.type().equals("table"), name, "an expression in " + object.label());
-        steps.define("DROP %s IF EXISTS %s CASCADE".formatted(object.type(), Words.name(object.name())));
+      if (type == null
+          ? !TypeStore.usesIn(Objects.toString(patch.texts().find(object), ""), name).isEmpty()
+          : EnumSql.mentions(object.sql(), type)) {
+        require(
+            cascades && !object.type().equals("table"), name, "an expression in " + object.label());
+        steps.define(
+            "DROP %s IF EXISTS %s CASCADE".formatted(object.type(), Words.name(object.name())));
       }
     }
     store.drop(name);
   }
 
-  private static void require(boolean cascades, String type, String dependent) throws StatementException {
+  private static void require(boolean cascades, String type, String dependent)
+      throws StatementException {
     if (!cascades) {
       throw Dependents.refusal("drop type " + type, dependent);
     }

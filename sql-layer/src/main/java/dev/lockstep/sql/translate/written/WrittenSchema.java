@@ -31,6 +31,8 @@ import java.util.Set;
 public final class WrittenSchema {
   private final Workspace workspace;
   private final TextChanges texts;
+  private final UserTypeChanges types;
+  private final Numbering numbering;
 
   /**
    * Begins a request.
@@ -40,6 +42,9 @@ public final class WrittenSchema {
   public WrittenSchema(Connection database, Workspace workspace) {
     this.workspace = workspace;
     this.texts = new TextChanges(database);
+    SchemaPatch patch = new SchemaPatch(texts, workspace);
+    this.types = new UserTypeChanges(patch, this::define);
+    this.numbering = new Numbering(patch, this::define);
   }
 
   /** Returns the {@link WrittenTexts} updates for the statements since the last call. */
@@ -50,10 +55,19 @@ public final class WrittenSchema {
   /** Adds the translation of a DDL statement of the standard mode to the workspace. */
   public void define(String sql) throws StatementException, SQLException {
     StatementTree tree = SqlTexts.tryParse(sql, Dialect.EXTENDED);
-    CreateText created = CreateText.of(sql, tree);
-    if (tree instanceof Definition) {
-      texts.addOlderTables();
+    if (!(tree instanceof Definition definition)) {
+      defineObject(sql, tree);
+      return;
     }
+    texts.addOlderTables();
+    if (!types.define(sql, definition)) {
+      numbering.define(sql, definition, text -> defineObject(text, definition));
+    }
+  }
+
+  private void defineObject(String sql, StatementTree tree)
+      throws StatementException, SQLException {
+    CreateText created = CreateText.of(sql, tree);
     List<String> steps =
         DefinitionSteps.of(sql, tree, new WrittenObjects(workspace.schema(), texts));
     if (!steps.isEmpty()) {
