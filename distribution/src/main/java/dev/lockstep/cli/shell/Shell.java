@@ -296,6 +296,8 @@ final class Shell implements AutoCloseable {
   private static Object value(ResultSet rows, int column, int type) throws SQLException {
     return switch (type) {
       case Types.DATE, Types.TIME, Types.TIMESTAMP, Types.BOOLEAN -> rows.getString(column);
+      case Types.ARRAY ->
+          rows.getObject(column) instanceof byte[] bytes ? bytes : rows.getString(column);
       default -> rows.getObject(column);
     };
   }

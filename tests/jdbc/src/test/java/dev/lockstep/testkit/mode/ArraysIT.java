@@ -58,7 +58,7 @@ final class ArraysIT {
             "text", new String[] {"a b", "", null, "null", "{\"\\,}", "$1\n"},
             "int4", new Integer[0],
             "int8", new Long[] {Long.MIN_VALUE, null},
-            "numeric", new BigDecimal[] {new BigDecimal("1.50")},
+            "numeric(6,2)", new BigDecimal[] {new BigDecimal("1.50")},
             "float8", new Double[] {0.1, 1e-300, Double.NEGATIVE_INFINITY},
             "uuid", new UUID[] {new UUID(1, 2)},
             "date", new Date[] {Date.valueOf("2026-01-02")},

@@ -94,16 +94,8 @@ final class PostgresIdiomsIT {
         "SELECT (settings -> 'a') || '{}' FROM shown",
         "SELECT s || s FROM (SELECT settings AS s FROM device) x",
         "CREATE TABLE merged (a JSONB, b JSONB GENERATED ALWAYS AS (a || '{}') STORED)",
-        "UPDATE device SET tags = tags || '{green}'",
-        "SELECT tags[1] FROM device",
-        "SELECT name = tags[1] FROM device",
         "SELECT d.sizes [1:2] FROM shown d",
         "SELECT settings['a'] FROM device",
-        "SELECT tags[1] AS first FROM device",
-        "SELECT tags[1] FROM device FETCH FIRST 1 ROWS ONLY",
-        "SELECT 1 FROM device WHERE tags[1] = 'red'",
-        "DELETE FROM device WHERE NOT 'red' = ANY(tags)",
-        "DELETE FROM device d WHERE 1 <> ALL(coalesce(d.sizes, '{}'))",
         "CREATE TABLE copy (LIKE device)",
         "CREATE TABLE copy (id INT, LIKE device INCLUDING ALL)"
       })

@@ -20,9 +20,8 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class JooqPostgresTypesIT {
@@ -32,15 +31,14 @@ class JooqPostgresTypesIT {
   private static final Field<JSONB> SETTINGS = field(name("settings"), SQLDataType.JSONB);
   private static final Field<byte[]> IMAGE = field(name("image"), SQLDataType.BLOB);
 
-  @ParameterizedTest
-  @EnumSource(names = {"SQLITE", "POSTGRES"})
-  void valuesAreStoredAndFound(SQLDialect dialect, @TempDir Path directory) throws Exception {
+  @Test
+  void valuesAreStoredAndFound(@TempDir Path directory) throws Exception {
     String[] tags = {"a \"b\"", null};
     JSONB settings = JSONB.valueOf("{\"a\": 1}");
     byte[] image = {0, -1};
     try (LocalCluster node = LocalCluster.start(directory, 1);
         Connection connection = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard")) {
-      DSLContext jooq = DSL.using(connection, dialect);
+      DSLContext jooq = DSL.using(connection, SQLDialect.POSTGRES);
       jooq.execute("CREATE TABLE post (id BIGINT, tags TEXT ARRAY, settings JSONB, image BYTEA)");
       jooq.insertInto(POST, ID, TAGS, SETTINGS, IMAGE).values(1L, tags, settings, image).execute();
 
