@@ -1,6 +1,6 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.runtime.compute.LetterCase;
+import dev.lockstep.sql.runtime.value.LetterCase;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.lockstep.sql.runtime.value.ArrayText;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.LetterCase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -6,6 +6,7 @@ import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.LetterCase;
 import dev.lockstep.sql.text.SqlNames;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -7,10 +7,10 @@ import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
 
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
-import dev.lockstep.sql.runtime.compute.LetterCase;
 import dev.lockstep.sql.runtime.regex.CharacterClass;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.LetterCase;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

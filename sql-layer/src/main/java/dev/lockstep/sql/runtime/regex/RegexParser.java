@@ -2,7 +2,6 @@ package dev.lockstep.sql.runtime.regex;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.runtime.compute.LetterCase;
 import dev.lockstep.sql.runtime.regex.RegexNode.Anchor;
 import dev.lockstep.sql.runtime.regex.RegexNode.Capture;
 import dev.lockstep.sql.runtime.regex.RegexNode.Choice;
@@ -12,6 +11,7 @@ import dev.lockstep.sql.runtime.regex.RegexNode.Preference;
 import dev.lockstep.sql.runtime.regex.RegexNode.Repetition;
 import dev.lockstep.sql.runtime.regex.RegexNode.Sequence;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.LetterCase;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

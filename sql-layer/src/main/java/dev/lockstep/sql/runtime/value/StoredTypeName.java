@@ -54,6 +54,8 @@ public final class StoredTypeName {
       return null;
     }
     return switch (name.group(1)) {
+      case "BYTEA" -> ColumnType.of(BytesType.BYTEA);
+      case "CITEXT" -> ColumnType.of(CitextType.CITEXT);
       case "JSON" -> ColumnType.of(JsonType.JSON);
       case "JSONB" -> ColumnType.of(JsonType.JSONB);
       // Refusing arrays of arrays bounds the recursion.

@@ -21,6 +21,9 @@ public final class TypeCheck {
       Pattern.compile(
           "CHECK constraint failed: /\\* lockstep (\\S++) \\*/[^\"]*+\"((?:[^\"]++|\"\")*+)\"");
 
+  /** Takes the place of the check in a CITEXT column, and so comes and goes with the type. */
+  private static final String NOCASE = "COLLATE " + MARKER + "CITEXT */ NOCASE";
+
   private TypeCheck() {}
 
   /**
@@ -29,7 +32,7 @@ public final class TypeCheck {
   public static String constraint(String column, ColumnType type) {
     String condition = condition(type);
     if (condition == null) {
-      return null;
+      return type.custom() == CitextType.CITEXT ? NOCASE : null;
     }
     String quoted = '"' + column.replace("\"", "\"\"") + '"';
     // A user's type may have any name, but the comment must hold one word.
@@ -39,7 +42,7 @@ public final class TypeCheck {
 
   /** Whether a constraint's SQL is a CHECK that this class generated to enforce a column's type. */
   public static boolean isTypeCheck(String constraint) {
-    return constraint.startsWith("CHECK (" + MARKER);
+    return constraint.startsWith("CHECK (" + MARKER) || constraint.equals(NOCASE);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.type.UnknownTypes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,6 +25,7 @@ public final class IgnoredClauses extends TreeWalker<RuntimeException> {
   public static List<String> warnings(StatementTree definition) {
     IgnoredClauses ignored = new IgnoredClauses();
     ignored.statement(definition);
+    ignored.warnings.addAll(UnknownTypes.warnings(definition));
     return ignored.warnings.stream().distinct().toList();
   }
 

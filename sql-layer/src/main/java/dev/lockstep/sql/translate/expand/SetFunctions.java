@@ -24,23 +24,25 @@ final class SetFunctions {
       """;
 
   private static final Map<String, SetFunction> BY_NAME =
-      Stream.of(
-              new SetFunction("generate_series", List.of("generate_series"), SERIES),
-              SetFunction.each(
-                  "regexp_matches",
-                  "lockstep_regexp_all_matches($*)",
-                  SetFunction.column("regexp_matches", "CAST(value AS TEXT[])")),
-              SetFunction.each(
-                  "regexp_split_to_table",
-                  "lockstep_operator('unnest', regexp_split_to_array($*))",
-                  SetFunction.column(
+      Stream.concat(
+              JsonSets.all(),
+              Stream.of(
+                  new SetFunction("generate_series", List.of("generate_series"), SERIES),
+                  SetFunction.each(
+                      "regexp_matches",
+                      "lockstep_regexp_all_matches($*)",
+                      SetFunction.column("regexp_matches", "CAST(value AS TEXT[])")),
+                  SetFunction.each(
                       "regexp_split_to_table",
-                      "lockstep_operator('ELEMENT', lockstep_set, value)")),
-              SetFunction.each(
-                  "unnest",
-                  "lockstep_operator('unnest', $1)",
-                  SetFunction.column(
-                      "unnest", "lockstep_operator('ELEMENT', lockstep_set, value)")))
+                      "lockstep_operator('unnest', regexp_split_to_array($*))",
+                      SetFunction.column(
+                          "regexp_split_to_table",
+                          "lockstep_operator('ELEMENT', lockstep_set, value)")),
+                  SetFunction.each(
+                      "unnest",
+                      "lockstep_operator('unnest', $1)",
+                      SetFunction.column(
+                          "unnest", "lockstep_operator('ELEMENT', lockstep_set, value)"))))
           .collect(Collectors.toMap(SetFunction::name, function -> function));
 
   private SetFunctions() {}

@@ -228,7 +228,8 @@ final class CallRules {
     ResultType result = FunctionTable.find(node.name()).result();
     OperandType type =
         switch (result) {
-          case ANY, NUMBER, BLOB, JSON -> OperandType.ANY;
+          case ANY, NUMBER, BLOB -> OperandType.ANY;
+          case JSON -> OperandType.ANY.with(Trait.JSON, true);
           case ARGUMENT -> arguments.get(0).type();
           case NONE -> OperandType.NULL;
           case BOOLEAN -> OperandType.BOOLEAN;

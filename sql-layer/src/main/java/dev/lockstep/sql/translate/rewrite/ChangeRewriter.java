@@ -133,10 +133,12 @@ final class ChangeRewriter {
       if (rewriteDecimalIncrement(assignment, scope)) {
         continue;
       }
+      scope.computesResults = true;
       RowOperand values =
           assignment.columns().size() == 1
               ? RowOperand.of(List.of(expressions.rewrite(assignment.value(), scope)))
               : expressions.row(assignment.value(), scope);
+      scope.computesResults = false;
       assign(assignment.columns(), values);
     }
   }

@@ -17,23 +17,13 @@ final class CollectionRules {
     OperandType type = result;
     for (Operand source : sources) {
       type = has(source, Trait.JSONB) ? type.with(Trait.JSONB, true) : type;
+      type =
+          has(source, Trait.JSON) && sources.stream().allMatch(CollectionRules::mayBeJson)
+              ? type.with(Trait.JSON, true)
+              : type;
       type = type.withArray(ArrayOperands.typeOf(source));
     }
     return type;
-  }
-
-  /** Refuses {@code ||} where PostgreSQL merges, because SQLite would join the two texts. */
-  static void checkConcatenation(List<Operand> sides) throws StatementException {
-    if (sides.stream().anyMatch(side -> has(side, Trait.JSONB))
-        && sides.stream().noneMatch(CollectionRules::isTextColumn)) {
-      throw Refusal.unsupported(
-          "|| is not supported on JSONB; merge objects with json_patch(), or cast the value to"
-              + " TEXT");
-    }
-  }
-
-  private static boolean isTextColumn(Operand operand) {
-    return operand.is(Kind.TEXT) && operand.column() != null && !has(operand, Trait.JSONB);
   }
 
   /**
@@ -58,6 +48,10 @@ final class CollectionRules {
     if (ArrayOperands.typeOf(subscripted) != null || has(subscripted, Trait.JSONB)) {
       throw Refusal.unsupported("subscripts are not supported; for JSON, use -> or ->>");
     }
+  }
+
+  private static boolean mayBeJson(Operand source) {
+    return has(source, Trait.JSON) || source.adapts() || source.is(Kind.NULL);
   }
 
   private static boolean has(Operand operand, Trait trait) {

@@ -37,7 +37,9 @@ final class ComparisonRules {
           .map(context::put)
           .toList();
     }
-    operands = PaddingRules.forComparison(withUnroundedQuotient(operands));
+    operands =
+        PaddingRules.forComparison(
+            withUnroundedQuotient(casts.customs.json.arrows.compared(operands)));
     operands.forEach(context::put);
     context.requireOneDateType(operands);
     Operand anchor = anchor(operands);

@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import dev.lockstep.sql.translate.type.DeclaredTypes;
@@ -14,6 +15,8 @@ import java.util.List;
 final class CustomRules {
   final ExpressionRewriter expressions;
   final Catalog catalog;
+  final JsonRules json;
+  private final CitextRules citext;
   private final RewriteContext context;
   private final List<TypeRules> families;
 
@@ -21,11 +24,15 @@ final class CustomRules {
     this.context = context;
     this.expressions = expressions;
     this.catalog = catalog;
+    this.json = new JsonRules(context, this);
+    this.citext = new CitextRules(context, this);
     this.families =
         List.of(
-            new JsonRules(context, this),
+            json,
             new ArrayRules(context, this),
-            new EnumRules(context, this));
+            new EnumRules(context, this),
+            new BytesRules(context, this),
+            citext);
   }
 
   TypeRules of(OperandType type) {
@@ -60,7 +67,8 @@ final class CustomRules {
 
   private Operand cast(Expression node, Operand operand) throws StatementException, SQLException {
     ColumnType target = DeclaredTypes.resolve(node.name(), catalog);
-    if (target.custom() == null) {
+    // A stored definition that has a user's name in a cast is older than that type.
+    if (target.custom() == null || (context.isStored && !StoredTypeName.isStored(node.name()))) {
       return null;
     }
     OperandType type = OperandType.of(target);
@@ -81,6 +89,10 @@ final class CustomRules {
   /** Converts alternatives, such as the branches of a CASE, to a custom type. */
   OperandType unify(List<Operand> alternatives, OperandType first) throws StatementException {
     OperandType type = of(first).commonType(alternatives, first);
+    if (citext.owns(type.custom()) && CitextRules.hasText(alternatives)) {
+      citext.asTexts(alternatives).forEach(context::put);
+      return OperandType.TEXT;
+    }
     for (Operand operand : alternatives) {
       if (!operand.type().matches(type)) {
         Operand converted =

@@ -86,13 +86,19 @@ final class ExpressionRewriter {
     }
     List<Operand> operands = new ArrayList<>();
     for (Expression operand : node.operands()) {
-      operands.add(
-          passesOverflowOn(node) ? rewrite(operand, scope) : rewriteChecked(operand, scope));
+      Operand row = customs.json.calls.row(node, operand, scope);
+      if (row != null) {
+        operands.add(row);
+      } else {
+        operands.add(
+            passesOverflowOn(node) ? rewrite(operand, scope) : rewriteChecked(operand, scope));
+      }
     }
     rewriteAll(node.clauses(), scope);
     BooleanRules.checkOperands(node, operands);
     return context.put(
-        ParameterRules.follow(context, node, operands, apply(node, operands, scope)));
+        CitextRules.collated(
+            ParameterRules.follow(context, node, operands, apply(node, operands, scope))));
   }
 
   /**
@@ -117,7 +123,7 @@ final class ExpressionRewriter {
       case NUMBER -> numbers.literal(node);
       case STRING -> context.keep(node, OperandType.TEXT);
       case BLOB, ROW, STAR -> context.keep(node, OperandType.ANY);
-      case JSON_PATH -> jsonElement(node, operands.get(0), operands.get(1));
+      case JSON_PATH -> jsonElement(node, operands.get(0), operands.get(1), scope);
       case PARAMETER -> {
         context.noteParameter(node);
         yield context.keep(node, OperandType.ANY);
@@ -132,7 +138,8 @@ final class ExpressionRewriter {
       case ARITHMETIC -> arithmetic(node, operands.get(0), operands.get(1));
       case BITWISE -> numbers.bitwise(node, operands);
       case CONCATENATION -> concatenation(node, operands);
-      case LIKE -> LikeRules.like(node, toTexts(PaddingRules.forLike(operands)));
+      case LIKE ->
+          LikeRules.like(node, toTexts(PaddingRules.forLike(customs.json.arrows.spaced(operands))));
       case PREDICATE, COMPARISON -> context.keep(node, OperandType.BOOLEAN);
       case SIMPLE_CASE -> simpleCase(node, operands);
       case SEARCHED_CASE -> {
@@ -295,31 +302,16 @@ final class ExpressionRewriter {
             + ", and PostgreSQL after; add parentheses");
   }
 
-  /**
-   * Rewrites the JSON operator {@code ->>} so that it always returns text, as in PostgreSQL. SQLite
-   * would return numbers for JSON numbers and booleans. The operator {@code ->} is left unchanged.
-   */
-  private Operand jsonElement(Expression node, Operand document, Operand path) {
+  private Operand jsonElement(Expression node, Operand document, Operand path, NameScope scope) {
     if (path.is(Kind.INTEGER) && path.literal() == null && !context.isStored) {
       computedIndexes.add(node.span());
     }
-    Operand element = context.keep(node, OperandType.ANY);
-    if (node.name().equals("->")) {
-      return context.keep(node, CollectionRules.inherit(OperandType.ANY, List.of(document)));
-    }
-    String json = document.sql() + " -> " + path.sql();
-    return element.marked(
-        element.isRepeatable()
-            ? "CASE WHEN typeof(%1$s) IN ('integer', 'real') THEN %2$s ELSE %1$s END"
-                .formatted(element.sql(), json)
-            : "lockstep_json_quoted(" + json + ") ->> '$'",
-        OperandType.TEXT);
+    Operand element = customs.json.arrows.apply(node, document, path);
+    return scope.computesResults ? customs.json.arrows.spaced(element) : element;
   }
 
   private Operand concatenation(Expression node, List<Operand> operands) throws StatementException {
-    if (!context.isStored) {
-      CollectionRules.checkConcatenation(operands);
-    }
+
     List<Operand> texts = toTexts(operands.stream().map(PaddingRules::withoutPadding).toList());
     return LikeRules.isIlikeMarker(node)
         ? new Operand(node, texts.get(1).sql(), OperandType.TEXT)

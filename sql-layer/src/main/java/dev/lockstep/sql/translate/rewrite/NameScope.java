@@ -50,6 +50,9 @@ final class NameScope {
   private Relation aliases = Relation.UNKNOWN;
   private boolean complete = true;
 
+  /** Whether a select list or a SET clause is being rewritten. No index serves those. */
+  boolean computesResults;
+
   /** The query's WHERE condition, or null. */
   private Expression where;
 
@@ -245,6 +248,16 @@ final class NameScope {
       }
     }
     return null;
+  }
+
+  /** Returns the columns of a FROM item of this query or an enclosing one, or null. */
+  Relation table(String alias) {
+    for (Entry entry : entries) {
+      if (SqlNames.same(alias, entry.alias())) {
+        return entry.relation();
+      }
+    }
+    return outer == null ? null : outer.table(alias);
   }
 
   /** Returns whether the node refers to the named column of a FROM item. */

@@ -78,6 +78,8 @@ record OperandType(
     ZONED,
     /** PostgreSQL's number of decimal places varies by row, as in {@code coalesce(price, 0)}. */
     MIXED_SCALE,
+    /** The value is unchecked JSON or JSONB; see {@link JsonRules}. */
+    JSON,
     JSONB
   }
 
@@ -190,6 +192,7 @@ record OperandType(
   OperandType declaredAs(String declaration) {
     String name = SqlNames.upper(declaration);
     return with(Trait.VARYING, is(Kind.TEXT) && name.contains("VAR"))
+        .with(Trait.JSON, name.equals("JSON"))
         .with(Trait.JSONB, name.equals("JSONB"))
         .withArray(ArrayType.ofUnchecked(name));
   }

@@ -293,7 +293,9 @@ final class SelectRewriter {
           columns.add(column.withNotNull(scope.isNotNull(node.qualifier(), column)));
         }
       } else {
+        scope.computesResults = true;
         Operand value = expressions.rewriteChecked(node, scope);
+        scope.computesResults = false;
         if (!context.isStored) {
           CollectionRules.checkSubscript(value, output, scope);
         }

@@ -2,9 +2,12 @@ package dev.lockstep.sql.translate.type;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.BytesType;
+import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.EnumType;
+import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
@@ -25,7 +28,16 @@ import java.util.regex.Pattern;
  * Stored definitions never pass through here, so older columns keep their meaning.
  */
 public final class DeclaredTypes {
-  private static final Map<String, CustomType> BUILT_IN = Map.of();
+  private static final Map<String, CustomType> BUILT_IN =
+      Map.of(
+          "JSON",
+          JsonType.JSON,
+          "JSONB",
+          JsonType.JSONB,
+          "BYTEA",
+          BytesType.BYTEA,
+          "CITEXT",
+          CitextType.CITEXT);
 
   private static final Pattern DIMENSION =
       Pattern.compile("(?i)(?:\\bARRAY\\s*+)?\\[[\\s\\d]*+]|(?<=[\\s)])ARRAY$");
@@ -64,9 +76,8 @@ public final class DeclaredTypes {
     EditedText text = new EditedText(statement.sql());
     for (TypeName written : ofColumns(statement.tree())) {
       ColumnType type = resolve(written.text(), catalog);
-      if (type.custom() != null) {
-        text.replace(written.span(), type.sql());
-      }
+      text.replace(
+          written.span(), type.custom() == null ? UnknownTypes.stored(written.text()) : type.sql());
     }
     return text.current();
   }

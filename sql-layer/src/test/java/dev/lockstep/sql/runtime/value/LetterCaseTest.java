@@ -1,4 +1,4 @@
-package dev.lockstep.sql.runtime.compute;
+package dev.lockstep.sql.runtime.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.runtime.compute;
+package dev.lockstep.sql.runtime.value;
 
 import java.io.IOException;
 import java.io.InputStream;
