@@ -23,6 +23,7 @@ import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.function.DateFunction;
+import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ResultColumns;
@@ -222,7 +223,7 @@ public final class StatementRunner {
     if (command.kind() == Kind.DEFINITION) {
       schema.defining();
     }
-    StatementResult result = runRows(command, null, run);
+    StatementResult result = runWithNumbers(command, null, run);
     if (command.kind() == Kind.DEFINITION
         || (command.kind() == Kind.SAVEPOINT && schema.isBeingDefined())) {
       schemaMayHaveChanged();
@@ -286,7 +287,7 @@ public final class StatementRunner {
       boolean followsChanges = mayInsert && inserted.followsChanges(sql);
       restoreSessionValues(command, mayInsert && !followsChanges, run);
       watch.count(run.script.values().lastInsertRowid(), followsChanges, inserted.appends(sql));
-      StatementResult result = runRows(command, watch, run);
+      StatementResult result = runWithNumbers(command, watch, run);
       SessionValues values = run.script.values();
       long total = connection.totalChanges();
       long[] updateCounts = result.updateCounts();
@@ -294,7 +295,8 @@ public final class StatementRunner {
           new SessionValues(
               watch.lastInsertRowid(),
               updateCounts[updateCounts.length - 1],
-              values.totalChanges() + total - run.totalChangesBefore));
+              values.totalChanges() + total - run.totalChangesBefore,
+              CurrentValues.after(sql, result, watch.lastInsertRowid(), run.script)));
       run.totalChangesBefore = total;
       return result;
     } catch (SQLException e) {
@@ -304,6 +306,18 @@ public final class StatementRunner {
       throw e;
     } finally {
       watch.end();
+    }
+  }
+
+  /** Lends the connection what {@code currval()} knows while a statement runs. */
+  private StatementResult runWithNumbers(StatementCommand command, RowidWatch watch, Run run)
+      throws SQLException, StatementRefused {
+    SessionValues values = run.script.values();
+    connection.swapTakenNumbers(CurrentValues.before(command, values.taken()));
+    try {
+      return runRows(command, watch, run);
+    } finally {
+      run.script.setValues(values.with(connection.swapTakenNumbers(TakenNumbers.NONE)));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.sql.runtime.function.TakenNumbers;
 
 /**
  * A client session as stored in the replicated state. Immutable.
@@ -35,7 +36,14 @@ public record Session(
   public Session wrote(
       long sequence, long index, long clockMillis, byte[] newResult, SessionValues newValues) {
     return new Session(
-        id, opened, sequence, index, clockMillis, newResult, newResult.length, newValues);
+        id,
+        opened,
+        sequence,
+        index,
+        clockMillis,
+        newResult,
+        newResult.length,
+        newValues.with(TakenNumbers.NONE));
   }
 
   Session withoutResult() {

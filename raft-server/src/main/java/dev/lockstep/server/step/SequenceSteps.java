@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Reserves sequence values for one request of a transaction. The values are allocated in a separate
@@ -26,6 +27,8 @@ final class SequenceSteps {
    * sent to the client with the reserved values, and a longer name may not fit in that message.
    */
   private static final int NAME_CHARACTERS_MAX = 1_000;
+
+  private static final Pattern CURRENT_VALUE = Pattern.compile("(?i)currval|lastval");
 
   private final SequenceAllocator draws;
   private final SequenceUses uses;
@@ -52,6 +55,10 @@ final class SequenceSteps {
     this.calls = calls;
     this.drawn = drawn;
     drawn.reserveFromNowOn();
+    if (!drawn.reminders().isEmpty()
+        && calls.stream().anyMatch(call -> CURRENT_VALUE.matcher(call.sql()).find())) {
+      ranges.addAll(drawn.reminders());
+    }
   }
 
   /** Returns the values reserved for this request so far. */
@@ -67,10 +74,26 @@ final class SequenceSteps {
    *     sequence's row itself
    */
   ServerMessage answer(SequenceUpdate.Query query) throws RefusedException, SQLException {
-    if (drawn.takesAsRow(query.sequence(), this::stepMayUse) || !take(query.sequence(), 1)) {
+    Long number = query.counter() == null ? nextNumber(query.sequence()) : nextKey(query);
+    if (number == null) {
       return null;
     }
-    return draws.answer(query, ranges.get(0).first());
+    drawn.noteAnswered(query.sequence(), number);
+    return draws.answer(query, number);
+  }
+
+  private Long nextNumber(String sequence) throws RefusedException, SQLException {
+    return drawn.takesAsRow(sequence, this::stepMayUse) || !take(sequence, 1)
+        ? null
+        : ranges.get(ranges.size() - 1).first();
+  }
+
+  private Long nextKey(SequenceUpdate.Query query) throws RefusedException, SQLException {
+    if (drawn.takesKeyAsRow(query.sequence(), this::stepMayUse)) {
+      return null;
+    }
+    drawn.beforeDraw(query.sequence(), 1);
+    return draws.drawKey(request, query);
   }
 
   /**

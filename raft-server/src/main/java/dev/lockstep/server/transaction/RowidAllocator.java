@@ -71,6 +71,9 @@ public final class RowidAllocator {
   private final Map<String, Counter> counters = new ConcurrentHashMap<>();
   private final LongSupplier nanoTime;
 
+  /** How many writes in the log advance a table's counter without a key from this allocator. */
+  private final Map<String, Integer> advancing = new HashMap<>();
+
   /**
    * The shapes of the INSERTs whose keys clients have recently read with {@code
    * last_insert_rowid()}.
@@ -122,10 +125,11 @@ public final class RowidAllocator {
     if (stored >= 1L << KEY_BITS) {
       return 0;
     }
+    long expected = stored + advancing.getOrDefault(table, 0);
     long last =
         counter == null
-            ? stored
-            : Math.max(stored + counter.pending, counter.greatest(transaction));
+            ? expected
+            : Math.max(expected + counter.pending, counter.greatest(transaction));
     if (last < 0 || last >= (1L << KEY_BITS) - count) {
       return 0;
     }
@@ -167,6 +171,26 @@ public final class RowidAllocator {
     Counter counter = counters.get(table);
     if (counter != null) {
       counter.pending = Math.max(0, counter.pending - count);
+    }
+  }
+
+  /**
+   * Allocates the key that {@code nextval()} takes from a table's counter. Returns the least value
+   * that it may have, or 0. Call {@link #settleNumber} with that floor afterwards.
+   */
+  public synchronized long drawNumber(String table) {
+    long floor = draw(table, 1);
+    if (floor == 0) {
+      advancing.merge(table, 1, Integer::sum);
+    }
+    return floor;
+  }
+
+  public synchronized void settleNumber(String table, long floor) {
+    if (floor == 0) {
+      advancing.computeIfPresent(table, (name, count) -> count == 1 ? null : count - 1);
+    } else {
+      settle(table, 1);
     }
   }
 

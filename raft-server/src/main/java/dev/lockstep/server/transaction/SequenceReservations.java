@@ -2,11 +2,15 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.CurrentValues;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +60,9 @@ public final class SequenceReservations {
 
   private Map<String, Long> lacking = Map.of();
 
+  /** The last number of each sequence that the transaction got outside its steps, oldest first. */
+  private final Map<String, NumberRange> reminders = new LinkedHashMap<>(0);
+
   /**
    * Whether a request that runs out of reserved sequence values is rolled back, so that the caller
    * can reserve more and retry.
@@ -104,6 +111,30 @@ public final class SequenceReservations {
       }
     }
     return false;
+  }
+
+  /**
+   * Whether the transaction must take a table's next key itself, because it may have advanced the
+   * table's counter in a way that a separate log entry would not see.
+   */
+  public boolean takesKeyAsRow(String table, Tables tables) throws SQLException {
+    Stock stock = stockOf(table);
+    for (; stock.stepsSeen < steps.count(); stock.stepsSeen++) {
+      if (steps.list().get(stock.stepsSeen).ranges.appendedTables().contains(table)) {
+        return true;
+      }
+    }
+    return takesAsRow(CounterUpdate.TABLE, tables);
+  }
+
+  /** Remembers for {@code currval()} a number that the transaction has got outside its steps. */
+  public void noteAnswered(String sequence, long number) {
+    reminders.remove(sequence);
+    reminders.put(sequence, CurrentValues.reminder(sequence, number, steps.nextStatement()));
+  }
+
+  public Collection<NumberRange> reminders() {
+    return reminders.values();
   }
 
   private Stock stockOf(String sequence) {

@@ -26,8 +26,10 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.StatementCost;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.statement.Analysis;
 import java.sql.SQLException;
@@ -60,7 +62,11 @@ public final class SequenceAllocator {
   private final ServedDatabase database;
   private final SequenceCache stock;
 
-  SequenceAllocator(ServedDatabase database, SequenceCache stock) {
+  /** Held from drawing keys to proposing their write, so that the log has the keys in order. */
+  private final Object drawing;
+
+  SequenceAllocator(ServedDatabase database, SequenceCache stock, Object drawing) {
+    this.drawing = drawing;
     this.database = database;
     this.stock = stock;
   }
@@ -103,6 +109,51 @@ public final class SequenceAllocator {
       return outcome.ranges().isEmpty() ? null : outcome.ranges().get(0);
     }
     throw new RefusedException(outcome.failure());
+  }
+
+  /** Takes the next number of a table's counter, and waits until that is applied. */
+  public long drawKey(Request request, SequenceUpdate.Query query) throws RefusedException {
+    database.requireLeader();
+    CompletableFuture<Outcome> drawn = new CompletableFuture<>();
+    takeKey(
+        query,
+        key -> drawn.complete(new Outcome(List.of(key), null)),
+        failure -> drawn.complete(new Outcome(List.of(), failure)));
+    Outcome outcome = request.await(drawn);
+    RefusedException.throwIfAny(outcome.failure());
+    return outcome.ranges().get(0).first();
+  }
+
+  /**
+   * Takes the next number of a table's counter, above the keys that open transactions have drawn.
+   */
+  void takeKey(SequenceUpdate.Query query, Consumer<NumberRange> taken, Consumer<Failure> failed) {
+    RowidAllocator keys = database.transactions().keys();
+    String table = query.sequence();
+    synchronized (drawing) {
+      long floor = keys.drawNumber(table);
+      var unused =
+          write(
+              database.log().status().term(),
+              ANY_TRIGGERS,
+              List.of(update(CounterUpdate.ofRange(query.counter()), floor)),
+              result -> {
+                keys.settleNumber(table, floor);
+                rangesOf(List.of(Map.entry(table, 1L)), result).stream()
+                    .findFirst()
+                    .ifPresentOrElse(
+                        taken,
+                        () ->
+                            failed.accept(
+                                result instanceof CommandResult.Failed error
+                                    ? Failures.failure(error)
+                                    : SCHEMA_CHANGED));
+              },
+              failure -> {
+                keys.settleNumber(table, floor);
+                failed.accept(failureOf(failure));
+              });
+    }
   }
 
   private Failure failureOf(LogFailure failure) {

@@ -88,7 +88,7 @@ public final class Writes implements AutoCloseable {
     this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
     this.faultyLeader = new FaultyLeader(database.membership(), database.log(), replica);
     this.stock = new SequenceCache(term -> leads(database.log().status(), term), System::nanoTime);
-    this.draws = new SequenceAllocator(database, stock);
+    this.draws = new SequenceAllocator(database, stock, drawing);
     database.transactions().useHolds(new SequenceCachingBarrier(database, holds, stock, draws));
     replica.addListener(lockWaits);
   }
@@ -135,6 +135,16 @@ public final class Writes implements AutoCloseable {
     if (query == null) {
       Plan agreed = plan.forFormat(database.replica().format());
       write(request, execute, agreed, traits, foreignKeys, mayBlock);
+      return;
+    }
+    if (query.counter() != null) {
+      database.requireLeader();
+      check(plan, traits);
+      request.park(why -> outcomes.notDone(request, why));
+      draws.takeKey(
+          query,
+          key -> request.answer(draws.answer(query, key.first())),
+          failure -> outcomes.refuse(request, failure));
       return;
     }
     request.park(why -> outcomes.notDone(request, why));

@@ -4,6 +4,7 @@ import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.VirtualTables;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Privilege;
@@ -182,6 +183,11 @@ final class AccessSchema implements AutoCloseable {
   }
 
   private RequiredRights ofProgram(StatementShape shape) throws SQLException {
+    SequenceUpdate.Query number = SequenceUpdate.queryOf(shape.sql());
+    if (number != null && number.counter() != null) {
+      // Whoever may insert can advance the table's counter anyway.
+      return new RequiredRights(Map.of(number.sequence(), Privilege.INSERT.bit()), 0);
+    }
     Program program;
     try {
       program = Program.explain(copy.connection(), shape.sql());

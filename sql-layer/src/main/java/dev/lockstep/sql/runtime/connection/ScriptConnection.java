@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -92,4 +93,7 @@ public interface ScriptConnection {
 
   /** Makes {@link #checkTransaction} ignore the rollbacks so far, of which the caller knows. */
   default void forgetRollbacks() {}
+
+  /** Sets what {@code currval()} knows, and returns what it knew. */
+  TakenNumbers swapTakenNumbers(TakenNumbers taken);
 }

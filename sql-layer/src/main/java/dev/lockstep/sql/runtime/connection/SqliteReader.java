@@ -5,6 +5,7 @@ import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
+import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.system.SystemContent;
 import dev.lockstep.sql.system.SystemSchema;
 import dev.lockstep.sql.system.SystemTable;
@@ -304,6 +305,13 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   @Override
   public void setSession(long lastInsertRowid, long changes, long totalChanges) {
     context.setSession(lastInsertRowid, changes, totalChanges);
+  }
+
+  @Override
+  public TakenNumbers swapTakenNumbers(TakenNumbers taken) {
+    TakenNumbers known = context.taken();
+    context.setTaken(taken);
+    return known;
   }
 
   /** Overrides the clock and random seed of the most recently prepared statement. */

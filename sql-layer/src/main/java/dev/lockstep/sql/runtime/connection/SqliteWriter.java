@@ -2,6 +2,7 @@ package dev.lockstep.sql.runtime.connection;
 
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
 import dev.lockstep.sql.runtime.function.FunctionFamilies;
@@ -11,6 +12,7 @@ import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.function.StatementContext;
+import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
@@ -358,6 +360,13 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     context.setSession(lastInsertRowid, changes, totalChanges - totalChanges());
   }
 
+  @Override
+  public TakenNumbers swapTakenNumbers(TakenNumbers taken) {
+    TakenNumbers known = context.taken();
+    context.setTaken(taken);
+    return known;
+  }
+
   /**
    * Registers the SQL function {@code nextval()}. Idempotent.
    *
@@ -391,6 +400,7 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     offerValueFunctions();
     if (!offersFamilies) {
       FunctionFamilies.register(connection);
+      CurrentValueFunctions.register(connection, context);
       offersFamilies = true;
     }
   }

@@ -31,12 +31,14 @@ public final class FunctionFamilies {
           TextFamily.FUNCTIONS);
 
   public static final Set<String> NAMES =
-      ALL.stream()
-          .flatMap(
-              family ->
-                  Stream.concat(
-                      family.scalars().stream().map(FunctionFamily.Scalar::name),
-                      family.aggregates().stream().map(FunctionFamily.Aggregate::name)))
+      Stream.concat(
+              Stream.of(CurrentValueFunctions.GET, CurrentValueFunctions.SET),
+              ALL.stream()
+                  .flatMap(
+                      family ->
+                          Stream.concat(
+                              family.scalars().stream().map(FunctionFamily.Scalar::name),
+                              family.aggregates().stream().map(FunctionFamily.Aggregate::name))))
           .collect(Collectors.toUnmodifiableSet());
 
   private FunctionFamilies() {}

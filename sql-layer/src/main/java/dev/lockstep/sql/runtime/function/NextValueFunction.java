@@ -168,6 +168,7 @@ public final class NextValueFunction extends JavaFunction {
       if (next == null) {
         error(sequence + " is not a sequence");
       } else {
+        context.noteTaken(SqlNames.lower(sequence), next);
         result(next);
       }
     } catch (SQLException e) {

@@ -71,6 +71,7 @@ public final class ReplacedFunctions implements AutoCloseable {
         NextValueFunction.register(connection, context, false);
         ValueFunctions.register(connection, context);
         FunctionFamilies.register(connection);
+        CurrentValueFunctions.register(connection, context);
       }
       return functions;
     } catch (SQLException | RuntimeException | Error failure) {

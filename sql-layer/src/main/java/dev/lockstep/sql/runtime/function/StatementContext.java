@@ -49,6 +49,9 @@ public final class StatementContext {
   private NamedLocks locks = NamedLocks.NONE;
   private SQLException fault;
   private ReservedNumbers numbers = ReservedNumbers.NONE;
+
+  private TakenNumbers taken = TakenNumbers.NONE;
+  private int statementNumber;
   private LongToIntFunction zone;
   private int valueBytesMax = VALUE_BYTES_MAX;
   private BooleanSupplier stopping = () -> false;
@@ -76,6 +79,7 @@ public final class StatementContext {
       isoNow = null;
     }
     this.seed = seed;
+    this.statementNumber = statementNumber;
     random.start(key, clockMillis, seed, statementNumber);
   }
 
@@ -129,6 +133,18 @@ public final class StatementContext {
 
   ReservedNumbers numbers() {
     return numbers;
+  }
+
+  public TakenNumbers taken() {
+    return taken;
+  }
+
+  public void setTaken(TakenNumbers newTaken) {
+    taken = newTaken;
+  }
+
+  void noteTaken(String sequence, long number) {
+    taken = taken.with(statementNumber, sequence, number);
   }
 
   /**

@@ -29,14 +29,20 @@ public final class CounterUpdate {
             .formatted(TABLE, Words.string(table), last);
   }
 
-  /** Returns a statement that takes the next number, or {@code floor} if that is greater. */
-  public static String ofOne(String table, long floor) {
-    return set(table, "max(%s, %s + 1)".formatted(floor, last(table))) + " RETURNING seq";
+  /** Returns a statement that takes the next number, at least {@code ?1}, and returns it and 1. */
+  public static String ofRange(String table) {
+    return set(table, "max(?1, " + next(table) + ")") + " RETURNING seq, 1";
+  }
+
+  /** The greatest integer is no valid key, and would make SQLite report a full disk. */
+  private static String next(String table) {
+    return "iif(%1$s < %2$s, %1$s + 1, lockstep_error('%3$s'))"
+        .formatted(last(table), Long.MAX_VALUE - 1, SequenceUpdate.AT_ITS_END);
   }
 
   /** Returns the statement that replaces a query for the next number. */
   public static String ofQuery(String table, String label) {
-    return ofOne(table, 0) + " AS " + Words.name(label);
+    return set(table, next(table)) + " RETURNING seq AS " + Words.name(label);
   }
 
   /** Parses a statement built by {@link #ofQuery}; returns null for any other statement. */

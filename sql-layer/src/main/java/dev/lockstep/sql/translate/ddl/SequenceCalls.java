@@ -6,6 +6,7 @@ import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.syntax.Definition;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -210,7 +212,35 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
   }
 
   private String currentValue(Expression call) throws StatementException, SQLException {
-    throw Refusal.unsupported(call.name() + "() is not supported; use RETURNING");
+    if (statement.tree() instanceof Definition) {
+      throw Refusal.unsupported(
+              call.name() + "() is not supported in a definition; use the numbered column")
+          .at(call.span());
+    }
+    int arguments = call.isCallOf("currval") ? 1 : 0;
+    requireArguments(call, arguments, arguments);
+    List<Sequence> sequences =
+        arguments == 0 ? catalog.sequences().all() : Stream.ofNullable(argumentOf(call)).toList();
+    String keys = sequences.stream().map(SequenceCalls::keyOf).collect(Collectors.joining("\n"));
+    // After its transaction, the session's last key is still known while it is the table's last.
+    String lastKey =
+        arguments == 1 && sequences.stream().anyMatch(Sequence::isCounter)
+            ? "(SELECT max(seq) FROM %s WHERE name = %s AND seq = last_insert_rowid() AND seq > 0)"
+                .formatted(CounterUpdate.TABLE, Words.string(sequences.get(0).table()))
+            : "NULL";
+    String unknown =
+        TableDefinition.error(
+            Refusal.UNSUPPORTED,
+            call.name()
+                + "() knows only the numbers that its own transaction has taken; turn autocommit"
+                + " off, or use RETURNING");
+    return "CAST(coalesce(%s(%s, last_insert_rowid()), %s, %s) AS BIGINT)"
+        .formatted(CurrentValueFunctions.GET, Words.string(keys), lastKey, unknown);
+  }
+
+  /** Returns the name under which a transaction remembers its number of a sequence. */
+  private static String keyOf(Sequence sequence) {
+    return SqlNames.lower(sequence.isCounter() ? sequence.table() : sequence.name());
   }
 
   /** Turns the query into a write, whose common table computes the arguments once. */
@@ -237,8 +267,11 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
                     .formatted(CounterUpdate.last(sequence.table())))
             : "UPDATE %s SET next_val = coalesce((SELECT number + CAST(called AS INT) * increment_by FROM lockstep_given), next_val)"
                 .formatted(Words.name(sequence.name()));
+    String result =
+        "CAST(%s(%s, number, called) AS BIGINT)"
+            .formatted(CurrentValueFunctions.SET, Words.string(keyOf(sequence)));
     return "%s%s WHERE EXISTS (SELECT 1 FROM lockstep_given) RETURNING (SELECT %s FROM lockstep_given) AS %s"
-        .formatted(with, write, "number", label);
+        .formatted(with, write, result, label);
   }
 
   private String serialSequence(Expression call) throws StatementException, SQLException {
