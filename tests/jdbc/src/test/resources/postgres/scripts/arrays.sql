@@ -93,3 +93,7 @@ SELECT e FROM diary, unnest(fs) e ORDER BY e
 SELECT to_jsonb(ARRAY[true]), to_jsonb(fs), jsonb_build_object('a', ARRAY[1.5]) FROM diary
 ALTER TYPE feeling ADD VALUE 'mad'
 UPDATE diary SET fs = fs || ARRAY['mad']::feeling[] RETURNING fs
+ALTER TYPE feeling RENAME VALUE 'sad' TO 'very sad'
+SELECT fs, f = ANY(fs), fs @> '{mad}', ARRAY[f], array_remove(fs, 'glad') FROM diary
+fails 22P02: INSERT INTO diary (fs) VALUES (ARRAY['sad']::feeling[])
+SELECT array_agg(DISTINCT e) FROM diary, unnest(fs) e

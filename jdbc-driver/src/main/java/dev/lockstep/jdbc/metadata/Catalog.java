@@ -58,9 +58,14 @@ final class Catalog {
 
   /** A table or view; {@code type} is SQLite's: table, view, virtual, shadow. */
   record Table(String name, String type) {
-    /** Returns whether this is an internal table of SQLite or a virtual table's shadow table. */
+    /**
+     * Returns whether this is an internal table of SQLite, a virtual table's shadow table, or the
+     * view that stores an enum or domain.
+     */
     boolean isSystem() {
-      return type.equals("shadow") || name.regionMatches(true, 0, "sqlite_", 0, 7);
+      return type.equals("shadow")
+          || name.regionMatches(true, 0, "sqlite_", 0, 7)
+          || (isView() && name.startsWith("lockstep_type_"));
     }
 
     boolean isView() {

@@ -70,8 +70,7 @@ record ArrayOperation(ArrayRules rules, Expression node, String name, List<Opera
       operands.forEach(each -> text.add(ArrayText.quote(constantOf(each))));
       String literal = Coercion.literal(text.toString());
       return array(
-          ArrayRules.converted(literal, ColumnType.of(common.type()), Use.ASSIGN, null),
-          common.type());
+          rules.converted(literal, ColumnType.of(common.type()), Use.ASSIGN, null), common.type());
     }
     StringJoiner call = new StringJoiner(", ", "lockstep_array(", ")");
     for (Operand element : operands) {

@@ -83,8 +83,9 @@ final class ArrayRules extends TypeRules {
     return operand.with(fits ? sql : converted(sql, target, use, column), OperandType.of(target));
   }
 
-  static String converted(String sql, ColumnType target, Use use, String column)
-      throws StatementException {
+  /** Converts a literal now, and any other SQL when it runs. */
+  String converted(String sql, ColumnType type, Use use, String column) throws StatementException {
+    ColumnType target = catalog().types().withLabels(type);
     String literal = stringIn(sql);
     try {
       return literal == null

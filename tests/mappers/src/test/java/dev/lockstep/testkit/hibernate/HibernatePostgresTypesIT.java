@@ -136,7 +136,8 @@ class HibernatePostgresTypesIT {
               "array_get(texts, 3) = 'NULL'",
               "array_position(texts, '') = 4",
               "array_intersects(texts, array('', 'x'))",
-              "array_to_string(array_append(array_slice(texts, 3, 3), 'x'), '-') = 'NULL-x'")) {
+              "array_to_string(array_slice(texts, 3, 4), '-') = 'NULL-'",
+              "array_length(array_append(texts, 'x')) = 5")) {
         assertFinds(sessions, "from sample where " + condition, new Sample());
       }
     }
