@@ -15,6 +15,8 @@ refused 0AL01: SELECT set_config('app.tenant', '7', true)
 refused 0AL01: SET ROLE reader
 warns: CREATE SCHEMA IF NOT EXISTS public
 warns: CREATE EXTENSION IF NOT EXISTS plpgsql WITH SCHEMA pg_catalog
+warns: DROP SCHEMA IF EXISTS old CASCADE
+warns: GRANT USAGE ON SCHEMA public TO PUBLIC
 warns: DROP EXTENSION IF EXISTS "uuid-ossp"
 warns: COMMENT ON SCHEMA public IS 'all there is'
 refused 0AL01: CREATE EXTENSION postgis
@@ -38,6 +40,10 @@ warns: CREATE TABLE copied WITH (fillfactor = 50) AS SELECT tablespace x FROM t
 SELECT count(x) FROM copied
 SET lock_timeout = 0; INSERT INTO copied VALUES ('z'); RESET lock_timeout
 SELECT count(x) FROM copied
+warns: CREATE TABLE keyed (a INT, b INT, PRIMARY KEY (a) NOT DEFERRABLE, CHECK (a > 0) NOT VALID,
+  UNIQUE (b) DEFERRABLE INITIALLY DEFERRED)
+fails 23505: INSERT INTO keyed VALUES (1, 1), (2, 1)
+fails 23514: INSERT INTO keyed VALUES (0, 1)
 
 -- Indexes.
 warns: CREATE INDEX by_doc ON t USING gin (doc jsonb_path_ops) WITH (fastupdate = off)

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 
 /** Collects the outcomes of statements, and prints them with places that editors can open. */
 final class CheckReport {
-  private static final int EXCERPT_CHARS_MAX = 96;
+  private static final int EXCERPT_CHARS_MAX = 72;
 
   /** The place that a node adds to a message, relative to the statement. */
   private static final Pattern PLACE = Pattern.compile(", line (\\d+), column \\d+, offset \\d+");
 
   private final FollowUps followUps = new FollowUps();
-  private final List<String> refusals = new ArrayList<>();
 
   // The places of each message.
+  private final Map<String, List<String>> refusals = new LinkedHashMap<>();
   private final Map<String, List<String>> consequences = new LinkedHashMap<>();
   private final Map<String, List<String>> warnings = new LinkedHashMap<>();
 
@@ -47,9 +47,7 @@ final class CheckReport {
     if (followUps.isLikely(error)) {
       add(consequences, message.replaceFirst("(?s) \\((at |did you mean).*", ""), place);
     } else {
-      refusals.add(
-          "%s: %s [%s]%n    %s"
-              .formatted(place, message, error.getSQLState(), excerpt(step.sql(), linesBefore)));
+add(refusals, message + " [" + error.getSQLState() + "]", place + ": " + excerpt(step.sql(), linesBefore));
     }
     followUps.noteFailure(step.sql());
   }
@@ -68,18 +66,21 @@ final class CheckReport {
   }
 
   void printFindings(PrintWriter out) {
-    print(out, "Refused:", refusals);
+    refusals.forEach((message, places) -> print(out, "Refused: " + message, places));
     print(out, "Likely follow-ups of these refusals:", grouped(consequences));
     print(out, "Warnings:", grouped(warnings));
   }
 
   String summary(int files) {
     String all = count(statements, "statement") + " in " + count(files, "file");
-    int following = consequences.values().stream().mapToInt(List::size).sum();
     return hasFailures()
         ? "%s: %s refused, %s."
-            .formatted(all, refusals.size(), count(following, "likely follow-up"))
+            .formatted(all, total(refusals), count(total(consequences), "likely follow-up"))
         : all + ": none refused.";
+  }
+
+  private static int total(Map<String, List<String>> places) {
+    return places.values().stream().mapToInt(List::size).sum();
   }
 
   private static List<String> grouped(Map<String, List<String>> places) {
@@ -97,7 +98,7 @@ final class CheckReport {
   private static void print(PrintWriter out, String heading, List<String> lines) {
     if (!lines.isEmpty()) {
       out.println(heading);
-      lines.forEach(out::println);
+      lines.forEach(line -> out.println("  " + line));
       out.println();
     }
   }

@@ -21,7 +21,7 @@ final class IndexHints {
     Outline table =
         index.find(
             "^CREATE (?:UNIQUE )?INDEX (?:\\S+ ){0,5}?ON (?:ONLY )?(\\S+) (?:USING \\S+ )?<>");
-    if (table == null) {
+    if (table == null || index.find("(<>)").names().isEmpty()) {
       return;
     }
     statement.remove(index.find("INDEX (CONCURRENTLY)"), CONCURRENTLY);

@@ -47,6 +47,12 @@ final class ObjectHints {
       if (HintedStatement.isThisSchema(all.find("SCHEMA (?:IF NOT EXISTS )?(\\S+)").value())) {
         statement.skip("the schema public exists already");
       }
+    } else if (all.is("DROP SCHEMA IF EXISTS \\S+( CASCADE| RESTRICT)?")) {
+      if (!HintedStatement.isThisSchema(all.find("EXISTS (\\S+)").value())) {
+        statement.skip("nothing is dropped: the only schema is public");
+      }
+    } else if (all.is("GRANT USAGE ON SCHEMA PUBLIC TO .+")) {
+      statement.skip("USAGE is not granted: every user has it for the schema public");
     } else if (all.is("ALTER (SCHEMA|DATABASE|TYPE|DOMAIN) \\S+ OWNER TO \\S+")) {
       statement.skip(TableHints.OWNER);
     } else if (all.has("^(CREATE|ALTER|DROP) STATISTICS \\S+")) {

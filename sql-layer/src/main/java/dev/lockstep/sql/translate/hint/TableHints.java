@@ -19,6 +19,7 @@ final class TableHints {
   private static final String ALTER =
       "^ALTER (?:TABLE|INDEX|VIEW|SEQUENCE) (?:IF EXISTS )?+(?:ONLY (?!ADD |DROP |ALTER |RENAME"
           + " ))?+";
+  private static final String AFTER_KEY = "(?:PRIMARY KEY|UNIQUE) <> (?!.*REFERENCES)(?:.* )?";
   private static final String COLUMN = "ALTER (COLUMN )?\\S+ ";
 
   /** The warning for each action of ALTER. */
@@ -49,7 +50,11 @@ final class TableHints {
                 + " .*)?$");
     if (body != null) {
       if (body.has("^<>")) {
-        body.find("^(<>)").elements().forEach(element -> removeFromElement(statement, element));
+        for (Outline element : body.find("^(<>)").elements()) {
+          removeFromElement(statement, element);
+          // A new table has no rows that could escape the constraint.
+          statement.remove(element.find("<> (?:.* )?(NOT VALID)$"));
+        }
       }
       statement.remove(body.find("(WITHOUT OIDS)"));
       statement.remove(body.find("(USING HEAP)"));
@@ -73,6 +78,8 @@ final class TableHints {
       IndexHints.removeFromUniqueKey(statement, element);
       statement.remove(element.find("(?:<>|KEY|UNIQUE) (WITH <>)"), STORAGE);
       statement.remove(element.find("(USING INDEX TABLESPACE \\S+)"), TABLESPACE);
+      statement.remove(element.find(AFTER_KEY + "(NOT DEFERRABLE(?: INITIALLY IMMEDIATE)?)$"));
+      statement.remove(element.find(AFTER_KEY + "(?<!NOT )(DEFERRABLE(?: INITIALLY \\w+)?)$"), "DEFERRABLE is ignored: a unique key is checked at once, for each row");
     }
   }
 

@@ -1,0 +1,79 @@
+/**
+ * Respells tokens that PostgreSQL accepts where SQLite's grammar cannot: names such as {@code
+ * transaction}, and strings that continue on the next line. Only the token at a syntax error
+ * changes, so no valid statement gets another meaning.
+ */
+public final class Respelling {
+  /** Limits the work, as the text is parsed again after each change. */
+  private static final int PARSED_CHARS_MAX = 8 << 20;
+
+  /** The words that SQLite reserves, and that are common names in PostgreSQL. */
+  private static final Set<String> NAMES = Keywords.setOf("TRANSACTION INDEX VALUES COMMIT UPDATE DELETE");
+
+  /** The words after which a name is due. After others, it could pass for an alias or a type. */
+  private static final Set<String> BEFORE_NAMES =
+      Keywords.setOf(
+          "ADD ALTER AND AS BETWEEN BY CASE COLUMN DISTINCT DROP ELSE EXISTS FROM HAVING INTO JOIN NOT"
+              + " ON ONLY OR REFERENCES RENAME RETURNING SELECT SET TABLE THEN TO TRUNCATE UPDATE"
+              + " USING VIEW WHEN WHERE");
+
+  private Respelling() {}
+
+  /** Returns a statement that the parser accepts, or else the text unchanged. */
+  public static String of(String sql) {
+    String text = sql;
+    for (int parsed = 0; text != null && parsed < PARSED_CHARS_MAX; parsed += sql.length()) {
+      try {
+        ParsedStatement.of(text, Dialect.EXTENDED);
+        return text;
+      } catch (StatementException e) {
+        text = respelledAt(e.place().start(), new Words(text, ClientTokens.of(text)));
+      }
+    }
+    return sql;
+  }
+
+  /** Returns null if the error has another cause. */
+  private static String respelledAt(int offset, Words words) {
+    int at = new Span(offset, offset).firstToken(words.tokens());
+    // The parser may take the word for a keyword, and fail at the next token or the one before.
+    for (int index : new int[] {at, at - 1, at + 1}) {
+      if (isName(words, index)) {
+        return words.replace(new Words.Range(index, index + 1), Words.name(words.unquoted(index)));
+      }
+    }
+    if (isContinuation(words, at)) {
+      return words.replace(new Words.Range(at - 1, at + 1), Words.string(words.unquoted(at - 1) + words.unquoted(at)));
+    }
+    return null;
+  }
+
+  private static boolean isName(Words words, int index) {
+    if (index < 2 && !words.isOneOf(0, "SELECT", "UPDATE", "TRUNCATE")) {
+      return false;
+    } else if (index < 1 || index >= words.size() || !NAMES.contains(word(words, index))) {
+      return false;
+    }
+    if (words.are(index, "VALUES") && words.isSymbol(index + 1, '(')) {
+      return false;
+    }
+    return words.is(index - 1, SqlToken.Type.SYMBOL) ? !words.isSymbol(index - 1, ')') : BEFORE_NAMES.contains(word(words, index - 1));
+  }
+
+  /** In a result column, the second string is an alias, so a third one must stay an error. */
+  private static boolean isContinuation(Words words, int index) {
+    return index >= 2
+        && isString(words, index)
+        && isString(words, index - 1)
+        && !isString(words, index - 2)
+        && words.sql().substring(words.tokens().get(index - 1).end(), words.tokens().get(index).start()).contains("\n");
+  }
+
+  private static boolean isString(Words words, int index) {
+    return index < words.size() && word(words, index).matches("(?s)'.*'");
+  }
+
+  private static String word(Words words, int index) {
+    return SqlNames.upper(words.text(index, index + 1));
+  }
+}

@@ -1,0 +1,26 @@
+-- SQLite reserves these names.
+CREATE TABLE IF NOT EXISTS transaction (id SERIAL PRIMARY KEY, index INT NOT NULL CHECK (index > 0),
+  values TEXT, update BOOLEAN, delete BOOLEAN, UNIQUE (values, index))
+CREATE TABLE entry (transaction INT REFERENCES transaction(id) ON DELETE CASCADE)
+CREATE INDEX by_index ON transaction (index DESC NULLS LAST)
+ALTER TABLE ONLY public.transaction ADD COLUMN commit TEXT
+ALTER TABLE entry ADD FOREIGN KEY (transaction) REFERENCES transaction
+INSERT INTO transaction (values, index) VALUES ('a', 1), ('b', 2)
+UPDATE transaction SET index = index + 10, commit = 'c' WHERE transaction.index = 2
+SELECT t.index, t.values, commit FROM transaction t ORDER BY index
+CREATE VIEW last AS SELECT max(index) AS index FROM transaction
+ALTER TABLE transaction RENAME index TO place
+SELECT index FROM last
+DELETE FROM transaction WHERE place = 1
+fails 42601: CREATE TABLE typo (n INT INDEX)
+fails 42601: INSERT INTO entry VALUES
+
+-- A string may continue on the next line.
+COMMENT ON TABLE transaction IS 'one, '
+  'two, '
+  'three'
+COMMENT ON COLUMN entry.transaction IS E'one\ntwo'
+INSERT INTO transaction (place, commit) VALUES (5, 'it''s '
+  'long')
+SELECT commit FROM transaction WHERE place = 5
+fails 42601: COMMENT ON TABLE entry IS 'one' 'two'
