@@ -31,7 +31,8 @@ final class LocalQuery {
    * Names that force a query to run on a node, because they may mean something else in the replica.
    * For example, a copied row may have a different rowid.
    */
-  private static final Set<String> REMOTE_NAMES = Set.of("rowid", "_rowid_", "oid", "dual");
+  private static final Set<String> REMOTE_NAMES =
+      Set.of("rowid", "_rowid_", "oid", "dual", "information_schema");
 
   /**
    * Functions that force a query to run on a node, because they return the current time or random

@@ -24,3 +24,5 @@ INSERT INTO transaction (place, commit) VALUES (5, 'it''s '
   'long')
 SELECT commit FROM transaction WHERE place = 5
 fails 42601: COMMENT ON TABLE entry IS 'one' 'two'
+ALTER TABLE entry ADD n INT, ALTER transaction SET NOT NULL
+DROP TABLE entry, transaction CASCADE

@@ -47,7 +47,10 @@ final class CheckReport {
     if (followUps.isLikely(error)) {
       add(consequences, message.replaceFirst("(?s) \\((at |did you mean).*", ""), place);
     } else {
-add(refusals, message + " [" + error.getSQLState() + "]", place + ": " + excerpt(step.sql(), linesBefore));
+      add(
+          refusals,
+          message + " [" + error.getSQLState() + "]",
+          place + ": " + excerpt(step.sql(), linesBefore));
     }
     followUps.noteFailure(step.sql());
   }

@@ -35,10 +35,14 @@ final class CheckCommandIT {
     assertThat(check()).isEqualTo(1);
     assertThat(output.toString())
         .containsSubsequence(
-            "Refused: stored routines are not supported; write", "V1__shop.sql:3: CREATE FUNCTION stamp()",
-            "trigger functions", "V1__shop.sql:4:",
-            "materialized views", "V1__shop.sql:5:",
-            "no such column: prize", "V2__use.sql:3: prize FROM item",
+            "Refused: stored routines are not supported; write",
+            "V1__shop.sql:3: CREATE FUNCTION stamp()",
+            "trigger functions",
+            "V1__shop.sql:4:",
+            "materialized views",
+            "V1__shop.sql:5:",
+            "no such column: prize",
+            "V2__use.sql:3: prize FROM item",
             "Likely follow-ups",
             "V2__use.sql:1: no such table: totals",
             "V1__shop.sql:2: TABLESPACE is ignored",

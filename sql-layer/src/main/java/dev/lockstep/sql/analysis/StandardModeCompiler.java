@@ -15,6 +15,7 @@ import dev.lockstep.sql.translate.ddl.SequenceCalls;
 import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.LocalTimeWord;
 import dev.lockstep.sql.translate.expand.StatementForms;
+import dev.lockstep.sql.translate.information.InformationSchema;
 import dev.lockstep.sql.translate.query.QueryTranslation;
 import dev.lockstep.sql.translate.type.DeclaredTypes;
 import dev.lockstep.sql.translate.type.UserTypeExpander;
@@ -78,6 +79,7 @@ final class StandardModeCompiler {
       throws StatementException, SQLException {
     ParsedStatement statement = written;
     try {
+      statement = next(statement, InformationSchema.expand(statement, compiler.connection()));
       statement =
           next(statement, UserTypeExpander.expand(statement, compiler.mode().catalog().types()));
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));

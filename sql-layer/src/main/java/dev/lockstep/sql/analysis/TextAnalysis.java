@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.Respelling;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementSplitter;
@@ -145,8 +146,10 @@ public final class TextAnalysis implements AutoCloseable {
   /** Removes the spellings that no later stage needs to know, such as dollar quotes. */
   private String normalized(String piece) throws StatementException, SQLException {
     if (schema.isStandard()) {
-      return SelectInto.asDefinition(
-          DefaultSchema.withoutPrefixes(ClientTokens.withStandardQuotes(piece)));
+      String plain = DefaultSchema.withoutPrefixes(ClientTokens.withStandardQuotes(piece));
+      return DEFINITION.matcher(plain).lookingAt()
+          ? Respelling.ofDefinition(plain)
+          : SelectInto.asDefinition(plain);
     } else if (piece.indexOf(';') >= 0 && StatementSplitter.splitAsSqlite(piece).size() > 1) {
       // SQLite would ignore all that follows the semicolon.
       throw Refusal.of(
@@ -166,9 +169,27 @@ public final class TextAnalysis implements AutoCloseable {
             : new Hints(piece, List.of());
     String remainder = hints.remainder();
     try {
-      return hints.addedTo(remainder.isEmpty() ? List.of() : nextPiece(remainder, isLast));
+      return hints.addedTo(remainder.isEmpty() ? List.of() : nextOrRespelled(remainder, isLast));
     } catch (StatementException e) {
       throw MissingFeatures.explain(remainder, e).tracedBack(remainder, piece);
+    }
+  }
+
+  private List<AnalyzedStatement> nextOrRespelled(String piece, boolean isLast)
+      throws StatementException, SQLException {
+    try {
+      return nextPiece(piece, isLast);
+    } catch (StatementException failure) {
+      String respelled =
+          failure.error().sqlState().equals(Refusal.SYNTAX) ? Respelling.of(piece) : piece;
+      if (respelled.equals(piece)) {
+        throw failure;
+      }
+      try {
+        return nextPiece(respelled, isLast);
+      } catch (StatementException e) {
+        throw e.tracedBack(respelled, piece);
+      }
     }
   }
 

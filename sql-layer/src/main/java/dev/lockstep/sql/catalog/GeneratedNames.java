@@ -70,7 +70,7 @@ public final class GeneratedNames {
   }
 
   /** Returns a name as PostgreSQL stores it. */
-  static String clipped(String name) {
+  public static String clipped(String name) {
     return clipped(name, BYTES_MAX);
   }
 

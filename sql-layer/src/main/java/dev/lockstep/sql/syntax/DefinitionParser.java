@@ -218,6 +218,9 @@ final class DefinitionParser {
       member = tokens.anyName();
     }
     tokens.expect("IS");
+    if (tokens.type(1) == SqlToken.Type.STRING && tokens.accept("E")) {
+      return new Definition.Comment(kind, object, member, EscapedStrings.cStyle(tokens.next()));
+    }
     tokens.require(tokens.at("NULL") || tokens.type() == SqlToken.Type.STRING);
     return new Definition.Comment(
         kind, object, member, tokens.accept("NULL") ? null : tokens.next());

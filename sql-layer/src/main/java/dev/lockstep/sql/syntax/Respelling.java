@@ -1,6 +1,16 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.ClientTokens;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.Words;
+import java.util.Set;
+
 /**
  * Respells tokens that PostgreSQL accepts where SQLite's grammar cannot: names such as {@code
- * transaction}, and strings that continue on the next line. Only the token at a syntax error
+ * transaction}, and strings that continue on the next line. Only a token that causes a syntax error
  * changes, so no valid statement gets another meaning.
  */
 public final class Respelling {
@@ -8,16 +18,30 @@ public final class Respelling {
   private static final int PARSED_CHARS_MAX = 8 << 20;
 
   /** The words that SQLite reserves, and that are common names in PostgreSQL. */
-  private static final Set<String> NAMES = Keywords.setOf("TRANSACTION INDEX VALUES COMMIT UPDATE DELETE");
+  private static final Set<String> NAMES =
+      Keywords.setOf("TRANSACTION INDEX VALUES COMMIT UPDATE DELETE");
 
   /** The words after which a name is due. After others, it could pass for an alias or a type. */
   private static final Set<String> BEFORE_NAMES =
       Keywords.setOf(
-          "ADD ALTER AND AS BETWEEN BY CASE COLUMN DISTINCT DROP ELSE EXISTS FROM HAVING INTO JOIN NOT"
-              + " ON ONLY OR REFERENCES RENAME RETURNING SELECT SET TABLE THEN TO TRUNCATE UPDATE"
-              + " USING VIEW WHEN WHERE");
+          "ADD ALTER AND AS BETWEEN BY CASE COLUMN DISTINCT DROP ELSE EXISTS FROM HAVING INTO JOIN"
+              + " NOT ON ONLY OR REFERENCES RENAME RETURNING SELECT SET TABLE THEN TO TRUNCATE"
+              + " UPDATE USING VIEW WHEN WHERE");
 
   private Respelling() {}
+
+  /** Quotes the names in a definition that the parser would accept, but SQLite would not. */
+  public static String ofDefinition(String sql) {
+    Words words = new Words(sql, ClientTokens.of(sql));
+    return words.replaceEach(
+        i ->
+            isName(words, i)
+                    && (words.are(0, "DROP")
+                        || words.isOneOf(
+                            i - 1, "TABLE", "VIEW", "EXISTS", "COLUMN", "ALTER", "ONLY"))
+                ? Words.name(words.unquoted(i))
+                : null);
+  }
 
   /** Returns a statement that the parser accepts, or else the text unchanged. */
   public static String of(String sql) {
@@ -43,7 +67,9 @@ public final class Respelling {
       }
     }
     if (isContinuation(words, at)) {
-      return words.replace(new Words.Range(at - 1, at + 1), Words.string(words.unquoted(at - 1) + words.unquoted(at)));
+      return words.replace(
+          new Words.Range(at - 1, at + 1),
+          Words.string(words.unquoted(at - 1) + words.unquoted(at)));
     }
     return null;
   }
@@ -57,7 +83,9 @@ public final class Respelling {
     if (words.are(index, "VALUES") && words.isSymbol(index + 1, '(')) {
       return false;
     }
-    return words.is(index - 1, SqlToken.Type.SYMBOL) ? !words.isSymbol(index - 1, ')') : BEFORE_NAMES.contains(word(words, index - 1));
+    return words.is(index - 1, SqlToken.Type.SYMBOL)
+        ? !words.isSymbol(index - 1, ')')
+        : BEFORE_NAMES.contains(word(words, index - 1));
   }
 
   /** In a result column, the second string is an alias, so a third one must stay an error. */
@@ -66,7 +94,10 @@ public final class Respelling {
         && isString(words, index)
         && isString(words, index - 1)
         && !isString(words, index - 2)
-        && words.sql().substring(words.tokens().get(index - 1).end(), words.tokens().get(index).start()).contains("\n");
+        && words
+            .sql()
+            .substring(words.tokens().get(index - 1).end(), words.tokens().get(index).start())
+            .contains("\n");
   }
 
   private static boolean isString(Words words, int index) {

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 public record Hints(String remainder, List<String> warnings) {
   private static final Pattern VERBS =
       Pattern.compile(
-          "(?i)CREATE|ALTER|DROP|COMMENT|SET|RESET|LOCK|CLUSTER|ANALY[SZ]E|VACUUM|REINDEX"
+          "(?i)CREATE|ALTER|DROP|COMMENT|GRANT|SET|RESET|LOCK|CLUSTER|ANALY[SZ]E|VACUUM|REINDEX"
               + "|SELECT\\s+(pg_catalog\\.)?set_config");
   private static final Pattern WORDS = Pattern.compile("(?i)COLLATE|_timestamp\\s*\\(\\)");
 

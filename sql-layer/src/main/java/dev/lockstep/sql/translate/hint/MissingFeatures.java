@@ -24,7 +24,10 @@ public final class MissingFeatures {
 
   private static final List<Feature> STATEMENTS =
       List.of(
- new Feature("^(GRANT|REVOKE) .* ON (SCHEMA|SEQUENCE|FUNCTION|ALL (SEQUENCES|FUNCTIONS))", "rights on schemas, sequences and functions are not supported; use GRANT CREATE, and grant SELECT and UPDATE on a sequence as on a table"),
+          new Feature(
+              "^(GRANT|REVOKE) .* ON (SCHEMA|SEQUENCE|FUNCTION|ALL (SEQUENCES|FUNCTIONS))",
+              "rights on schemas, sequences and functions are not supported; use GRANT CREATE, and"
+                  + " grant SELECT and UPDATE on a sequence as on a table"),
           new Feature(
               DEFINE + "(FUNCTION|PROCEDURE|ROUTINE|AGGREGATE)|^CALL",
               "stored routines are not supported; write the statements into a trigger or the"

@@ -79,7 +79,9 @@ final class TableHints {
       statement.remove(element.find("(?:<>|KEY|UNIQUE) (WITH <>)"), STORAGE);
       statement.remove(element.find("(USING INDEX TABLESPACE \\S+)"), TABLESPACE);
       statement.remove(element.find(AFTER_KEY + "(NOT DEFERRABLE(?: INITIALLY IMMEDIATE)?)$"));
-      statement.remove(element.find(AFTER_KEY + "(?<!NOT )(DEFERRABLE(?: INITIALLY \\w+)?)$"), "DEFERRABLE is ignored: a unique key is checked at once, for each row");
+      statement.remove(
+          element.find(AFTER_KEY + "(?<!NOT )(DEFERRABLE(?: INITIALLY \\w+)?)$"),
+          "DEFERRABLE is ignored: a unique key is checked at once, for each row");
     }
   }
 

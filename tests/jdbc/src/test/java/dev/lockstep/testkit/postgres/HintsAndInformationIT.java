@@ -2,6 +2,22 @@ package dev.lockstep.testkit.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** What the compared scripts cannot show: JDBC's methods, rights and large schemas. */
 final class HintsAndInformationIT {
   @TempDir private Path directory;
@@ -63,15 +79,23 @@ final class HintsAndInformationIT {
     }
     try (Connection guest = DriverManager.getConnection(node.jdbcUrl(), "guest", "long enough")) {
       assertThat(value(guest, "SET TIME ZONE 'UTC'")).isEqualTo("done");
-      assertThat(value(guest, "SELECT table_name FROM information_schema.tables")).isEqualTo("[item]");
-      assertThat(value(guest, "SELECT name FROM information_schema.tables, item")).isEqualTo("42501");
+      assertThat(value(guest, "SELECT table_name FROM information_schema.tables"))
+          .isEqualTo("[item]");
+      assertThat(value(guest, "SELECT name FROM information_schema.tables, item"))
+          .isEqualTo("42501");
     }
   }
 
   @Test
   void preparedQueryFollowsALargeSchema() throws SQLException {
-    String columns = IntStream.range(0, 100).mapToObj(i -> "column_" + i + " TEXT").collect(Collectors.joining(", "));
-    try (PreparedStatement query = connection.prepareStatement("SELECT * FROM information_schema.columns WHERE table_name = ? AND ordinal_position = ?")) {
+    String columns =
+        IntStream.range(0, 100)
+            .mapToObj(i -> "column_" + i + " TEXT")
+            .collect(Collectors.joining(", "));
+    try (PreparedStatement query =
+        connection.prepareStatement(
+            "SELECT * FROM information_schema.columns WHERE table_name = ? AND ordinal_position"
+                + " = ?")) {
       query.setString(1, "wide_7");
       query.setInt(2, 10);
       assertThat(query.executeQuery().next()).isFalse();
