@@ -18,6 +18,7 @@ SELECT * FROM item i LEFT JOIN LATERAL generate_series(2, i.id) g ON g < 3 ORDER
 SELECT a, b, c FROM generate_series(1, 2) a, generate_series(a, 2) b, generate_series(a, b) c ORDER BY 1, 2, 3
 SELECT id, (SELECT sum(g) FROM generate_series(1, id) g) FROM item ORDER BY id
 SELECT id FROM item JOIN generate_series(2, 9) s (id) USING (id) ORDER BY id
+SELECT g FROM (SELECT id FROM item) i, generate_series(2, id) g ORDER BY g
 -- In the select list.
 SELECT generate_series(1, 2) * 2, generate_series(5, 7)
 SELECT *, generate_series(1, value) AS n FROM item WHERE id > 1 ORDER BY id, n

@@ -16,6 +16,7 @@ SELECT string_agg(DISTINCT status, ', ^c' ORDER BY status) FILTER (WHERE id <> 2
 VALUES (2, 'b'), (NULL, 'c'), (1, 'a') ORDER BY column1 LIMIT 2
 SELECT id, total INTO kept FROM orders WHERE total > 5
 SELECT * FROM kept ORDER BY id
+SELECT ARRAY(SELECT id FROM orders WHERE customer_id = c.id + 1 ORDER BY id DESC) FROM customer c ORDER BY id
 -- Conflicts.
 INSERT INTO orders SELECT id, id FROM customer ON CONFLICT ON CONSTRAINT orders_pkey DO NOTHING
 INSERT INTO customer AS c (id, name) OVERRIDING SYSTEM VALUE VALUES (9, 'ann')

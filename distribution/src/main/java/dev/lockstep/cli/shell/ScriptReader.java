@@ -37,7 +37,7 @@ final class ScriptReader implements Closeable {
   /** Buffered input that does not yet form a complete statement. */
   private final StringBuilder open = new StringBuilder();
 
-  private final StreamedTokens tokens = new StreamedTokens();
+  private final StreamedTokens tokens = StreamedTokens.ofClient();
   private final StatementBoundary boundary = new StatementBoundary();
   private int openLine = 1;
   private int line;

@@ -117,6 +117,11 @@ public final class ClientTokens {
     return previous;
   }
 
+  /** Returns the next token without applying the added rules. */
+  SqlToken nextAsSqlite() {
+    return lexer.next();
+  }
+
   /** Returns the dollar quote or the {@code E'} in which the text has ended, or an empty string. */
   String openQuote() {
     return openQuote;

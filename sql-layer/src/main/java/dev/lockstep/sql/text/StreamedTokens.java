@@ -2,14 +2,31 @@ package dev.lockstep.sql.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * Applies {@link ClientTokens} to a script that arrives in pieces, and reads each piece once. A
- * string or quoted name that spans several pieces yields a token in each. Not thread-safe.
+ * Applies a lexer to a script that arrives in pieces, and reads each piece once. A string or quoted
+ * name that spans several pieces yields a token in each. Not thread-safe.
  */
 public final class StreamedTokens {
   /** The quote or the opening of a comment that the last piece has not closed; may be empty. */
   private String opening = "";
+
+  private final boolean isClientText;
+
+  private StreamedTokens(boolean isClientText) {
+    this.isClientText = isClientText;
+  }
+
+  /** Reads by the rules of {@link ClientTokens}. */
+  public static StreamedTokens ofClient() {
+    return new StreamedTokens(true);
+  }
+
+  /** Reads by the rules of {@link SqlTokens}. */
+  public static StreamedTokens ofSqlite() {
+    return new StreamedTokens(false);
+  }
 
   /** Whether a piece may end with this character, which is part of no word, number or quote. */
   public static boolean mayEndPiece(int character) {
@@ -25,9 +42,10 @@ public final class StreamedTokens {
     int shift = opening.length();
     String text = shift == 0 ? piece : opening + piece;
     ClientTokens lexer = new ClientTokens(text, true);
+    Supplier<SqlToken> next = isClientText ? lexer::next : lexer::nextAsSqlite;
     List<SqlToken> tokens = new ArrayList<>();
     opening = "";
-    for (SqlToken token = lexer.next(); token != null; token = lexer.next()) {
+    for (SqlToken token = next.get(); token != null; token = next.get()) {
       if (token.end() < shift) {
         // The E of a continued string was a token of an earlier piece.
         continue;

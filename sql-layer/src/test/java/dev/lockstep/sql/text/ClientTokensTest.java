@@ -18,7 +18,7 @@ final class ClientTokensTest {
   void scriptEndsAlikeWholeAndLineByLine(String value) {
     String first = "SELECT " + value;
     String script = first + ";\nSELECT a$$, '\\';\n";
-    StreamedTokens stream = new StreamedTokens();
+    StreamedTokens stream = StreamedTokens.ofClient();
     long ends = 0;
     for (String line : script.split("(?<=\n)", -1)) {
       ends += stream.read(line).stream().filter(token -> token.isSymbol(line, ';')).count();

@@ -20,7 +20,7 @@ final class DumpReader implements StatementSource {
   private static final Pattern COMMENT = Pattern.compile("(?s)--[^\\r\\n]*|/\\*.*?\\*/");
 
   private final SourceText in;
-  private final StreamedTokens tokens = new StreamedTokens();
+  private final StreamedTokens tokens = StreamedTokens.ofSqlite();
   private final StatementBoundary boundary = new StatementBoundary();
   private final StringBuilder statement = new StringBuilder();
 

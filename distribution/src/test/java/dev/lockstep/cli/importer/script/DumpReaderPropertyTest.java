@@ -3,7 +3,9 @@ package dev.lockstep.cli.importer.script;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.StatementBoundary;
 import dev.lockstep.sql.text.StatementSplitter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,15 +30,24 @@ final class DumpReaderPropertyTest {
     for (int i = 0; i < 2_000; i++) {
       String text =
           random.ints(40, 0, PARTS.length).mapToObj(n -> PARTS[n]).collect(Collectors.joining());
-      String script = text.substring(0, StatementSplitter.endedLength(text));
+      String script = text.substring(0, endOfLastStatement(text));
       try (DumpReader reader =
           new DumpReader(Files.writeString(directory.resolve("a.sql"), script), UTF_8)) {
-        for (String expected : StatementSplitter.split(script)) {
+        for (String expected : StatementSplitter.splitAsSqlite(script)) {
           assertThat(tokens(reader.next())).as(script).isEqualTo(tokens(expected));
         }
         assertThat(reader.next()).as(script).isNull();
       }
     }
+  }
+
+  private static int endOfLastStatement(String text) {
+    StatementBoundary boundary = new StatementBoundary();
+    int end = 0;
+    for (SqlToken token : SqlTokens.of(text)) {
+      end = boundary.endsAt(token, text) ? token.end() : end;
+    }
+    return end;
   }
 
   private static List<String> tokens(String sql) {

@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Join;
@@ -76,6 +77,12 @@ abstract class FormExpander extends TreeWalker<StatementException> {
     return join.alias() == null && join.source() instanceof QueryTree.Named named
         ? named.name()
         : join.alias();
+  }
+
+  /** Returns the alias or column that names a result, or null. */
+  static String labelOf(Output output) {
+    Expression value = output.expression();
+    return output.alias() == null && value.form() == Form.COLUMN ? value.name() : output.alias();
   }
 
   static String names(List<String> names) {

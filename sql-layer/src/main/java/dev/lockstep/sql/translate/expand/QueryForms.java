@@ -86,8 +86,7 @@ final class QueryForms extends FormExpander {
     int position = 0;
     for (Output output : select.outputs()) {
       Expression value = output.expression();
-      String label =
-          output.alias() == null && value.form() == Form.COLUMN ? value.name() : output.alias();
+
       if (key.form() == Form.NUMBER && value.form() == Form.STAR) {
         throw Refusal.unsupported("DISTINCT ON cannot count the columns of *; name the column")
             .at(key.span());
@@ -95,7 +94,7 @@ final class QueryForms extends FormExpander {
           ? key.name().equals(Integer.toString(++position))
           : key.form() == Form.COLUMN
               && key.qualifier() == null
-              && SqlNames.same(key.name(), label)) {
+              && SqlNames.same(key.name(), labelOf(output))) {
         return value;
       }
     }

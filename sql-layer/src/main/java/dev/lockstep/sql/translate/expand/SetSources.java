@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,7 +40,7 @@ final class SetSources extends FormExpander {
   /** The statement's references to columns. */
   private final List<Expression> references = new ArrayList<>();
 
-  /** The columns of the tables that the statement names, and of the calls expanded so far. */
+  /** The columns of each source, as far as they are known. */
   private final Map<Span, List<String>> columns = new HashMap<>();
 
   /** The sources so far of the innermost FROM clause. */
@@ -97,6 +98,13 @@ final class SetSources extends FormExpander {
       String condition = join.on() == null ? "" : " ON " + sql(join.on());
       String using = join.using().isEmpty() ? "" : " USING (" + names(join.using()) + ")";
       replace(join.span(), inFrom(join, call) + condition + using);
+    } else if (join.source() instanceof QueryTree.Derived derived && join.alias() != null) {
+      columns.put(
+          join.span(),
+          derived.query().selects().get(0).outputs().stream()
+              .map(FormExpander::labelOf)
+              .filter(Objects::nonNull)
+              .toList());
     }
     sources.add(join);
   }
