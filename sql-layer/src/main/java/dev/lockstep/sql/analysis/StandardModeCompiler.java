@@ -7,12 +7,14 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.ddl.CompoundDefinition;
 import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
 import dev.lockstep.sql.translate.ddl.NextValues;
 import dev.lockstep.sql.translate.ddl.SequenceCalls;
 import dev.lockstep.sql.translate.expand.Expander;
+import dev.lockstep.sql.translate.expand.FurtherSchemas;
 import dev.lockstep.sql.translate.expand.LocalTimeWord;
 import dev.lockstep.sql.translate.expand.StatementForms;
 import dev.lockstep.sql.translate.information.InformationSchema;
@@ -41,9 +43,27 @@ final class StandardModeCompiler {
 
   List<AnalyzedStatement> analyze(StatementShape shape) throws StatementException, SQLException {
     return switch (shape.kind()) {
-      case QUERY, DML, DDL, EXPLAIN -> analyzeTree(shape);
+      case QUERY, DML, DDL, EXPLAIN -> analyzeEitherBrackets(shape);
       default -> List.of(compiler.compileOrRefuse(shape));
     };
+  }
+
+  /** Reads {@code x[name]} as a subscript, or if that fails, as SQLite does: as a quoted alias. */
+  private List<AnalyzedStatement> analyzeEitherBrackets(StatementShape shape)
+      throws StatementException, SQLException {
+    try {
+      return analyzeTree(shape);
+    } catch (StatementException failure) {
+      String withNames = ClientTokens.withBracketsAsQuotes(shape.sql());
+      if (withNames.equals(shape.sql())) {
+        throw failure;
+      }
+      try {
+        return analyzeTree(StatementShape.of(withNames));
+      } catch (StatementException alsoInvalid) {
+        throw failure;
+      }
+    }
   }
 
   private List<AnalyzedStatement> analyzeTree(StatementShape shape)
@@ -60,6 +80,7 @@ final class StandardModeCompiler {
       return List.of(locking);
     }
 
+    FurtherSchemas.refuseIn(written.tree());
     if (CompoundDefinition.isCompound(written.tree())) {
       return definitions.inParts(written);
     }
