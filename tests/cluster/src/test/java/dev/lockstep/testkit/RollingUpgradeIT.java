@@ -109,6 +109,24 @@ final class RollingUpgradeIT {
     }
   }
 
+  @Test
+  void functionFamiliesWaitForTheirFormat() throws Exception {
+    try (LocalCluster cluster =
+            LocalCluster.start(directory, 1, config -> OtherVersion.reading(config, 3));
+        Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE t (s TEXT CHECK (s = lower(s))); INSERT INTO t VALUES ('a')");
+      statement.execute("SELECT md5(s) FROM t");
+
+      for (String sql :
+          List.of("UPDATE t SET s = md5(s)", "ALTER TABLE t ALTER s SET DEFAULT md5('a')")) {
+        assertThatThrownBy(() -> statement.execute(sql))
+            .hasMessageContaining("md5() is available when all members");
+      }
+    }
+  }
+
   private void startUpgraded(LocalCluster cluster, String id) throws NodeStartException {
     reads.put(id, NEXT);
     cluster.start(id);

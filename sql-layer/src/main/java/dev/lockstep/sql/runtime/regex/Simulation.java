@@ -20,7 +20,7 @@ import java.util.List;
  * its steps, and so gives up at the same point on every node.
  */
 final class Simulation {
-  private static final int STEPS_MAX = 100_000_000;
+  private static final int STEPS_MAX = 50_000_000;
 
   /** A path that waits for a character, and the position at which it began. */
   private record Path(Edge edge, int start) {}
