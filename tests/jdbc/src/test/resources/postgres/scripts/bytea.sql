@@ -1,6 +1,6 @@
 CREATE TABLE t (id INT PRIMARY KEY, b BYTEA UNIQUE DEFAULT '\x00'::bytea)
 INSERT INTO t VALUES (1, '\xDEad00ef'), (2, 'é\\\001'), (3, ''), (4, NULL), (5, '007'), (6, DEFAULT)
-SELECT b, length(b), octet_length(b), b::text, b || '\xff00' || b, md5(b), sha256(b) FROM t ORDER BY b
+SELECT b, length(b), octet_length(b), b::text, b || '\xff00' || b, md5(b), sha256(b) FROM t ORDER BY 1
 SELECT substring(b FROM 2 FOR 2), substr(b, 3), position('\x00' IN b), coalesce(b, 'x') FROM t ORDER BY id
 SELECT encode(b, 'hex'), encode(b, 'escape'), decode(encode(b, 'base64'), 'base64') = b FROM t ORDER BY id
 SELECT id, get_byte(b, 0) FROM t WHERE b IN ('007', '\xdead00ef') ORDER BY id

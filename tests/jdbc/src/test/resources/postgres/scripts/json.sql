@@ -44,7 +44,7 @@ INSERT INTO r VALUES (1, '{"a"}', 1.5, true, '2026-01-02 03:04:05.5', 0.1, '{"a"
 SELECT to_jsonb(r), row_to_json(r), to_json(s), to_jsonb(r) - 'id', to_jsonb(r.*) FROM r ORDER BY id
 SELECT json_build_object('s', s, id, p * 2, 'b', b -> 'a', 't', true), jsonb_build_array(ok, NULL, 1.50, at::date), jsonb_build_object() FROM r ORDER BY id
 SELECT json_agg(s ORDER BY id DESC), jsonb_agg(DISTINCT id / 5), jsonb_object_agg(id, b), json_object_agg(id, ok), coalesce(jsonb_agg(id) FILTER (WHERE id > 5), '[]') FROM r
-SELECT jsonb_agg(t) FROM (SELECT id, ok, (SELECT json_agg(id) FROM d) AS ids FROM r ORDER BY id) t
+SELECT jsonb_agg(t) FROM (SELECT id, ok, (SELECT json_agg(id ORDER BY id) FROM d) AS ids FROM r ORDER BY id) t
 SELECT d.id, jsonb_agg(r) FROM d LEFT JOIN r ON r.id = d.id GROUP BY d.id ORDER BY 1
 fails 22023: SELECT jsonb_build_object(s, 1) FROM r
 fails 42703: SELECT to_jsonb(missing) FROM r
@@ -74,3 +74,12 @@ ALTER TABLE c ALTER t TYPE text
 UPDATE c SET t = t || '!' RETURNING t
 SELECT b FROM c WHERE k = '9' UNION SELECT '{"k":9}'
 SELECT b -> 'k', count(*) FROM c GROUP BY ROLLUP (b -> 'k') ORDER BY 2, 1
+CREATE TABLE alike (LIKE r, more JSONB)
+INSERT INTO alike (id, b, more) VALUES (1, '[1,2]', '1.0') RETURNING b, more
+CREATE DOMAIN document AS JSONB CHECK (VALUE ? 'k')
+CREATE TABLE checked (id INT, d document, t TEXT CHECK (t::jsonb @> '[1]'))
+INSERT INTO checked VALUES (1, '{"k":1}', '[1,2]')
+ALTER TABLE checked ALTER t TYPE jsonb USING t::jsonb
+ALTER TABLE checked RENAME d TO doc
+SELECT DISTINCT ON (t) doc, t, ARRAY[t] FROM checked ORDER BY t
+SELECT x.docs -> 0 FROM checked, LATERAL (SELECT jsonb_agg(r.*) AS docs FROM r WHERE r.id = checked.id) x

@@ -30,8 +30,7 @@ final class CallParser {
     boolean distinct = tokens.at("DISTINCT");
     boolean star = tokens.at("*");
     tokens.acceptAny("DISTINCT", "ALL", "*");
-    List<Expression> arguments =
-        star || tokens.atAny(")", "ORDER") ? List.of() : expressions.list();
+    List<Expression> arguments = star || tokens.atAny(")", "ORDER") ? List.of() : arguments(name);
     List<Expression> clauses = new ArrayList<>(expressions.orderBy());
     tokens.expect(")");
     boolean ignoresNulls =
@@ -53,6 +52,20 @@ final class CallParser {
     Detail detail = new Detail.Call(distinct, star, withinGroup, ignoresNulls);
     return new Expression(
         Form.CALL, tokens.since(start), name, function.schema(), arguments, clauses, null, detail);
+  }
+
+  /** Parses a call's arguments. The functions that turn rows into JSON also take {@code t.*}. */
+  private List<Expression> arguments(String function) throws StatementException {
+    if (!tokens.isExtended()
+        || !tokens.peek(1).equals(".")
+        || !tokens.peek(2).equals("*")
+        || !function.matches("row_to_json|to_jsonb?|jsonb?_agg")) {
+      return expressions.list();
+    }
+    int start = tokens.start();
+    String table = tokens.name();
+    tokens.skip(2);
+    return List.of(Expression.ofName(Form.STAR, tokens.since(start), table, "*"));
   }
 
   /** Parses {@code f(SELECT …)}, whose parentheses serve both the call and the subquery. */

@@ -279,6 +279,8 @@ final class SetSources extends FormExpander {
     return source.withOrdinality()
         || (source.schema() == null
             && !source.arguments().isEmpty()
+            // With a path, the function is SQLite's.
+            && !(SqlNames.same("jsonb_each", source.name()) && source.arguments().size() > 1)
             && SetFunctions.find(source.name()) != null);
   }
 

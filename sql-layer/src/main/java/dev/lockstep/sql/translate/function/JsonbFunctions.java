@@ -118,8 +118,9 @@ final class JsonbFunctions {
   }
 
   /**
-   * Puts bare names in double quotes. Such a name may be a table's, which only the binder can tell,
-   * and SQLite's check of the unbound statement takes an unknown name in quotes for a text.
+   * Puts bare names and {@code t.*} in double quotes. Such a name may be a table's, which only the
+   * binder can tell, and SQLite's check of the unbound statement takes an unknown name in quotes
+   * for a text.
    */
   private static String withQuotedNames(Call call) {
     List<String> arguments = new ArrayList<>();
@@ -129,7 +130,11 @@ final class JsonbFunctions {
           operand.form() == Form.COLUMN
               && call.sql(i).equals(operand.name())
               && !operand.name().matches("(?i)true|false");
-      arguments.add(isName ? SqlNames.quoted(operand.name()) : call.sql(i));
+      if (operand.form() == Form.STAR) {
+        arguments.add(SqlNames.quoted(operand.qualifier() + ".*"));
+      } else {
+        arguments.add(isName ? SqlNames.quoted(operand.name()) : call.sql(i));
+      }
     }
     String keys =
         call.sortKeys().stream()

@@ -17,9 +17,10 @@ public final class MissingFunctions {
       List.of(
           new Missing("crypt|gen_salt", "hash the password in the application, and store the hash"),
           new Missing(
-              "digest|hmac|(en|de)crypt(_iv)?|pgp_\\w+|(de)?armor",
-              "hash or encrypt in the application"),
-          new Missing("gen_random_bytes", "use randomblob()"),
+              "hmac|(en|de)crypt(_iv)?|pgp_\\w+|(de)?armor", "hash or encrypt in the application"),
+          new Missing(
+              "jsonb_path_\\w+", "in place of jsonpath, use @>, #> or jsonb_array_elements()"),
+          new Missing("jsonb?_(to|populate)_record(set)?", "read the members with ->>"),
           new Missing(
               "uuid_generate_v(1|1mc|3|5|7)|uuidv7",
               "use gen_random_uuid(), or make the UUID in the application"),

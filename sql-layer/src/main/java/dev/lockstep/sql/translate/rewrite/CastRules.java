@@ -172,6 +172,10 @@ final class CastRules {
    */
   private Operand castToUnchecked(Expression node, Operand operand) throws StatementException {
     return switch (SqlNames.upper(node.name()).replaceFirst("(?s)\\s*\\(.*", "")) {
+      // Applications need these casts to bind strings to such columns, which hold plain texts.
+      case "INET", "CIDR", "MACADDR", "XML" ->
+          new Operand(
+              node, TypeMarker.around(toText(operand).sql(), OperandType.TEXT), OperandType.TEXT);
       case "BLOB" -> context.keep(node, OperandType.ANY);
       case "BYTEA", "BINARY", "VARBINARY", "LONGVARBINARY" -> {
         if (operand.literal() instanceof String text && text.contains("\\")) {

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  */
 final class JsonArrows {
   /** The keys that SQLite misreads. A path such as {@code $.a} keeps SQLite's meaning. */
-  private static final Pattern ODD_KEY = Pattern.compile("(?s)|\\$[^.\\[].*|(?!\\$).*[\"\\\\].*");
+  private static final Pattern ODD_KEY =
+      Pattern.compile("(?s)|\\[.*|\\$[^.\\[].*|(?!\\$).*[\"\\\\].*");
 
   private final RewriteContext context;
 

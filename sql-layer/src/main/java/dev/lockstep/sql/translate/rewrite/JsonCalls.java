@@ -186,11 +186,12 @@ final class JsonCalls {
         || scope.resolve(null, argument.name()) != null) {
       return null;
     }
-    Relation table = scope.table(argument.name());
+    String alias = argument.name().replaceFirst("\\.\\*$", "");
+    Relation table = scope.table(alias);
     if (table == null) {
       return null;
     }
-    String qualifier = Words.name(argument.name()) + ".";
+    String qualifier = Words.name(alias) + ".";
     StringJoiner members = new StringJoiner(" || ", "", " || '}'");
     String separator = "{";
     for (Relation.Column column : table.columns()) {

@@ -9,6 +9,7 @@ import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 
 /**
  * Resolves type names, and gives the columns that a client declares their {@link StoredTypeName}.
- * Stored definitions never pass through here, so older columns keep their meaning.
+ * Stored definitions stay as they are, so older columns keep their meaning.
  */
 public final class DeclaredTypes {
   private static final Map<String, CustomType> BUILT_IN =
@@ -73,6 +74,9 @@ public final class DeclaredTypes {
   /** Returns a statement with the stored names for the types of its columns. */
   public static String withStoredNames(ParsedStatement statement, Catalog catalog)
       throws StatementException, SQLException {
+    if (isStoredForm(statement)) {
+      return statement.sql();
+    }
     EditedText text = new EditedText(statement.sql());
     for (TypeName written : ofColumns(statement.tree())) {
       ColumnType type = resolve(written.text(), catalog);
@@ -80,6 +84,14 @@ public final class DeclaredTypes {
           written.span(), type.custom() == null ? UnknownTypes.stored(written.text()) : type.sql());
     }
     return text.current();
+  }
+
+  /** Whether a stored table is run again, as in the import of a backup. */
+  private static boolean isStoredForm(ParsedStatement statement) {
+    return statement.tree() instanceof Definition.CreateTable table
+        && table.columns().stream()
+            .flatMap(column -> column.constraints().stream())
+            .anyMatch(constraint -> TypeCheck.isTypeCheck(constraint.span().in(statement.sql())));
   }
 
   /**

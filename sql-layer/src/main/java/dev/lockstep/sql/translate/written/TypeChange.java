@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.written;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
@@ -165,7 +166,10 @@ final class TypeChange {
       throws StatementException, SQLException {
     EditedText source = new EditedText(definition.sql());
     outdated.forEach(each -> source.replace(spanOf(each), each.written()));
-    source.replace(column.type().span(), " " + action.type().text() + " ");
+    ColumnType type = DeclaredTypes.resolve(action.type().text(), new Catalog(workspace.schema()));
+    source.replace(
+        column.type().span(),
+        " " + (type.custom() == null ? action.type().text() : type.sql()) + " ");
     try {
       return TableText.stored(workspace.compileAnew(definition.name(), source.current()));
     } catch (StatementException e) {
