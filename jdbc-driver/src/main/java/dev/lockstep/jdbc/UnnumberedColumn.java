@@ -43,7 +43,7 @@ final class UnnumberedColumn {
       depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
       before = token;
     }
-    return IgnoredSequence.warning(tokens);
+    return standardMode ? null : IgnoredSequence.warning(tokens);
   }
 
   /**

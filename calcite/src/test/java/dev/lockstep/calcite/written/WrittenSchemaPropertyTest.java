@@ -87,7 +87,7 @@ final class WrittenSchemaPropertyTest {
         } catch (StatementException | SQLException refused) {
           assertThat(refused)
               .as("seed %s: %s, %s", seed, history, alter)
-              .hasMessageNotContaining("depends on it");
+              .hasMessageNotContaining("create it again afterwards");
           continue;
         }
         history.add(alter);

@@ -47,7 +47,7 @@ final class WrittenTextTest {
           create table if not exists main.x(a date /* it's due */) | CREATE TABLE x(a date /* it's due */)
           CREATE TABLE x AS SELECT amount FROM sale | CREATE TABLE x ("amount" DECIMAL(10,2))
           CREATE OR REPLACE VIEW x (n) AS SELECT amount::int FROM sale | CREATE VIEW x (n) AS SELECT amount::int FROM sale
-          CREATE INDEX ON sale USING btree (lower(shop)) | CREATE INDEX `sale_expr_idx` ON sale USING btree (lower(shop))
+          CREATE INDEX ON sale USING btree (lower(shop)) | CREATE INDEX `sale_lower_idx` ON sale USING btree (lower(shop))
           create trigger main.x update on sale begin select new.amount * 2; end | CREATE TRIGGER x update on sale begin select new.amount * 2; end
           """)
   void definitionComesBackWithSqlitesBeginning(String create, String text) throws Exception {
@@ -73,8 +73,8 @@ final class WrittenTextTest {
           (a DEC(5,2)) | ADD CHECK (a * 2 < 9), ADD b INT | (a DEC(5,2), b INT, CHECK (a * 2 < 9))
           (a INT DEFAULT 1.2) | ALTER a SET DEFAULT 1.4 | (a INT DEFAULT 1.4)
           (a, b) | ALTER a TYPE DATE | (a DATE, b)
-          (date DATE CHECK (t.date > DATE '2020-01-01')) | RENAME date TO "a b" | ("a b" DATE CHECK (t."a b" > DATE '2020-01-01'))
-          (a INT UNIQUE, FOREIGN KEY (a) REFERENCES t (a)) | RENAME a TO b | (b INT UNIQUE, FOREIGN KEY (b) REFERENCES t (b))
+          (date DATE CHECK (t.date > DATE '2020-01-01')) | RENAME date TO "a b" | ("a b" DATE CONSTRAINT t_date_check CHECK (t."a b" > DATE '2020-01-01'))
+          (a INT UNIQUE, FOREIGN KEY (a) REFERENCES t (a)) | RENAME a TO b | (b INT CONSTRAINT t_a_key UNIQUE, CONSTRAINT t_a_fkey FOREIGN KEY (b) REFERENCES t (b))
           """)
   void textFollowsAlterTable(String before, String action, String after) throws Exception {
     db.run("CREATE TABLE t " + before);
@@ -87,11 +87,11 @@ final class WrittenTextTest {
   @ValueSource(
       strings = {
         "VIEW x AS SELECT $T.$C * 2 AS a, u.a AS t FROM main.$T, u ORDER BY a",
-        "VIEW x AS SELECT $C, $C * 2, (SELECT a FROM u), EXISTS (SELECT $C FROM w) AS c FROM $T"
-            + " ORDER BY $C",
+        "VIEW x AS SELECT $C AS k, $C * 2, (SELECT a FROM u), EXISTS (SELECT -$C FROM w) AS c FROM"
+            + " $T ORDER BY $C",
         "VIEW x AS SELECT t.a * u.$C AS n FROM u AS t JOIN $T AS u ON u.$C > 0",
         "VIEW x AS WITH t AS (SELECT $C * 2 AS a FROM main.$T) SELECT t.a FROM t",
-        "VIEW x AS SELECT $T.*, $C::text AS s FROM $T FETCH FIRST 2 ROWS ONLY",
+        "VIEW x AS SELECT $T.b, $C::text AS s FROM $T FETCH FIRST 2 ROWS ONLY",
         "VIEW x AS SELECT $C AS k FROM $T QUALIFY rank() OVER (ORDER BY $C) = 1",
         "VIEW x AS SELECT $C AS k, lpad(sum($C)::text, 9) AS s FROM $T GROUP BY ROLLUP ($C)",
         "INDEX x ON $T (($C * 2)) WHERE $C > 1",
@@ -106,6 +106,18 @@ final class WrittenTextTest {
     db.run("ALTER TABLE t RENAME a TO fee; ALTER TABLE t RENAME TO bill");
     assertThat(db.text("x"))
         .isEqualTo("CREATE " + definition.replace("$T", "bill").replace("$C", "fee"));
+  }
+
+  @Test
+  void viewKeepsTheNamesOfItsColumns() throws Exception {
+    db.run(
+        "CREATE TABLE t (a INT, b INT); CREATE VIEW x AS SELECT a FROM t; CREATE VIEW y AS SELECT"
+            + " t.* FROM t");
+    db.run("ALTER TABLE t RENAME a TO fee; ALTER TABLE t RENAME TO bill");
+
+    assertThat(db.text("x")).isEqualTo("CREATE VIEW x AS SELECT fee AS a FROM bill");
+    assertThat(db.text("y"))
+        .isEqualTo("CREATE VIEW y AS SELECT bill.fee AS \"a\", bill.\"b\" FROM bill");
   }
 
   @Test

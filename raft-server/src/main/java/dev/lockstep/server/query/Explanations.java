@@ -47,6 +47,7 @@ final class Explanations {
       add("writes", statement.writes() ? "yes" : "no");
       add("tables read", String.join(", ", explanation.reads()));
       add("tables written", String.join(", ", explanation.writes()));
+      add("cost", explanation.cost());
     }
     if (refused != null) {
       add("refused", refused.sqlState());

@@ -9,7 +9,9 @@ import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Explanation;
 import dev.lockstep.sql.system.SystemTable;
+import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.translate.ddl.MigrationCost;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -49,18 +51,25 @@ public final class ExplainLockstep {
     String typed = shape.sql().substring(base);
     Explanation explanation;
     try {
-      List<AnalyzedStatement> all = compiler.analyze(typed);
+      List<AnalyzedStatement> all =
+          compiler.mode().isStandard() && TextAnalysis.isDefinition(typed)
+              ? TextAnalysis.ofDefinition(typed, connection, compiler)
+              : compiler.analyze(typed);
       AnalyzedStatement statement =
           all.size() == 1
               ? all.get(0)
               : AnalyzedStatement.ofDefinition(
                   all.stream().map(AnalyzedStatement::sql).collect(Collectors.joining("; ")));
       Tables tables = tables(statement);
-      explanation = new Explanation(typed, statement, null, tables.reads(), tables.writes());
+      String cost =
+          all.get(0).kind() == StatementKind.DDL
+              ? MigrationCost.of(all.stream().map(AnalyzedStatement::sql).toList()).description()
+              : "";
+      explanation = new Explanation(typed, statement, null, tables.reads(), tables.writes(), cost);
     } catch (StatementException refused) {
       explanation =
           new Explanation(
-              typed, null, refused.locatedAt(shape.sql(), base).error(), List.of(), List.of());
+              typed, null, refused.locatedAt(shape.sql(), base).error(), List.of(), List.of(), "");
     }
     return AnalyzedStatement.explaining(shape.sql(), explanation);
   }
@@ -74,7 +83,8 @@ public final class ExplainLockstep {
           .forEach(reads::add);
       return new Tables(reads, List.of());
     }
-    if (FeedStatement.isMeantBy(statement.sql())) {
+    // SQLite would execute the PRAGMA with which a translation begins.
+    if (FeedStatement.isMeantBy(statement.sql()) || statement.sql().startsWith("PRAGMA")) {
       return Tables.NONE;
     }
     return switch (statement.kind()) {

@@ -85,6 +85,19 @@ public final class TextAnalysis implements AutoCloseable {
     return analyses;
   }
 
+  /** Analyses one definition, with all that it recompiles or drops. */
+  static List<AnalyzedStatement> ofDefinition(
+      String sql, Connection connection, StatementCompiler present)
+      throws StatementException, SQLException {
+    try (TextAnalysis analysis = new TextAnalysis(connection, present, Cancellation.ENDLESS)) {
+      return analysis.nextWithHints(sql, true);
+    }
+  }
+
+  static boolean isDefinition(String sql) {
+    return DEFINITION.matcher(sql).lookingAt();
+  }
+
   /** Analyses the DDL statements into which one statement was split. */
   static List<AnalyzedStatement> ofParts(
       List<String> parts, Connection connection, StatementCompiler present)
@@ -196,7 +209,7 @@ public final class TextAnalysis implements AutoCloseable {
   private List<AnalyzedStatement> nextPiece(String piece, boolean isLast)
       throws StatementException, SQLException {
     boolean needsEffect = schema.isCopied() || !isLast;
-    if (schema.isStandard() && DEFINITION.matcher(piece).lookingAt()) {
+    if (schema.isStandard() && isDefinition(piece)) {
       written.define(piece);
     } else {
       add(schema.compile(piece));

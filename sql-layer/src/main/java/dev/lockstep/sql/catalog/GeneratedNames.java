@@ -10,6 +10,9 @@ import java.util.List;
 
 /** PostgreSQL's rules for naming a constraint, index or sequence: {@code table_columns_label}. */
 public final class GeneratedNames {
+  /** How the provisional name of a table begins during an import. No generated name may keep it. */
+  public static final String IMPORT_PREFIX = "lockstep_import_";
+
   private static final int BYTES_MAX = 63;
 
   private GeneratedNames() {}
@@ -46,9 +49,8 @@ public final class GeneratedNames {
     }
   }
 
-  /** Returns an unused name for an index with these keys. */
-  public static String ofIndex(
-      String table, List<Expression> sortKeys, String label, Catalog catalog) throws SQLException {
+  /** Returns what stands for the keys of an index in its name. */
+  public static List<String> namesOf(List<Expression> sortKeys) {
     List<String> columns = new ArrayList<>();
     for (Expression key : sortKeys) {
       String column = nameOf(key);
@@ -57,7 +59,7 @@ public final class GeneratedNames {
       }
       columns.add(column);
     }
-    return unused(table, columns, label, catalog);
+    return columns;
   }
 
   private static String nameOf(Expression key) {

@@ -12,13 +12,15 @@ import java.util.Objects;
  * @param refusal the error, or null if the statement is accepted
  * @param reads the tables read, including through views, triggers and foreign keys
  * @param writes the tables written
+ * @param cost what a definition does to the stored rows; empty for other statements
  */
 public record Explanation(
     String typed,
     AnalyzedStatement statement,
     SqlError refusal,
     List<String> reads,
-    List<String> writes) {
+    List<String> writes,
+    String cost) {
   public Explanation {
     Objects.requireNonNull(typed, "typed");
     if ((statement == null) == (refusal == null)) {

@@ -3,8 +3,10 @@ package dev.lockstep.cli.importer.sqlite;
 import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.ddl.NotValid;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -24,7 +26,7 @@ import java.util.regex.Pattern;
  * clients never see a partial import. Each instance serves one import and is not thread-safe.
  */
 final class StagedTables implements AutoCloseable {
-  static final String PREFIX = "lockstep_import_";
+  static final String PREFIX = GeneratedNames.IMPORT_PREFIX;
   private static final int ID_CHARS = 16;
   private static final Pattern STAGED =
       Pattern.compile("(" + PREFIX + "[0-9a-f]{" + ID_CHARS + "})_.*", Pattern.DOTALL);
@@ -60,6 +62,9 @@ final class StagedTables implements AutoCloseable {
 
   /** The final names of the tables that currently exist under temporary names. */
   private final List<String> made = new ArrayList<>();
+
+  /** The statements that add the NOT VALID checks, which the imported rows may violate. */
+  private final List<String> lateChecks = new ArrayList<>();
 
   /**
    * Acquires this import's lock and drops the tables left by killed imports.
@@ -108,10 +113,14 @@ final class StagedTables implements AutoCloseable {
   void create(SchemaObject definition) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      statement.execute(definition.with(names));
+      String sql = definition.with(names);
+      statement.execute(definition.isTable() ? NotValid.withoutChecks(sql) : sql);
     }
     if (definition.isTable()) {
       made.add(definition.name());
+      for (String check : NotValid.checks(definition.sql())) {
+        lateChecks.add("ALTER TABLE " + ImportSql.quoted(definition.name()) + " ADD " + check);
+      }
     }
   }
 
@@ -149,7 +158,7 @@ final class StagedTables implements AutoCloseable {
     connection.setAutoCommit(false);
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      List<String> again = new ArrayList<>();
+      List<String> again = new ArrayList<>(lateChecks);
       for (String name : inTheWay) {
         again.addAll(takeAway(statement, name));
       }

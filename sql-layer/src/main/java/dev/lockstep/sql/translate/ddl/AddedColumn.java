@@ -108,7 +108,7 @@ final class AddedColumn {
     if (value.form() != Form.GROUP) {
       return value.form() == Form.NOW;
     }
-    Expression inner = value.operand(0);
+    Expression inner = value.ungrouped();
     Expression unsigned =
         inner.form() == Form.SIGN && inner.name().equals("-") ? inner.operand(0) : inner;
     return !Set.of(Form.NULL, Form.NUMBER, Form.STRING, Form.BLOB, Form.COLUMN)

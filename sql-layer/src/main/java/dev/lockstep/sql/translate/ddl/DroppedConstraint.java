@@ -75,16 +75,20 @@ final class DroppedConstraint {
    */
   private Clause generated(String name, boolean ifExists) throws InvalidStatementException {
     Clause found = new ConstraintNames(table).find(name);
-    if (found != null || ifExists) {
-      return found != null ? found : table.unnamedKey(name);
+    if (found != null) {
+      return found;
     }
+    // PostgreSQL's IF EXISTS would not find a key under a name that it has not kept.
+    boolean followsRenames = !ifExists || name.startsWith("FK_") || name.startsWith("PK_");
     for (Clause key : table.clauses()) {
-      if ((key.name() == null || key.name().matches(".*_[pf]?key\\d*"))
+      boolean isGenerated =
+          key.name() == null || (followsRenames && key.name().matches(".*_[pf]?key\\d*"));
+      if (isGenerated
           && table.impliedNames(key).anyMatch(implied -> SqlNames.same(name, implied))) {
         return key;
       }
     }
-    return present.constraint(name);
+    return ifExists ? null : present.constraint(name);
   }
 
   private List<String> drop(Clause clause) throws InvalidStatementException, SQLException {

@@ -13,7 +13,7 @@ import java.util.List;
 /** What a definition does to the stored rows, from the cheapest to the most expensive. */
 public enum MigrationCost {
   NONE("changes only the definition"),
-  FREE("frees every page of the table"),
+  FREE("frees every page"),
   READ("reads every row"),
   REWRITE("rewrites every row"),
   COPY("copies the table and its indexes");
@@ -40,7 +40,10 @@ public enum MigrationCost {
     if (tree instanceof Definition.AlterTable alter) {
       return of(alter.actions().get(0));
     } else if (tree instanceof Definition.Drop drop) {
-      return drop.kind() == Definition.ObjectKind.TABLE && hasUserRows(drop.name().name())
+      return (drop.kind() == Definition.ObjectKind.TABLE
+                  || drop.kind() == Definition.ObjectKind.INDEX)
+              && !sql.equals(AlterConditions.nothing(drop.name().name()))
+              && hasUserRows(drop.name().name())
           ? FREE
           : NONE;
     } else if (tree instanceof StatementTree.Update update) {

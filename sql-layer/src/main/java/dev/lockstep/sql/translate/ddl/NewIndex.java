@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Translates CREATE INDEX without a name, with a method, or with a schema before the table. */
-final class NewIndex {
+public final class NewIndex {
   private NewIndex() {}
 
   /**
@@ -47,10 +47,17 @@ final class NewIndex {
       ObjectName table, List<Expression> sortKeys, String ending, Catalog catalog)
       throws SQLException {
     if (catalog.convertsValues()) {
-      return Words.name(GeneratedNames.ofIndex(table.name(), sortKeys, ending, catalog));
+      return Words.name(
+          GeneratedNames.unused(table.name(), GeneratedNames.namesOf(sortKeys), ending, catalog));
     }
-    String columns = sortKeys.stream().map(NewIndex::label).collect(Collectors.joining("_"));
-    return Words.name(catalog.unusedName(table.name() + "_" + columns + "_" + ending));
+    return Words.name(catalog.unusedName(simpleName(table, sortKeys, ending)));
+  }
+
+  /** Returns the name that SQLite's mode generates. 0.2.0 did so in both modes. */
+  public static String simpleName(ObjectName table, List<Expression> sortKeys, String ending) {
+    return sortKeys.stream()
+        .map(NewIndex::label)
+        .collect(Collectors.joining("_", table.name() + "_", "_" + ending));
   }
 
   private static String label(Expression key) {

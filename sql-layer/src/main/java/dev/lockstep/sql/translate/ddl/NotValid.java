@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Translates {@code NOT VALID} and {@code VALIDATE CONSTRAINT}. SQLite checks only the rows that
@@ -63,16 +64,25 @@ public final class NotValid {
 
   /** Returns a table's definition without the checks that its rows may violate. */
   public static String withoutChecks(String createTable) {
-    if (!isMarked(createTable)) {
-      return createTable;
-    }
-    TableModel table = TableModel.of(createTable);
-    return table.clauses().stream()
-        .filter(
-            each -> each.rule() instanceof Constraint.Check && isMarked(table.text(each.span())))
+    return markedChecks(createTable)
         .findFirst()
-        .map(check -> withoutChecks(new TableEditor(table).without(check)))
+        .map(check -> withoutChecks(new TableEditor(TableModel.of(createTable)).without(check)))
         .orElse(createTable);
+  }
+
+  /** Returns the texts of the checks that a table's rows may violate, with their marks. */
+  public static List<String> checks(String createTable) {
+    return markedChecks(createTable).map(check -> check.span().in(createTable)).toList();
+  }
+
+  private static Stream<Clause> markedChecks(String createTable) {
+    return !isMarked(createTable)
+        ? Stream.empty()
+        : TableModel.of(createTable).clauses().stream()
+            .filter(
+                each ->
+                    each.rule() instanceof Constraint.Check
+                        && isMarked(each.span().in(createTable)));
   }
 
   /** Returns the statements that add a marked check of the statement {@code sql}. */

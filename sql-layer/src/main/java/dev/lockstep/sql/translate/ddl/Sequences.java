@@ -13,7 +13,6 @@ import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,13 +140,6 @@ public final class Sequences {
     return sequence.isCounter()
         ? CounterUpdate.set(sequence.table(), Long.toString(next - 1))
         : "UPDATE " + table + " SET " + NEXT + " = " + next;
-  }
-
-  /** Returns the statements that restart the sequences that a table owns. */
-  public static List<String> restartsOf(String table, Catalog catalog) throws SQLException {
-    return catalog.sequencesAround(table).ownedBy(table).stream()
-        .map(each -> restart(each, Words.name(each.name()), each.start()))
-        .toList();
   }
 
   /** Returns a sequence of the standard mode, or throws. */

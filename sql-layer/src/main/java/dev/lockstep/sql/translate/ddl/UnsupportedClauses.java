@@ -21,19 +21,6 @@ import java.util.Set;
  * depend on the schema or on values stand with the translations.
  */
 final class UnsupportedClauses extends TreeWalker<UntranslatableException> {
-  /** After LIKE, these words are the type of a column of that name, and not a table. */
-  private static final Set<String> COMMON_TYPES =
-      Set.of(
-          "BOOL",
-          "BOOLEAN",
-          "TINYINT",
-          "SMALLINT",
-          "INT",
-          "INTEGER",
-          "BIGINT",
-          "REAL",
-          "TEXT",
-          "VARCHAR");
 
   /** The index methods whose searches a B-tree can serve. */
   private static final Set<String> INDEX_METHODS = Set.of("btree", "hash");
@@ -73,24 +60,12 @@ final class UnsupportedClauses extends TreeWalker<UntranslatableException> {
   private void table(Definition.CreateTable table) throws UntranslatableException {
     requireUnqualifiedParents(table.constraints());
     for (Definition.Column column : table.columns()) {
-      if (standard && copiesTable(column)) {
-        throw new InvalidStatementException(
-            Refusal.UNSUPPORTED,
-            "CREATE TABLE … (LIKE table) is not supported; list the columns. A column named like"
-                + " needs quotes");
-      }
+
       refuseIf(
           !table.constraints().isEmpty()
               && table.constraints().get(0).span().start() < column.span().start(),
           "a column after a constraint of the table; list the columns first");
     }
-  }
-
-  /** Whether the element is {@code LIKE table}, which SQLite would take for a column. */
-  private boolean copiesTable(Definition.Column column) {
-    return SqlNames.same("LIKE", text.of(text.firstToken(column.span())))
-        && !column.type().text().isEmpty()
-        && !COMMON_TYPES.contains(SqlNames.upper(text.of(text.firstToken(column.type().span()))));
   }
 
   private static void index(Definition.CreateIndex index) throws UntranslatableException {

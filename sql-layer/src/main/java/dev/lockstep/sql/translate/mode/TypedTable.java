@@ -172,10 +172,20 @@ final class TypedTable {
 
   /** Returns a default as an expression. SQLite treats a name after DEFAULT as a string. */
   private String defaultText(Expression given) {
+    if (isNeedlessCast(given.ungrouped())) {
+      return text.of(given.ungrouped().operand(0).ungrouped().span());
+    }
     String written = text.of((given.form() == Form.GROUP ? given.operand(0) : given).span());
     boolean isName =
         given.form() == Form.COLUMN && !Set.of("TRUE", "FALSE").contains(SqlNames.upper(written));
     return isName ? Words.string(given.name()) : written;
+  }
+
+  /** Without such a cast, the default is a literal, which a new column can have without a copy. */
+  private static boolean isNeedlessCast(Expression value) {
+    Form operand = value.form() == Form.CAST ? value.operand(0).ungrouped().form() : null;
+    return operand == Form.NULL
+        || (operand == Form.NUMBER && SqlNames.same("numeric", value.name()));
   }
 
   private void rewriteGenerated(Span expression, boolean stored, String column)

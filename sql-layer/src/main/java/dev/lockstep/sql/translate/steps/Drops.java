@@ -2,6 +2,7 @@ package dev.lockstep.sql.translate.steps;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.catalog.TableModel.Kind;
@@ -17,6 +18,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.ddl.NewIndex;
 import dev.lockstep.sql.translate.ddl.ParentKeys;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
@@ -50,7 +52,9 @@ final class Drops {
       throws StatementException, SQLException {
     boolean isSequence = drop.kind() == Definition.ObjectKind.SEQUENCE;
     if (drop.names().size() == 1 && (drop.behavior() == null || isSequence)) {
-      return List.of();
+      return drop.kind() == Definition.ObjectKind.INDEX
+          ? ofFormerName(drop.name().name())
+          : List.of();
     }
     drop.names().forEach(name -> listed.add(name.name()));
     for (String name : listed) {
@@ -74,6 +78,24 @@ final class Drops {
       }
     }
     return List.copyOf(steps);
+  }
+
+  /** Drops an unnamed index by the name that 0.2.0 gave it, as its migrations do. */
+  private List<String> ofFormerName(String name) throws SQLException {
+    if (!name.endsWith("_idx") || catalog.isUsed(name)) {
+      return List.of();
+    }
+    for (StoredDefinition stored : schema.ofType("index")) {
+      if (SqlParser.tryParse(stored.sql()) instanceof Definition.CreateIndex index
+          && SqlNames.same(name, NewIndex.simpleName(index.table(), index.key().sortKeys(), "idx"))
+          && SqlNames.same(
+              stored.name(),
+              GeneratedNames.of(
+                  stored.table(), GeneratedNames.namesOf(index.key().sortKeys()), "idx", 0))) {
+        return List.of(stored.drop());
+      }
+    }
+    return List.of();
   }
 
   /** Splits DROP CONSTRAINT … CASCADE for a key that foreign keys need. */

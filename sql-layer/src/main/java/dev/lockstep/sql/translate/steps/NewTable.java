@@ -2,6 +2,7 @@ package dev.lockstep.sql.translate.steps;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
@@ -28,7 +29,9 @@ record NewTable(TableModel table, SchemaObjects schema) {
       return doesNothing ? like.steps().subList(0, 1) : like.steps();
     }
     String respelled = withColumnsFirst();
-    if (respelled.equals(table.sql()) && !schema.catalog().isUsed(table.name())) {
+    if (respelled.equals(table.sql())
+        && !schema.catalog().isUsed(table.name())
+        && !table.name().startsWith(GeneratedNames.IMPORT_PREFIX)) {
       respelled = withUnusedNames(table, schema.catalog());
     }
     return respelled.equals(table.sql()) ? List.of() : List.of(respelled);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The steps of a TRUNCATE with several tables or CASCADE: one for each table, children first. */
+/** The steps of a TRUNCATE with several tables or options: one for each table, children first. */
 final class TruncatedTables {
   private final Catalog catalog;
 
@@ -24,7 +24,7 @@ final class TruncatedTables {
   }
 
   List<String> steps(StatementTree.Truncate truncate) throws SQLException {
-    if (truncate.tables().size() == 1 && !truncate.cascades()) {
+    if (truncate.tables().size() == 1 && !truncate.cascades() && !truncate.restartsIdentity()) {
       return List.of();
     }
     for (ObjectName table : truncate.tables()) {
@@ -41,10 +41,15 @@ final class TruncatedTables {
                   .formatted(Words.name(reference.child()), Words.name(column)));
         }
       }
-      steps.add(
-          "TRUNCATE "
-              + Words.name(table)
-              + (truncate.restartsIdentity() ? " RESTART IDENTITY" : ""));
+      steps.add("TRUNCATE " + Words.name(table));
+      if (truncate.restartsIdentity()) {
+        catalog
+            .sequencesAround(table)
+            .ownedBy(table)
+            .forEach(
+                sequence ->
+                    steps.add("ALTER SEQUENCE " + Words.name(sequence.name()) + " RESTART"));
+      }
       remaining.remove(table);
     }
     return steps;

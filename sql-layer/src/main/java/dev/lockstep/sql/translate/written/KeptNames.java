@@ -2,6 +2,7 @@ package dev.lockstep.sql.translate.written;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.error.StatementException;
@@ -11,6 +12,7 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.mode.Dependents;
 import java.sql.SQLException;
+import java.util.Objects;
 
 /**
  * Prepares the renaming of a table or column. As in PostgreSQL, the names that were derived from
@@ -21,7 +23,9 @@ record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
   void pin() throws StatementException, SQLException {
     Catalog catalog = new Catalog(workspace.schema());
     StoredDefinition table = catalog.definition(rename.table());
-    if (table == null || SequenceUpdate.isSequence(table.sql())) {
+    if (table == null
+        || table.name().startsWith(GeneratedNames.IMPORT_PREFIX)
+        || SequenceUpdate.isSequence(table.sql())) {
       return;
     }
     Overwrite overwrite = new Overwrite();
@@ -52,10 +56,15 @@ record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
 
   private void pinLabels(StoredDefinition view, Overwrite overwrite)
       throws StatementException, SQLException {
-    String pinned = withLabels(view.sql());
-    if (!pinned.equals(view.sql())) {
-      String text = texts.find(view);
-      replace(view, pinned, text == null ? null : withLabels(text), overwrite);
+    String text = texts.find(view);
+    String source = Objects.requireNonNullElse(text, view.sql());
+    String pinned = withLabels(source);
+    if (!pinned.equals(source)) {
+      String stored =
+          text == null || SqlTexts.hasGeneratedCode(text)
+              ? withLabels(view.sql())
+              : NewColumn.recompiled(view, pinned, workspace);
+      replace(view, stored, text == null ? null : pinned, overwrite);
     }
   }
 

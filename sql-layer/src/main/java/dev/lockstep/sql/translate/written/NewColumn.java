@@ -60,7 +60,7 @@ final class NewColumn {
   }
 
   /** Returns the present form if the text is invalid, as it may be in the middle of a migration. */
-  private static String recompiled(StoredDefinition object, String text, Workspace workspace)
+  static String recompiled(StoredDefinition object, String text, Workspace workspace)
       throws SQLException {
     String copy = CreateText.of(text, Dialect.EXTENDED).withName(object.name() + SqlNames.SCRATCH);
     try {

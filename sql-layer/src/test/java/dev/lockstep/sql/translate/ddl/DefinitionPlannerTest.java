@@ -69,15 +69,12 @@ final class DefinitionPlannerTest {
       quoteCharacter = '"',
       textBlock =
           """
-          CREATE TABLE n (LIKE t)                                             | (LIKE table)
-          CREATE TABLE n (LIKE t INCLUDING ALL)                               | (LIKE table)
           CREATE TABLE n (a INT) INHERITS (t)                                 | INHERITS
           CREATE TABLE n (a INT) PARTITION BY RANGE (a)                       | PARTITION BY
           CREATE UNLOGGED TABLE n (a INT)                                     | UNLOGGED
           CREATE TABLE n (a SERIAL, b SERIAL)                                 | second identity
           CREATE TABLE n (a INT GENERATED ALWAYS AS IDENTITY (RESTART 2))     | RESTART
           CREATE TABLE n (a INT IDENTITY (SEQUENCE NAME s))                   | SEQUENCE NAME
-          CREATE TABLE n (a INT, UNIQUE (a), b INT)                           | columns first
           CREATE TABLE n (a INT, NOT NULL a)                                  | NOT NULL
           CREATE TABLE n (a INT REFERENCES public.p)                          | after REFERENCES
           CREATE TABLE n (a INT REFERENCES p ON DELETE SET NULL (a))          | after SET NULL
@@ -96,15 +93,12 @@ final class DefinitionPlannerTest {
           ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (a)                     | NULLS NOT DISTINCT
           ALTER TABLE t ADD UNIQUE (a) DEFERRABLE                             | DEFERRABLE
           ALTER TABLE t ADD UNIQUE (a) ON CONFLICT IGNORE                     | ON CONFLICT
-          ALTER TABLE t ADD FOREIGN KEY (a) REFERENCES p NOT VALID            | NOT VALID
           ALTER TABLE t ADD FOREIGN KEY (a, b) REFERENCES p (a, b) MATCH FULL | MATCH FULL
           ALTER TABLE t ALTER a TYPE TEXT COLLATE NOCASE                      | COLLATE
           ALTER TABLE t ALTER a TYPE INT USING (SELECT 1)                     | subquery
           ALTER TABLE t ALTER a RESTART WITH 5                                | sqlite_sequence
-          ALTER TABLE t DROP b CASCADE                                        | CASCADE
           ALTER TABLE t OWNER TO ada                                          | OWNER TO
           ALTER SEQUENCE s NO CYCLE                                           | NO CYCLE
-          DROP VIEW v CASCADE                                                 | CASCADE
           """)
   void clauseIsRefusedByName(String sql, String name) {
     assertThatThrownBy(() -> analyzer.analyze(sql))

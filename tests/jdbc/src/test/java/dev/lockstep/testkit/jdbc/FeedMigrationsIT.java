@@ -96,7 +96,7 @@ final class FeedMigrationsIT {
                 "DROP TABLE t",
                 "ALTER TABLE u RENAME TO t",
                 "INSERT INTO t VALUES (3)"))
-        .containsExactly("TRUNCATE", "SCHEMA", "INSERT {id:1} copied", "INSERT {id:3}");
+        .containsExactly("SCHEMA", "TRUNCATE", "SCHEMA", "INSERT {id:1} copied", "INSERT {id:3}");
   }
 
   @Test

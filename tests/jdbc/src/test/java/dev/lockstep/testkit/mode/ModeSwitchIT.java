@@ -8,6 +8,7 @@ import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.file.FileIntegrity;
 import dev.lockstep.sql.file.FileIntegrity.Origin;
 import dev.lockstep.sql.file.ForeignFile;
@@ -207,7 +208,9 @@ final class ModeSwitchIT {
       String definitions =
           "SELECT sql FROM sqlite_schema AS stored_schema WHERE tbl_name IN ('account', 'tripled',"
               + " 'lockstep_standard_mode') AND type <> 'trigger' ORDER BY name";
-      assertThat(state.run(definitions)).isEqualTo(sql.run(definitions));
+      // Another program may have written the file, so its rows are no longer known to be full.
+      assertThat(state.run(definitions))
+          .isEqualTo(sql.run(definitions).stream().map(FullRows::unmarked).toList());
     }
   }
 

@@ -96,8 +96,6 @@ final class PostgresIdiomsIT {
         "CREATE TABLE merged (a JSONB, b JSONB GENERATED ALWAYS AS (a || '{}') STORED)",
         "SELECT d.sizes [1:2] FROM shown d",
         "SELECT settings['a'] FROM device",
-        "CREATE TABLE copy (LIKE device)",
-        "CREATE TABLE copy (id INT, LIKE device INCLUDING ALL)"
       })
   void constructWithoutItsMeaningIsRefused(String text) {
     assertThatThrownBy(() -> sql.run(text)).hasMessageContaining("not supported");

@@ -1,0 +1,116 @@
+package dev.lockstep.testkit.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.sql.translate.ddl.MigrationCost;
+import dev.lockstep.testkit.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Counts the pages that a whole node reads and writes for a migration, as the kernel sees them. */
+@Isolated
+@EnabledOnOs(OS.LINUX)
+final class MigrationCostIT {
+  private static final int PAGE_BYTES = 4096;
+
+  /** One for each row, and several times as many as SQLite caches. */
+  private static final int TABLE_PAGES = 4000;
+
+  /** Background work counts too, so a migration may be repeated with another number for its #. */
+  private static final int ATTEMPTS = 3;
+
+  private static LocalCluster cluster;
+  private static SqlSession sql;
+
+  @BeforeAll
+  static void fillTable(@TempDir Path directory) throws Exception {
+    cluster = LocalCluster.start(directory, 1);
+    sql = SqlSession.open(cluster.jdbcUrl() + "?sqlMode=standard");
+    StringBuilder columns = new StringBuilder();
+    for (int i = 0; i < ATTEMPTS; i++) {
+      columns.append(
+          ", s# VARCHAR(9) DEFAULT 'a', v# VARCHAR(9), n# INT, d# DECIMAL(5,2), r# INT CHECK (r# > 0)"
+              .replace("#", "" + i));
+    }
+    sql.run(
+        "CREATE TABLE p (id INT PRIMARY KEY); INSERT INTO p VALUES (1)",
+        "CREATE TABLE t (id SERIAL PRIMARY KEY, filler TEXT" + columns + ")",
+        "CREATE INDEX by_text ON t (lower(s0), lower(s1), lower(s2))",
+        "CREATE VIEW v AS SELECT * FROM t",
+        "WITH RECURSIVE c (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM c WHERE i < "
+            + TABLE_PAGES
+            + ") INSERT INTO t (filler) SELECT hex(zeroblob(1500)) FROM c",
+        "CREATE FEED f ON t KEEP 1 HOUR");
+  }
+
+  @AfterAll
+  static void stopNode() throws Exception {
+    sql.close();
+    cluster.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          NONE    | ALTER TABLE t ADD a# VARCHAR(20)
+          NONE    | ALTER TABLE t ADD b# BOOLEAN NOT NULL DEFAULT FALSE, ADD c# DATE
+          NONE    | ALTER TABLE t ADD e# NUMERIC(5,2) DEFAULT 0::numeric CHECK (e# >= 0)
+          NONE    | ALTER TABLE t ADD f# INT REFERENCES p, ADD g# INT DEFAULT 1 REFERENCES p
+          NONE    | ALTER TABLE t ADD j# JSONB NOT NULL DEFAULT '{}'::jsonb, ADD k# TEXT[] DEFAULT '{}'
+          NONE    | ALTER TABLE t ALTER s# TYPE VARCHAR(99), ALTER v# TYPE TEXT
+          NONE    | ALTER TABLE t ALTER n# TYPE BIGINT USING n#::bigint, ALTER d# TYPE DECIMAL(9,2)
+          NONE    | ALTER TABLE t ALTER n# SET DEFAULT 1, ALTER s# DROP DEFAULT
+          NONE    | ALTER TABLE t RENAME r# TO renamed#
+          NONE    | ALTER TABLE t ADD CHECK (n# > 0) NOT VALID
+          NONE    | ALTER TABLE t ADD FOREIGN KEY (n#) REFERENCES p NOT VALID
+          NONE    | ALTER TABLE t DROP CONSTRAINT t_r#_check
+          NONE    | ALTER INDEX by_text RENAME TO other; ALTER INDEX other RENAME TO by_text
+          NONE    | COMMENT ON COLUMN t.n# IS 'a number'
+          NONE    | ALTER TABLE t RENAME TO u; DROP FEED IF EXISTS f; ALTER TABLE u RENAME TO t
+          READ    | ALTER TABLE t VALIDATE CONSTRAINT t_n0_check
+          READ    | ALTER TABLE t ADD u INT UNIQUE
+          REWRITE | ALTER TABLE t ALTER b0 DROP DEFAULT
+          REWRITE | ALTER TABLE t DROP a0
+          COPY    | ALTER TABLE t ADD created TIMESTAMP DEFAULT now()
+          """)
+  void migrationCostsWhatExplainSays(MigrationCost cost, String migration) throws Exception {
+    String first = migration.replace("#", "0");
+    assertThat(sql.query("EXPLAIN LOCKSTEP " + first.replaceFirst(";.*", "")))
+        .contains("cost " + cost.description());
+
+    long pages = pagesOf(first);
+    if (cost != MigrationCost.NONE) {
+      assertThat(pages).isGreaterThan(TABLE_PAGES / 2);
+      return;
+    }
+    for (int i = 1; i < ATTEMPTS && pages >= TABLE_PAGES / 10; i++) {
+      pages = pagesOf(migration.replace("#", "" + i));
+    }
+    assertThat(pages).isLessThan(TABLE_PAGES / 10);
+  }
+
+  private static long pagesOf(String migration) throws Exception {
+    long before = bytesTransferred();
+    sql.run(migration);
+    return (bytesTransferred() - before) / PAGE_BYTES;
+  }
+
+  private static long bytesTransferred() throws IOException {
+    return Files.readAllLines(Path.of("/proc/self/io")).stream()
+        .filter(line -> line.matches("[rw]char: .*"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .sum();
+  }
+}
