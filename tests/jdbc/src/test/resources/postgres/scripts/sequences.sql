@@ -78,3 +78,10 @@ SELECT setval('d_id_seq', 9, true)
 ALTER TABLE ONLY d ADD CONSTRAINT d_pkey PRIMARY KEY (id)
 INSERT INTO d DEFAULT VALUES RETURNING id, e
 SELECT nextval('es')
+-- currval and lastval.
+CREATE TABLE link (a INT, b INT)
+INSERT INTO late (n) VALUES (2); INSERT INTO link VALUES (lastval(), 1); INSERT INTO link SELECT lastval(), currval('late_id_seq')
+SELECT * FROM link ORDER BY b
+INSERT INTO late (n) VALUES (3)
+SELECT currval(pg_get_serial_sequence('late', 'id'))
+refused 0AL01: SELECT currval('es')

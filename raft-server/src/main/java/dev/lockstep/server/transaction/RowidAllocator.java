@@ -71,9 +71,6 @@ public final class RowidAllocator {
   private final Map<String, Counter> counters = new ConcurrentHashMap<>();
   private final LongSupplier nanoTime;
 
-  /** How many writes in the log advance a table's counter without a key from this allocator. */
-  private final Map<String, Integer> advancing = new HashMap<>();
-
   /**
    * The shapes of the INSERTs whose keys clients have recently read with {@code
    * last_insert_rowid()}.
@@ -125,11 +122,10 @@ public final class RowidAllocator {
     if (stored >= 1L << KEY_BITS) {
       return 0;
     }
-    long expected = stored + advancing.getOrDefault(table, 0);
     long last =
         counter == null
-            ? expected
-            : Math.max(expected + counter.pending, counter.greatest(transaction));
+            ? stored
+            : Math.max(stored + counter.pending, counter.greatest(transaction));
     if (last < 0 || last >= (1L << KEY_BITS) - count) {
       return 0;
     }
@@ -174,24 +170,10 @@ public final class RowidAllocator {
     }
   }
 
-  /**
-   * Allocates the key that {@code nextval()} takes from a table's counter. Returns the least value
-   * that it may have, or 0. Call {@link #settleNumber} with that floor afterwards.
-   */
-  public synchronized long drawNumber(String table) {
-    long floor = draw(table, 1);
-    if (floor == 0) {
-      advancing.merge(table, 1, Integer::sum);
-    }
-    return floor;
-  }
-
-  public synchronized void settleNumber(String table, long floor) {
-    if (floor == 0) {
-      advancing.computeIfPresent(table, (name, count) -> count == 1 ? null : count - 1);
-    } else {
-      settle(table, 1);
-    }
+  /** Whether an open transaction may have drawn this key. */
+  public synchronized boolean mayBeDrawn(String table, long key) {
+    Counter counter = counters.get(table);
+    return counter != null && counter.open.values().stream().anyMatch(greatest -> greatest >= key);
   }
 
   /** Releases the keys of a transaction that has committed or rolled back. */

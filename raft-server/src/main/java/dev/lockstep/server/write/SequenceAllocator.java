@@ -59,6 +59,10 @@ public final class SequenceAllocator {
   private static final Failure SCHEMA_CHANGED =
       Failures.busy("the schema changed while numbers were reserved");
 
+  /** Makes the client retry, if a transaction has drawn keys while the write was in the log. */
+  private static final Failure KEY_DRAWN =
+      Failures.busy("a transaction may have taken the same key");
+
   private final ServedDatabase database;
   private final SequenceCache stock;
 
@@ -131,26 +135,29 @@ public final class SequenceAllocator {
     RowidAllocator keys = database.transactions().keys();
     String table = query.sequence();
     synchronized (drawing) {
-      long floor = keys.drawNumber(table);
+      long floor = keys.draw(table, 1);
       var unused =
           write(
               database.log().status().term(),
               ANY_TRIGGERS,
               List.of(update(CounterUpdate.ofRange(query.counter()), floor)),
               result -> {
-                keys.settleNumber(table, floor);
-                rangesOf(List.of(Map.entry(table, 1L)), result).stream()
-                    .findFirst()
-                    .ifPresentOrElse(
-                        taken,
-                        () ->
-                            failed.accept(
-                                result instanceof CommandResult.Failed error
-                                    ? Failures.failure(error)
-                                    : SCHEMA_CHANGED));
+                keys.settle(table, Long.signum(floor));
+                List<NumberRange> key = rangesOf(List.of(Map.entry(table, 1L)), result);
+                if (key.isEmpty()) {
+                  failed.accept(
+                      result instanceof CommandResult.Failed error
+                          ? Failures.failure(error)
+                          : SCHEMA_CHANGED);
+                } else if (key.get(0).first() != floor
+                    && keys.mayBeDrawn(table, key.get(0).first())) {
+                  failed.accept(KEY_DRAWN);
+                } else {
+                  taken.accept(key.get(0));
+                }
               },
               failure -> {
-                keys.settleNumber(table, floor);
+                keys.settle(table, Long.signum(floor));
                 failed.accept(failureOf(failure));
               });
     }
