@@ -60,7 +60,7 @@ public sealed interface Alteration {
   /** ALTER COLUMN … DROP IDENTITY. */
   record DropIdentity(String column, boolean ifExists) implements OfColumn {}
 
-  /** ALTER COLUMN … RESTART. */
+  /** ALTER COLUMN … RESTART, or SET with another option of the sequence. */
   record RestartIdentity(String column, SequenceOption restart) implements OfColumn {}
 
   /** ATTACH PARTITION. The bound is DEFAULT or the clause FOR VALUES, as written. */

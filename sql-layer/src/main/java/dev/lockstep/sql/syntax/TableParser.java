@@ -216,7 +216,10 @@ final class TableParser {
       return new Alteration.AddIdentity(column, constraints.identity());
     } else if (!tokens.isDump() && tokens.accept("DROP", "IDENTITY")) {
       return new Alteration.DropIdentity(column, tokens.accept("IF", "EXISTS"));
-    } else if (tokens.at("RESTART")) {
+    } else if (tokens.at("RESTART")
+        || (!tokens.isDump()
+            && Set.of("INCREMENT", "START", "CACHE").contains(tokens.peek(1))
+            && tokens.accept("SET"))) {
       return new Alteration.RestartIdentity(column, new SequenceParser(tokens).option());
     }
     tokens.accept("SET", "DATA");

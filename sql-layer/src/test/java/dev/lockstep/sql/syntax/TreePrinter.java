@@ -328,6 +328,30 @@ final class TreePrinter {
         n ->
             join(
                 "CREATE DOMAIN", n.name(), "AS", n.type().text(), join(n.constraints().toArray())));
+    add(Definition.ChangeType.class, n -> join("ALTER TYPE", n.name(), n.action()));
+    add(TypeAction.RenameType.class, n -> join("RENAME TO", name(n.newName())));
+    add(
+        TypeAction.RenameValue.class,
+        n -> join("RENAME VALUE", textOrNull(n.label()), "TO", textOrNull(n.newLabel())));
+    add(
+        TypeAction.AddValue.class,
+        n ->
+            join(
+                "ADD VALUE",
+                when(n.ifNotExists(), "IF NOT EXISTS"),
+                textOrNull(n.label()),
+                when(
+                    n.neighbor() != null,
+                    (n.before() ? "BEFORE " : "AFTER ") + textOrNull(n.neighbor()))));
+    add(
+        Definition.RenameSequence.class,
+        n ->
+            join(
+                "ALTER SEQUENCE",
+                when(n.ifExists(), "IF EXISTS"),
+                n.name(),
+                "RENAME TO",
+                name(n.newName())));
     add(IndexKey.class, n -> join("(", n.sortKeys(), ")", where(n.where())));
     add(
         Definition.CreateTrigger.class,
