@@ -1,5 +1,6 @@
 package dev.lockstep.cli.shell;
 
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.text.Words;
 import java.sql.DatabaseMetaData;
@@ -81,6 +82,7 @@ final class TableDescription {
     printer.columns(headings);
     for (List<String> column : columns) {
       List<Object> cells = new ArrayList<>(column);
+      cells.set(headings.indexOf("type"), StoredTypeName.shown(column.get(1)));
       cells.add(headings.indexOf("default"), Objects.toString(defaults.get(column.get(0)), ""));
       cells.add(Objects.toString(comments.get(column.get(0)), ""));
       printer.row(cells.subList(0, headings.size()));

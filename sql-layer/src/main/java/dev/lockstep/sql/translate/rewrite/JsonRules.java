@@ -128,7 +128,13 @@ final class JsonRules extends TypeRules {
   Operand convert(Operand operand, ColumnType target, Use use, String column)
       throws StatementException {
     Operand source = operand;
-    if (operand.is(Form.BLOB) || (operand.is(Kind.ANY) && !operand.adapts())) {
+    if (operand.is(Kind.ANY) && operand.column() != null && use == Use.CAST) {
+      // A text in an unchecked column goes to Lockstep's parser, whose error shows the value.
+      source =
+          operand.with(
+              "iif(typeof(%1$s) = 'blob', json(%1$s), %1$s)".formatted(operand.sql()),
+              OperandType.TEXT);
+    } else if (operand.is(Form.BLOB) || (operand.is(Kind.ANY) && !operand.adapts())) {
       // Only SQLite reads its binary JSON.
       source = operand.marked("json(" + operand.sql() + ")", JSON);
     } else if (operand.type().isNumber()) {

@@ -91,7 +91,8 @@ public final class DeclaredTypes {
     return statement.tree() instanceof Definition.CreateTable table
         && table.columns().stream()
             .flatMap(column -> column.constraints().stream())
-            .anyMatch(constraint -> TypeCheck.isTypeCheck(constraint.span().in(statement.sql())));
+            .map(constraint -> constraint.span().in(statement.sql()))
+            .anyMatch(sql -> TypeCheck.isTypeCheck(sql) && !DomainSql.isCheck(sql));
   }
 
   /**

@@ -100,7 +100,7 @@ final class StatementRewriterTest {
           name > 20                                           => 42883
           coalesce(due, 0)                                    => 42804
           1 || 2 + 3                                          => 15
-          name::inet                                          => 0AL01
+          name::path                                          => 0AL01
           '[1]'::jsonb                                        => [1]
           tag = '7C9E6679-7425-40DE-944B-E07FC1F90AE7'        => 1
           greatest(NULL, 7)                                   => 7
