@@ -13,9 +13,9 @@ import dev.lockstep.sql.translate.ddl.CompoundDefinition;
 import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
 import dev.lockstep.sql.translate.ddl.NextValues;
 import dev.lockstep.sql.translate.ddl.SequenceCalls;
+import dev.lockstep.sql.translate.expand.BareFunctions;
 import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.FurtherSchemas;
-import dev.lockstep.sql.translate.expand.LocalTimeWord;
 import dev.lockstep.sql.translate.expand.StatementForms;
 import dev.lockstep.sql.translate.information.InformationSchema;
 import dev.lockstep.sql.translate.query.QueryTranslation;
@@ -107,7 +107,7 @@ final class StandardModeCompiler {
       statement =
           next(statement, DeclaredTypes.withStoredNames(statement, compiler.mode().catalog()));
       statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
-      statement = next(statement, LocalTimeWord.expand(statement, compiler.mode().catalog()));
+      statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
       statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
       statement = next(statement, Expander.expand(statement));
       statement = next(statement, withQueriesTranslated(statement));
