@@ -122,7 +122,7 @@ public final class MigratedTables {
     for (int i = 3; i < update.size(); i++) {
       if (update.is(i, SqlToken.Type.STRING)) {
         Words text = Words.of(update.unquoted(i));
-        if (text.are(0, "CREATE") && !addDefinition(text)) {
+        if (!(text.are(0, "CREATE") ? addDefinition(text) : addFragment(text, update))) {
           return false;
         }
         if (update.isOneOf(i - 2, "NAME", "TBL_NAME") && update.isSymbol(i - 1, '=')) {
@@ -132,6 +132,15 @@ public final class MigratedTables {
       }
     }
     return namesObject && !hasWord(update, "OR") && !hasWord(update, "SELECT");
+  }
+
+  /** Adds a text that an update may splice into a table's definition, such as a new column. */
+  private boolean addFragment(Words fragment, Words update) {
+    if (hasWord(fragment, "REFERENCES") && update.are(update.size() - 3, "NAME")) {
+      addEdgesOfTable(nameAt(update, update.size() - 1), fragment);
+      return true;
+    }
+    return !hasWord(fragment, "ON");
   }
 
   private boolean addDefinition(Words definition) {

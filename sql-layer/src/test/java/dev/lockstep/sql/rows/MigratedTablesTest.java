@@ -47,6 +47,9 @@ final class MigratedTablesTest {
           SAVEPOINT s; DROP TRIGGER noted; ROLLBACK TO s; DELETE FROM child | child audit
           CREATE TRIGGER t INSERT ON audit BEGIN DELETE FROM other; END; DELETE FROM child \
             | child audit other below above
+          UPDATE sqlite_schema SET sql = concat(rtrim(sql, ')'), \
+            ', a REFERENCES audit ON DELETE SET NULL)') WHERE name = 'parent'; DELETE FROM audit \
+            | audit parent child
           DROP VIEW below | below above
           CREATE UNIQUE INDEX i ON other (n) | i
           DELETE FROM box | box box_node box_parent box_rowid
@@ -66,6 +69,8 @@ final class MigratedTablesTest {
       strings = {
         "VACUUM",
         "DROP FEED f",
+        "UPDATE sqlite_schema SET sql = rtrim(sql, ')') || ' ON UPDATE CASCADE)' WHERE name ="
+            + " 'child'",
         "DELETE FROM sqlite_lockstep_access",
         "CREATE TABLE sqlite_lockstep_mode (problem)",
         "DELETE FROM sqlite_schema WHERE name = 'other'",

@@ -93,17 +93,24 @@ final class TemporaryTablesIT {
       batch.addBatch("INSERT INTO t VALUES (1), (2)");
       assertThat(batch.executeBatch()).containsOnly(Statement.SUCCESS_NO_INFO).hasSize(2);
     }
-    try (PreparedStatement create =
-        bob.prepareStatement("CREATE TEMP TABLE u AS SELECT n FROM t WHERE n > ?")) {
-      create.setInt(1, 1);
-      create.executeUpdate();
-    }
-    assertThat(column(bob, "SELECT n FROM u")).containsExactly("2");
     bob.commit();
 
     run(alice, "INSERT INTO kept VALUES (2)");
     alice.commit();
     assertThat(column(bob, "SELECT n FROM kept")).hasSize(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void queryTakesParametersInSqlitesMode() throws Exception {
+    start(1, false);
+    run(alice, "INSERT INTO kept VALUES (1), (2)");
+    try (PreparedStatement create =
+        alice.prepareStatement("CREATE TEMP TABLE u AS SELECT n FROM kept WHERE n > ?")) {
+      create.setInt(1, 1);
+      create.executeUpdate();
+    }
+    assertThat(column(alice, "SELECT n FROM u")).containsExactly("2");
   }
 
   @Test
