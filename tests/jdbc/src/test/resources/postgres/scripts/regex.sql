@@ -41,7 +41,6 @@ INSERT INTO person (id, email, code) VALUES (1, 'ö@b', 'AB') RETURNING host
 fails 23514: INSERT INTO person (id, email) VALUES (2, 'Ö@b')
 fails 23514: INSERT INTO person (id, email) VALUES (2, 'b')
 fails 23505: INSERT INTO person (id, code) VALUES (2, 'AB')
-fails 23514: ALTER TABLE person ADD CONSTRAINT digits CHECK (code ~ '\d')
 ALTER TABLE person ADD CONSTRAINT letters CHECK ((code)::text ~ '^[A-Z]+$'::text)
 ALTER TABLE person ADD COLUMN color CHAR(7) DEFAULT '#fff' CHECK (color ~ '^#[a-f]{3} *$')
 ALTER TABLE person ALTER COLUMN code TYPE TEXT

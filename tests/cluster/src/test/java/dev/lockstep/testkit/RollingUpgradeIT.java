@@ -114,7 +114,8 @@ final class RollingUpgradeIT {
     try (LocalCluster cluster =
             LocalCluster.start(directory, 1, config -> OtherVersion.reading(config, 3));
         Connection connection =
-            DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard");
+            DriverManager.getConnection(
+                cluster.jdbcUrl() + "?sqlMode=standard&failoverTimeout=3s");
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (s TEXT CHECK (s = lower(s))); INSERT INTO t VALUES ('a')");
       statement.execute("SELECT md5(s) FROM t");

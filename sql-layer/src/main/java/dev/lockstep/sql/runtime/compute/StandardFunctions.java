@@ -22,6 +22,10 @@ public final class StandardFunctions {
 
   private static final int SCALE_MAX = 1000;
 
+  /** The stubs that came with log format 4. */
+  public static final FunctionFamily PLACEHOLDERS =
+      new FunctionFamily().scalar("lockstep_operator", VARIADIC, StandardFunctions::notRewritten);
+
   /**
    * The Java implementation of an SQL function. Each argument is null, a Long, a Double, a String
    * or a byte array.
@@ -68,7 +72,6 @@ public final class StandardFunctions {
 
     // The following functions are stubs. SQLite first compiles a statement, which requires them to
     // exist, and the rewriter then replaces their calls.
-    scalars.add("lockstep_operator", VARIADIC, StandardFunctions::notRewritten);
     scalars.add("lockstep_ilike", 0, StandardFunctions::notRewritten);
     scalars.add("lockstep_interval", 1, StandardFunctions::notRewritten);
     scalars.add("lockstep_extract", 2, StandardFunctions::notRewritten);

@@ -6,6 +6,7 @@ import dev.lockstep.sql.runtime.compute.ConversionFamily;
 import dev.lockstep.sql.runtime.compute.DateFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
+import dev.lockstep.sql.runtime.compute.StandardFunctions;
 import dev.lockstep.sql.runtime.format.TextFamily;
 import dev.lockstep.sql.runtime.regex.RegexFamily;
 import java.sql.Connection;
@@ -28,6 +29,7 @@ public final class FunctionFamilies {
           DateFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,
           RegexFamily.FUNCTIONS,
+          StandardFunctions.PLACEHOLDERS,
           TextFamily.FUNCTIONS);
 
   public static final Set<String> NAMES =

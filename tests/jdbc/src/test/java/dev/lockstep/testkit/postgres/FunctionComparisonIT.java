@@ -128,18 +128,21 @@ final class FunctionComparisonIT {
         }
         continue;
       }
+      // Values such as arrays are compared by their texts.
+      boolean hasColumn = COLUMNS.contains("as_" + type + " ");
+      String value = hasColumn ? call : "(" + call + ")::text";
       for (Place place : Place.values()) {
         if (place.takes(function)) {
           // An aggregate has one row, and so no id.
           boolean hasId = function.kind() != SqlFunction.Kind.AGGREGATE || call.contains(" OVER ");
           String script =
               (hasId ? place.script : place.script.replace("id, ", ""))
-                  .replace("$type", type)
-                  .replace("$call", call);
+                  .replace("$type", hasColumn ? type : "text")
+                  .replace("$call", value);
           Object expected = outcome(postgres, script);
           if (expected instanceof SQLException e && e.getSQLState().equals("42P17")) {
             // PostgreSQL does not store the results of functions such as concat().
-            expected = outcome(postgres, Place.QUERY.script.replace("$call", call));
+            expected = outcome(postgres, Place.QUERY.script.replace("$call", value));
           }
           judge(place, call, expected, outcome(lockstep, script));
         }
