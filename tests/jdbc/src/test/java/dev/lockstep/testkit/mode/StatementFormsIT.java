@@ -41,6 +41,9 @@ final class StatementFormsIT {
   void driverAndServerFindTheSameParameters() throws SQLException {
     assertThat(sql.run("SELECT $a$?{;$a$, E'\\'?' FROM item WHERE id = ANY (ARRAY[?, ?])", 2, 9))
         .containsExactly("?{; '?");
+    assertThat(
+            sql.run("SELECT '{\"a\":1}'::jsonb ?? ?, cardinality((ARRAY[4, 5, 6])[?:3])", "a", 2))
+        .containsExactly("true 2");
     assertThat(sql.run("SELECT[name]FROM[item]WHERE id<@most AND id>$least AND id=$id$", 3, 1, 2))
         .containsExactly("ink");
   }
