@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.lockstep.sql.runtime.value.ArrayText;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.runtime.value.LetterCase;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,8 +20,12 @@ import java.util.Set;
  */
 record ArrayOrder(ArrayType type) {
   String key(String item) throws InvalidValueException {
-    if (item == null || !type.holdsNumbers()) {
-      return item != null && type.ignoresCase() ? LetterCase.LOWER.apply(item) : item;
+    if (item == null) {
+      return null;
+    } else if (type.holdsJsonb()) {
+      return HexFormat.of().formatHex(JsonComparison.sortKey(Json.parse(item)));
+    } else if (!type.holdsNumbers()) {
+      return type.ignoresCase() ? LetterCase.LOWER.apply(item) : item;
     }
     Number number = (Number) type.value(item);
     long bits = Double.doubleToLongBits(number.doubleValue());

@@ -137,6 +137,10 @@ public record ArrayType(ColumnType element) implements CustomType {
     return element.custom() != null && element.sql().equals("LOCKSTEP_BLOB_BYTEA");
   }
 
+  public boolean holdsJsonb() {
+    return JsonType.JSONB.equals(element.custom());
+  }
+
   public boolean ignoresCase() {
     return element.custom() != null && element.sql().equals("LOCKSTEP_TEXT_CITEXT");
   }

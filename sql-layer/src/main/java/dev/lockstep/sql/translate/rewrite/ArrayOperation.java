@@ -29,9 +29,9 @@ record ArrayOperation(ArrayRules rules, Expression node, String name, List<Opera
     return switch (name) {
       case "ARRAY" -> constructor();
       case "::[]" -> cast();
-      case "[]" -> hasArray() ? subscript() : null;
+      case "[]" -> hasArray() || followsSubscript() ? subscript() : null;
       case "[]=" -> hasArray() ? assignment() : null;
-      case "[:]" -> hasArray() ? slice() : null;
+      case "[:]" -> hasArray() || followsSubscript() ? slice() : null;
       case "@>" -> hasArray() ? test("contains", get(0), get(1)) : null;
       case "<@" -> hasArray() ? test("contains", get(1), get(0)) : null;
       case "&&" -> hasArray() ? test("overlap", get(0), get(1)) : null;
@@ -93,7 +93,7 @@ record ArrayOperation(ArrayRules rules, Expression node, String name, List<Opera
   }
 
   private Operand subscript() throws StatementException {
-    if ("[:]".equals(OperatorRules.nameOf(get(0).node()))) {
+    if (followsSubscript()) {
       throw TypeErrors.invalid(ArrayText.severalDimensions());
     }
     return result(own().call("get", first(), index(1)), OperandType.of(own().type().element()));
@@ -109,7 +109,7 @@ record ArrayOperation(ArrayRules rules, Expression node, String name, List<Opera
   }
 
   private Operand slice() throws StatementException {
-    if ("[:]".equals(OperatorRules.nameOf(get(0).node()))) {
+    if (followsSubscript()) {
       throw TypeErrors.invalid(ArrayText.severalDimensions());
     }
     return array(
@@ -199,6 +199,12 @@ record ArrayOperation(ArrayRules rules, Expression node, String name, List<Opera
     return result(
         type.holdsBytes() ? "unhex(" + get(1).sql() + ")" : get(1).sql(),
         OperandType.of(type.element()));
+  }
+
+  /** Whether this is the second subscript in {@code a[1][2]}. */
+  private boolean followsSubscript() throws StatementException {
+    String inner = OperatorRules.nameOf(get(0).node());
+    return "[]".equals(inner) || "[:]".equals(inner);
   }
 
   private boolean hasArray() {

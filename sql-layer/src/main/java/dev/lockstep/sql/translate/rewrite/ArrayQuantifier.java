@@ -27,7 +27,10 @@ record ArrayQuantifier(
     } else if (!operator.equals("=") && !operator.equals("<>")) {
       throw unsupported("");
     }
-    boolean isMembership = operator.equals(all ? "<>" : "=") && !common.type().ignoresCase();
+    boolean isMembership =
+        operator.equals(all ? "<>" : "=")
+            && !common.type().ignoresCase()
+            && !common.type().holdsJsonb();
     String members = isMembership ? members(common, elements) : null;
     if (members == null) {
       return marked(

@@ -109,7 +109,10 @@ final class ArrayRules extends TypeRules {
   }
 
   static void requireOrder(ArrayType type) throws StatementException {
-    if (type.element().custom() != null && !type.holdsBytes() && !type.ignoresCase()) {
+    if (type.element().custom() != null
+        && !type.holdsBytes()
+        && !type.ignoresCase()
+        && !type.holdsJsonb()) {
       throw Refusal.unsupported(
           "the order of " + type.name() + " is not supported; compare single elements");
     }
@@ -127,6 +130,7 @@ final class ArrayRules extends TypeRules {
     boolean byKey =
         isOrdering(operator)
             || type.ignoresCase()
+            || type.holdsJsonb()
             || type.element().kind() == ColumnType.Kind.DECIMAL;
     List<Operand> compared = new ArrayList<>();
     for (Operand operand : operands) {

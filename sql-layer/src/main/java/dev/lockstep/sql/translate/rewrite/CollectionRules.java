@@ -46,7 +46,8 @@ final class CollectionRules {
         last.form() == Expression.Form.COLUMN ? scope.resolve(last.qualifier(), last.name()) : null;
     Operand subscripted = column == null ? value : column.operand(last.name());
     if (ArrayOperands.typeOf(subscripted) != null || has(subscripted, Trait.JSONB)) {
-      throw Refusal.unsupported("subscripts are not supported; for JSON, use -> or ->>");
+      throw Refusal.unsupported(
+          "a blank before a subscript is not supported; for an alias, write AS");
     }
   }
 

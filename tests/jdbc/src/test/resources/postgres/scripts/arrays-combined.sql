@@ -1,0 +1,51 @@
+CREATE TABLE t (id INT PRIMARY KEY, a TEXT[], n INT[], c CHAR(3), d DATE, ts TIMESTAMPTZ[], p NUMERIC(8,2), f FLOAT8, u UUID, b BOOL, s SMALLINT[], x TEXT)
+INSERT INTO t VALUES (1,'{b,a}','{3,1}','ab','2026-01-02','{"2026-01-02 02:00:00+02"}',1.5,0.1,'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11',true,'{1}','007'),(2,'{}','{10}','abc','2026-01-03',NULL,2,2,NULL,false,NULL,'7')
+SELECT c = ANY('{"ab "}'), d = ANY(ts), d = ANY('{2026-01-02}'), p = ANY('{1.50,2.001}'), f = ANY('{0.1}'), u = ANY('{A0EEBC999C0B4EF8BB6D6BB9BD380A11}'), b = ANY('{t}'), p = ANY(n), f > ALL(n) FROM t ORDER BY id
+SELECT id FROM t WHERE NOT id = ANY(n) AND NOT (x = ANY(a)) OR x = ANY('{7}') ORDER BY id
+SELECT array_agg(p*2 ORDER BY id), array_agg(f ORDER BY id), array_agg(u ORDER BY id), array_agg(d+1 ORDER BY id), array_agg(x ORDER BY n DESC) FROM t
+SELECT ARRAY[count(*), sum(id)], ARRAY[max(p), 1], coalesce(array_agg(x) FILTER (WHERE false), ARRAY[]::text[]) FROM t
+SELECT id, ARRAY(SELECT DISTINCT e FROM unnest(a || a) e ORDER BY e), (SELECT sum(v) FROM unnest(n) v) FROM t ORDER BY id
+UPDATE t SET a = (SELECT array_agg(DISTINCT e) FROM unnest(a || '{z,a}') e) RETURNING a
+INSERT INTO t (id, a) VALUES (1, '{k}') ON CONFLICT (id) DO UPDATE SET a = t.a || excluded.a RETURNING a
+SELECT n, count(*) FROM t GROUP BY n ORDER BY n
+SELECT id FROM t WHERE n IN (SELECT ARRAY[10])
+SELECT id FROM t WHERE ARRAY[p] IN (SELECT ARRAY[1.5])
+SELECT id FROM t ORDER BY array_position(ARRAY[2,1], id)
+SELECT id FROM t ORDER BY array_position(ARRAY['7','007']::varchar[], x::varchar)
+SELECT t.id, e FROM t LEFT JOIN unnest(s) e ON true ORDER BY 1
+SELECT t.id, q.l, q.l[1] FROM t, LATERAL (SELECT array_agg(id ORDER BY id) l FROM t z WHERE z.id <= t.id) q ORDER BY 1
+SELECT array_to_string(array_agg(x ORDER BY id), ', '), concat(array_agg(id ORDER BY id), 'x') FROM t
+SELECT a::text ILIKE '%K%', a IS DISTINCT FROM '{}', 'x' || a[1], s || 70000, CASE n WHEN '{10}' THEN 1 END, lag(n) OVER (ORDER BY n) FROM t ORDER BY id
+SELECT b, 1 = ANY(array_agg(id)) FROM t GROUP BY b HAVING array_agg(id) @> ARRAY[1]
+SELECT count(*) = ANY(ARRAY(SELECT id FROM t)) FROM t
+SELECT array_agg(id ORDER BY id) AS ids FROM t GROUP BY b ORDER BY ids DESC
+SELECT id = ANY((SELECT n FROM t WHERE id = 1)::int[]) FROM t ORDER BY id
+SELECT id = ANY(SELECT unnest(n) FROM t) FROM t ORDER BY id
+SELECT array_to_json(n) FROM t ORDER BY id
+SELECT regexp_split_to_array('a b', ' ')
+SELECT ARRAY[0.0::float8 * -1] = ARRAY[0::float8], ARRAY[1e3], ARRAY[p/3]::numeric(6,2)[], ARRAY[NULL], ARRAY['1', 2] FROM t ORDER BY id
+SELECT ARRAY[ts[1]]::date[], ARRAY[d]::timestamp[], ARRAY[1]::numeric(4,1)[], ARRAY[1,0]::bool[] FROM t ORDER BY id
+fails 42883: SELECT n + 1 FROM t
+fails 42883: SELECT sum(n) FROM t
+fails 42883: SELECT n = 1 FROM t
+fails 42803: SELECT x, array_agg(id) FROM t
+fails 42803: SELECT 1 = ANY(n), count(*) FROM t
+CREATE INDEX i1 ON t USING gin (a)
+CREATE INDEX i2 ON t ((a[1])) WHERE 'k' = ANY(a)
+ALTER TABLE t ADD g INT GENERATED ALWAYS AS (cardinality(a)) STORED
+ALTER TABLE t ALTER a SET DEFAULT '{}'::text[], ALTER n SET DEFAULT ARRAY[]::integer[]
+ALTER TABLE t ADD CHECK (n <> '{}' OR id > 2), ADD CHECK (n < '{99}')
+ALTER TABLE t RENAME a TO aa
+ALTER TABLE t ALTER x TYPE TEXT[] USING string_to_array(x, '0')
+ALTER TABLE t ALTER s TYPE INT USING s[1]
+INSERT INTO t (id) VALUES (3) RETURNING aa, n
+CREATE VIEW v AS SELECT id, e, n, u = ANY(ARRAY(SELECT u FROM t)) m, b = ANY('{}') k FROM t, unnest(n) e ORDER BY n
+SELECT * FROM v ORDER BY e
+SELECT id FROM t WHERE id = ANY(string_to_array('1,2', ',')::int[]) ORDER BY id FOR UPDATE
+CREATE EXTENSION IF NOT EXISTS citext
+CREATE TABLE z (e CITEXT, es CITEXT[], j JSONB, js JSONB[], b BYTEA, ips INET[], m INT[][], iv INTERVAL[])
+INSERT INTO z VALUES ('Ab', '{aB,c}', '{"a":1.0}', ARRAY['{"a":1}']::jsonb[], '\x01', '{1.2.3.4}', '{{1},{2}}', '{"1 day"}')
+SELECT e = ANY(es), es @> '{AB}', es = '{ab,C}', es[1] = 'AB', array_remove(es, 'C'), ARRAY[e], b = ANY(ARRAY(SELECT b FROM z)), ips[1], m, e = ANY('{AB}') FROM z
+SELECT js || j, array_agg(j) OVER (), j ?? (ARRAY['a'])[1], j - ARRAY['a'], ARRAY(SELECT jsonb_array_elements_text('["x","y z"]')) FROM z
+SELECT j = ANY(js), j = js[1] FROM z
+refused 0AL01: SELECT m[1][1] FROM z
