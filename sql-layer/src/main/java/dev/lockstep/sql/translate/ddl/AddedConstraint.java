@@ -3,6 +3,7 @@ package dev.lockstep.sql.translate.ddl;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Detail;
@@ -54,6 +55,26 @@ final class AddedConstraint {
     return added.rule() instanceof Constraint.ForeignKey key
         ? foreignKey(key)
         : List.of(text.sql());
+  }
+
+  /**
+   * Returns the statements that add a lowered check of the statement {@code sql}. SQLite's own
+   * ALTER cannot skip the old rows, and would not name the check in its error.
+   */
+  static List<String> check(TableDefinition present, Constraint check, String sql, Catalog catalog)
+      throws InvalidStatementException, SQLException {
+    if (check.name() != null && TableModel.of(present.sql()).constraint(check.name()) != null) {
+      throw new InvalidStatementException(
+          SqlState.DUPLICATE_OBJECT.code(), "constraint " + check.name() + " already exists");
+    }
+    TableModel changed = TableModel.of(present.edit().withConstraint(check.span().in(sql)));
+    List<String> statements = new ArrayList<>(present.checkedAndReplacedBy(changed.sql(), catalog));
+    if (!NotValid.isMarked(sql)) {
+      statements.addAll(
+          new RowChecks(changed, catalog)
+              .of(changed.clauses().get(changed.clauses().size() - 1), RowChecks.Rows.ALL));
+    }
+    return statements;
   }
 
   private String unique(Constraint.Unique key) throws SQLException {

@@ -168,10 +168,9 @@ public final class DefinitionPlanner {
     try {
       if (action instanceof Alteration.DropConstraint drop) {
         return DroppedConstraint.translate(table, drop, catalog, typing);
-      } else if (standard
-          && action instanceof Alteration.AddConstraint add
-          && NotValid.isMarked(alterTable)) {
-        return NotValid.add(definition(alter.name()), add.constraint(), alterTable, catalog);
+      } else if (standard && action instanceof Alteration.AddConstraint add) {
+        return AddedConstraint.check(
+            definition(alter.name()), add.constraint(), alterTable, catalog);
       }
       return action instanceof Alteration.AddColumn add
           ? AddedColumn.translate(alterTable, table, add.column(), catalog, typing)

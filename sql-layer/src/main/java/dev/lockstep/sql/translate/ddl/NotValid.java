@@ -1,12 +1,10 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Clause.Flag;
 import dev.lockstep.sql.syntax.Constraint;
@@ -83,18 +81,6 @@ public final class NotValid {
                 each ->
                     each.rule() instanceof Constraint.Check
                         && isMarked(each.span().in(createTable)));
-  }
-
-  /** Returns the statements that add a marked check of the statement {@code sql}. */
-  static List<String> add(TableDefinition present, Constraint check, String sql, Catalog catalog)
-      throws InvalidStatementException, SQLException {
-    if (check.name() != null
-        && new ConstraintNames(TableModel.of(present.sql())).find(check.name()) != null) {
-      throw new InvalidStatementException(
-          SqlState.DUPLICATE_OBJECT.code(), "constraint " + check.name() + " already exists");
-    }
-    return present.checkedAndReplacedBy(
-        present.edit().withConstraint(check.span().in(sql)), catalog);
   }
 
   /** Returns the statements that check all rows, and remove the constraint's mark. */

@@ -96,7 +96,7 @@ final class FeedMigrationsIT {
                 "DROP TABLE t",
                 "ALTER TABLE u RENAME TO t",
                 "INSERT INTO t VALUES (3)"))
-        .containsExactly("SCHEMA", "TRUNCATE", "SCHEMA", "INSERT {id:1} copied", "INSERT {id:3}");
+        .containsExactly("TRUNCATE", "SCHEMA", "INSERT {id:1} copied", "INSERT {id:3}");
   }
 
   @Test
@@ -109,7 +109,7 @@ final class FeedMigrationsIT {
                 "INSERT INTO t SELECT min(id) FROM u",
                 "INSERT INTO t SELECT 3 FROM t",
                 "COMMIT"))
-        .containsExactly("TRUNCATE", "SCHEMA", "INSERT {id:1} copied", "INSERT {id:3}");
+        .containsExactly("SCHEMA", "TRUNCATE", "SCHEMA", "INSERT {id:1} copied", "INSERT {id:3}");
     assertThat(
             changesOf(
                 "DELETE FROM t",

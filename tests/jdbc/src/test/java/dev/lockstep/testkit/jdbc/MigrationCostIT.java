@@ -22,8 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class MigrationCostIT {
   private static final int PAGE_BYTES = 4096;
 
-  /** One for each row, and several times as many as SQLite caches. */
-  private static final int TABLE_PAGES = 4000;
+  /** One for each row, and more than the writer caches. */
+  private static final int TABLE_PAGES = 20_000;
+
+  private static final int FEW_PAGES = 400;
 
   /** Background work counts too, so a migration may be repeated with another number for its #. */
   private static final int ATTEMPTS = 3;
@@ -43,9 +45,10 @@ final class MigrationCostIT {
     }
     sql.run(
         "CREATE TABLE p (id INT PRIMARY KEY); INSERT INTO p VALUES (1)",
-        "CREATE TABLE t (id SERIAL PRIMARY KEY, filler TEXT" + columns + ")",
+        "CREATE TYPE mood AS ENUM ('low')",
+        "CREATE TABLE t (id SERIAL PRIMARY KEY, m mood DEFAULT 'low', filler TEXT" + columns + ")",
         "CREATE INDEX by_text ON t (lower(s0), lower(s1), lower(s2))",
-        "CREATE VIEW v AS SELECT * FROM t",
+        "CREATE VIEW v AS SELECT s0, d0, r0 FROM t",
         "WITH RECURSIVE c (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM c WHERE i < "
             + TABLE_PAGES
             + ") INSERT INTO t (filler) SELECT hex(zeroblob(1500)) FROM c",
@@ -77,6 +80,8 @@ final class MigrationCostIT {
           NONE    | ALTER TABLE t ADD FOREIGN KEY (n#) REFERENCES p NOT VALID
           NONE    | ALTER TABLE t DROP CONSTRAINT t_r#_check
           NONE    | ALTER INDEX by_text RENAME TO other; ALTER INDEX other RENAME TO by_text
+          NONE    | ALTER TYPE mood ADD VALUE 'high#'
+          NONE    | ALTER TABLE t ADD m# mood NOT NULL DEFAULT 'low'
           NONE    | COMMENT ON COLUMN t.n# IS 'a number'
           NONE    | ALTER TABLE t RENAME TO u; DROP FEED IF EXISTS f; ALTER TABLE u RENAME TO t
           READ    | ALTER TABLE t VALIDATE CONSTRAINT t_n0_check
@@ -92,13 +97,13 @@ final class MigrationCostIT {
 
     long pages = pagesOf(first);
     if (cost != MigrationCost.NONE) {
-      assertThat(pages).isGreaterThan(TABLE_PAGES / 2);
+      assertThat(pages).isGreaterThan(5 * FEW_PAGES);
       return;
     }
-    for (int i = 1; i < ATTEMPTS && pages >= TABLE_PAGES / 10; i++) {
+    for (int i = 1; i < ATTEMPTS && pages >= FEW_PAGES; i++) {
       pages = pagesOf(migration.replace("#", "" + i));
     }
-    assertThat(pages).isLessThan(TABLE_PAGES / 10);
+    assertThat(pages).isLessThan(FEW_PAGES);
   }
 
   private static long pagesOf(String migration) throws Exception {
