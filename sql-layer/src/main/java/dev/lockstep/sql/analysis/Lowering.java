@@ -76,19 +76,6 @@ record Lowering(StatementCompiler compiler) {
         : bound(query).withSystemRead(compiled.systemRead());
   }
 
-  private void validate(String plain, RewrittenStatement lowered)
-      throws StatementException, SQLException {
-    try {
-      compiler.sqlite().validate(StatementShape.of(plain));
-    } catch (StatementException e) {
-      // SQLite takes the table in to_jsonb(t) for a column. The binder has resolved all names.
-      if (!e.error().sqlState().equals(Refusal.NO_SUCH_COLUMN)
-          || !lowered.sql().contains("lockstep_json_of(")) {
-        throw e;
-      }
-    }
-  }
-
   private AnalyzedStatement bound(ParsedStatement statement)
       throws StatementException, SQLException {
     StatementRewriter rewriter = compiler.mode().rewriter();
@@ -100,7 +87,7 @@ record Lowering(StatementCompiler compiler) {
             : statement.sql();
     if (!lowered.sql().equals(plain)) {
       // Lowering can hide an error, such as an aggregate in SET.
-      validate(plain, lowered);
+      sqlite.validate(StatementShape.of(plain));
     }
     AnalyzedStatement compiled =
         lowered.sql().equals(statement.sql())

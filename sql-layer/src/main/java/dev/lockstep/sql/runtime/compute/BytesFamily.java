@@ -98,7 +98,8 @@ public final class BytesFamily {
 
   private static byte[] convertTo(String text, Charset charset) throws InvalidValueException {
     if (!charset.newEncoder().canEncode(text)) {
-      throw new InvalidValueException("22P05", "the encoding lacks a character of the text");
+      throw new InvalidValueException(
+          SqlState.UNTRANSLATABLE_CHARACTER.code(), "the encoding lacks a character of the text");
     }
     return text.getBytes(charset);
   }
@@ -107,7 +108,8 @@ public final class BytesFamily {
     String text =
         charset.equals(StandardCharsets.UTF_8) ? Utf8.decode(bytes) : new String(bytes, charset);
     if (text.indexOf('\0') >= 0) {
-      throw new InvalidValueException("22021", "a text cannot hold the byte 0");
+      throw new InvalidValueException(
+          SqlState.CHARACTER_NOT_IN_REPERTOIRE.code(), "a text cannot hold the byte 0");
     }
     return text;
   }
@@ -127,7 +129,8 @@ public final class BytesFamily {
 
   private static int byteAt(byte[] bytes, int index) throws InvalidValueException {
     if (index < 0 || index >= bytes.length) {
-      throw new InvalidValueException("2202E", "there is no byte at index " + index);
+      throw new InvalidValueException(
+          SqlState.ARRAY_SUBSCRIPT_ERROR.code(), "there is no byte at index " + index);
     }
     return bytes[index] & 0xff;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.compute;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.Json;
 import java.util.ArrayList;
@@ -61,7 +62,8 @@ final class JsonEdits {
 
   private Object edited(Object parent, int depth) throws InvalidValueException {
     if (path.get(depth) == null) {
-      throw new InvalidValueException("22004", "a step of the path is NULL");
+      throw new InvalidValueException(
+          SqlState.NULL_VALUE_NOT_ALLOWED.code(), "a step of the path is NULL");
     } else if (parent instanceof Map<?, ?> object) {
       return editObject(copy(object), depth);
     }

@@ -153,7 +153,8 @@ public final class JsonParser {
     char unit = codeUnit();
     string.append(unit);
     if (checksUnicode && unit == 0) {
-      throw new InvalidValueException("22P05", "JSONB cannot hold the character NUL");
+      throw new InvalidValueException(
+          SqlState.UNTRANSLATABLE_CHARACTER.code(), "JSONB cannot hold the character NUL");
     } else if (checksUnicode && Character.isSurrogate(unit)) {
       require(next() == '\\' && next() == 'u');
       char low = codeUnit();

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.value;
 
+import dev.lockstep.sql.error.SqlState;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,8 @@ public final class Utf8 {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      throw new InvalidValueException("22021", "the bytes are not valid UTF-8");
+      throw new InvalidValueException(
+          SqlState.CHARACTER_NOT_IN_REPERTOIRE.code(), "the bytes are not valid UTF-8");
     }
   }
 }

@@ -10,6 +10,7 @@ import static dev.lockstep.sql.translate.function.SqlFunction.scalar;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -118,9 +119,8 @@ final class JsonbFunctions {
   }
 
   /**
-   * Puts bare names and {@code t.*} in double quotes. Such a name may be a table's, which only the
-   * binder can tell, and SQLite's check of the unbound statement takes an unknown name in quotes
-   * for a text.
+   * Puts bare names in double quotes. Such a name may be a table's, which only the binder can tell,
+   * and SQLite's check of the unbound statement takes an unknown name in quotes for a text.
    */
   private static String withQuotedNames(Call call) {
     List<String> arguments = new ArrayList<>();
@@ -131,7 +131,7 @@ final class JsonbFunctions {
               && call.sql(i).equals(operand.name())
               && !operand.name().matches("(?i)true|false");
       if (operand.form() == Form.STAR) {
-        arguments.add(SqlNames.quoted(operand.qualifier() + ".*"));
+        arguments.add("lockstep_operator('ROW', " + Words.string(operand.qualifier()) + ")");
       } else {
         arguments.add(isName ? SqlNames.quoted(operand.name()) : call.sql(i));
       }

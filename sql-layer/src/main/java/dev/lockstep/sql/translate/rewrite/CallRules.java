@@ -229,7 +229,9 @@ final class CallRules {
     OperandType type =
         switch (result) {
           case ANY, NUMBER, BLOB -> OperandType.ANY;
-          case JSON -> OperandType.ANY.with(Trait.JSON, true);
+          case JSON ->
+              OperandType.ANY.with(
+                  node.name().startsWith("jsonb") ? Trait.JSONB : Trait.JSON, true);
           case ARGUMENT -> arguments.get(0).type();
           case NONE -> OperandType.NULL;
           case BOOLEAN -> OperandType.BOOLEAN;

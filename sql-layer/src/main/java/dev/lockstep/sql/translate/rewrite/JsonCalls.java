@@ -178,16 +178,8 @@ final class JsonCalls {
    * Rewrites an argument that names a table, as in {@code to_jsonb(t)}. Returns null for others.
    */
   Operand row(Expression call, Expression argument, NameScope scope) throws StatementException {
-    Signature signature =
-        call.form() == Form.CALL && argument.form() == Form.COLUMN ? signature(call.name()) : null;
-    if (signature == null
-        || !signature.parameters().contains(Parameter.VALUE)
-        || argument.qualifier() != null
-        || scope.resolve(null, argument.name()) != null) {
-      return null;
-    }
-    String alias = argument.name().replaceFirst("\\.\\*$", "");
-    Relation table = scope.table(alias);
+    String alias = call.form() == Form.CALL ? tableName(call, argument, scope) : null;
+    Relation table = alias == null ? null : scope.table(alias);
     if (table == null) {
       return null;
     }
@@ -211,5 +203,17 @@ final class JsonCalls {
             : "iif(%s IS NULL, NULL, %s)"
                 .formatted(qualifier + Words.name(table.primaryKey().get(0)), members);
     return new Operand(argument, sql, JsonRules.JSON);
+  }
+
+  /** Returns the name in {@code t.*}, or a bare name that no column has; otherwise null. */
+  private static String tableName(Expression call, Expression argument, NameScope scope) {
+    Signature signature = signature(call.name());
+    if (signature == null || !signature.parameters().contains(Parameter.VALUE)) {
+      return null;
+    } else if ("ROW".equals(OperatorRules.nameOf(argument)) && argument.operands().size() == 2) {
+      return argument.operand(1).name();
+    }
+    boolean isBare = argument.form() == Form.COLUMN && argument.qualifier() == null;
+    return isBare && scope.resolve(null, argument.name()) == null ? argument.name() : null;
   }
 }
