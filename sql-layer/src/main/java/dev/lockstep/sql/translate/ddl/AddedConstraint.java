@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Translates {@code ALTER TABLE … ADD CONSTRAINT} for keys, which SQLite lacks.
+ * Translates {@code ALTER TABLE … ADD CONSTRAINT} and {@code SET NOT NULL}.
  *
  * <p>A primary key rebuilds the table. A unique key becomes a unique index. A foreign key changes
  * only the table's stored definition. {@link RowChecks} validate it first.
@@ -74,6 +74,27 @@ final class AddedConstraint {
           new RowChecks(changed, catalog)
               .of(changed.clauses().get(changed.clauses().size() - 1), RowChecks.Rows.ALL));
     }
+    return statements;
+  }
+
+  /**
+   * Returns the statements for SET NOT NULL, whose error in SQLite names neither column nor cause.
+   * Returns null if the column is NOT NULL already.
+   */
+  static List<String> notNull(TableDefinition present, String column, Catalog catalog)
+      throws InvalidStatementException, SQLException {
+    if (TableModel.of(present.sql()).isNotNull(column)) {
+      return null;
+    }
+    String error =
+        TableDefinition.error(
+            SqlState.NOT_NULL_VIOLATION.code(),
+            "NOT NULL constraint failed: " + present.name() + "." + column);
+    List<String> statements = new ArrayList<>(present.requireUnchanged(catalog));
+    statements.add(
+        "SELECT %s FROM %s WHERE %s IS NULL"
+            .formatted(error, Words.name(present.name()), Words.name(column)));
+    statements.addAll(present.replacedBy(present.edit().withClause(column, "NOT NULL")));
     return statements;
   }
 

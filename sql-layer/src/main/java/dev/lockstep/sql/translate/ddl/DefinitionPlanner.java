@@ -7,6 +7,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ObjectName;
@@ -171,6 +172,10 @@ public final class DefinitionPlanner {
       } else if (standard && action instanceof Alteration.AddConstraint add) {
         return AddedConstraint.check(
             definition(alter.name()), add.constraint(), alterTable, catalog);
+      } else if (standard
+          && action instanceof Alteration.SetNullable set
+          && set.rule().equals(new Constraint.Nullable(false, null))) {
+        return AddedConstraint.notNull(definition(alter.name()), set.column(), catalog);
       }
       return action instanceof Alteration.AddColumn add
           ? AddedColumn.translate(alterTable, table, add.column(), catalog, typing)

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.translate.steps;
 
 import dev.lockstep.sql.catalog.ConstraintNames;
-import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
@@ -114,12 +114,13 @@ record LikeClause(
     if (schema.catalog().table(source).column(column.name()).notNull()) {
       parts.add("NOT NULL");
     }
-    if (serial != null && includes("DEFAULTS")) {
+    Sequence sequence =
+        serial == null
+            ? null
+            : schema.catalog().sequencesAround(source).ownedBy(source, column.name());
+    if (sequence != null && includes("DEFAULTS")) {
       // As in PostgreSQL, both tables then draw from one sequence.
-      parts.add(
-          "DEFAULT nextval(%s)"
-              .formatted(
-                  Words.string(GeneratedNames.of(source, List.of(column.name()), "seq", 0))));
+      parts.add("DEFAULT nextval(%s)".formatted(Words.string(SqlNames.quoted(sequence.name()))));
     }
     column.constraints().stream()
         .filter(each -> isCopied(each.rule()))

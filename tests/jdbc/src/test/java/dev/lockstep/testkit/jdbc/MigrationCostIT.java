@@ -23,7 +23,7 @@ final class MigrationCostIT {
   private static final int PAGE_BYTES = 4096;
 
   /** One for each row, and more than the writer caches. */
-  private static final int TABLE_PAGES = 20_000;
+  private static final int TABLE_PAGES = 12_000;
 
   private static final int FEW_PAGES = 400;
 

@@ -2,6 +2,7 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.PreparedStatement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,24 @@ final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
         .isEqualTo("1");
     sql.run("ALTER TABLE item ALTER price TYPE TEXT, ALTER sold TYPE VARCHAR(5)");
     assertThat(sql.query("SELECT price, sold FROM item")).isEqualTo("109.5010 true");
+  }
+
+  @Test
+  void statementWithSeveralStepsIsAtomicAndCanBePrepared() throws Exception {
+    sql.run("CREATE TABLE a (id SERIAL PRIMARY KEY); CREATE TABLE b (a INT REFERENCES a)");
+    sql.run("INSERT INTO a VALUES (1), (2); INSERT INTO b VALUES (1)");
+    sql.connection().setAutoCommit(false);
+    sql.assertRefused("ALTER TABLE a ADD n INT DEFAULT 1 UNIQUE", "23505", "a.n");
+    sql.assertRefused("ALTER TABLE a ADD n INT NOT NULL", "23502", "a.n");
+    sql.assertRefused("ALTER TABLE a ADD CHECK (id < 2)", "23514", "a_id_check");
+    assertThat(sql.query("INSERT INTO a VALUES (3) RETURNING *")).isEqualTo("3");
+    try (PreparedStatement truncate =
+        sql.connection().prepareStatement("TRUNCATE a RESTART IDENTITY CASCADE")) {
+      truncate.executeUpdate();
+    }
+    sql.connection().setAutoCommit(true);
+
+    assertThat(sql.query("INSERT INTO a DEFAULT VALUES RETURNING *")).isEqualTo("1");
   }
 
   @Test
