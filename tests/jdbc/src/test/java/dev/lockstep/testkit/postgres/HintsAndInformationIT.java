@@ -49,7 +49,7 @@ final class HintsAndInformationIT {
       assertThat(statement.executeUpdate("SET lock_timeout = 0")).isZero();
       statement.addBatch("CREATE EXTENSION IF NOT EXISTS pgcrypto");
       statement.addBatch("INSERT INTO item VALUES ('a')");
-      assertThat(statement.executeBatch()).containsExactly(0, 1);
+      assertThat(statement.executeBatch()).containsExactly(Statement.SUCCESS_NO_INFO, 1);
     }
     connection.commit();
     connection.setReadOnly(true);
