@@ -81,7 +81,7 @@ public final class MissingFeatures {
               "^SET (LOCAL |SESSION )?(ROLE|AUTHORIZATION)",
               "a connection cannot change its user; connect as that user"),
           new Feature(
-              "^SET .*TRANSACTION .*READ (ONLY|WRITE)",
+              "^SET (SESSION CHARACTERISTICS AS )?TRANSACTION .*READ (ONLY|WRITE)",
               "SET TRANSACTION takes only an isolation level; use Connection.setReadOnly"));
 
   private static final Pattern SEARCH_FUNCTION =
