@@ -64,7 +64,6 @@ final class WrittenTextTest {
           """
           (k SERIAL PRIMARY KEY) | ADD d DATE DEFAULT now() | (k SERIAL PRIMARY KEY, d DATE DEFAULT now())
           (k SERIAL, a INT, PRIMARY KEY (k)) | DROP a | (k SERIAL, PRIMARY KEY (k))
-          (k SERIAL, PRIMARY KEY (k)) | DROP PRIMARY KEY | (k INTEGER)
           (k UUID, PRIMARY KEY (k)) | DROP PRIMARY KEY | (k UUID NOT NULL)
           (b BOOL DEFAULT 'yes') | ALTER b SET NOT NULL | (b BOOL DEFAULT 'yes' NOT NULL)
           (b BOOL DEFAULT 'yes') | ALTER b DROP DEFAULT | (b BOOL)
@@ -80,6 +79,17 @@ final class WrittenTextTest {
     db.run("CREATE TABLE t " + before);
     db.run("ALTER TABLE t " + action);
     assertThat(db.texts()).containsExactly("CREATE TABLE t " + after);
+  }
+
+  @Test
+  void serialWithoutItsKeyShowsItsSequence() throws Exception {
+    db.run("CREATE TABLE t (k SERIAL, PRIMARY KEY (k))");
+    db.run("ALTER TABLE t DROP PRIMARY KEY");
+    assertThat(db.texts())
+        .containsExactly(
+            "CREATE TABLE \"t_k_seq\" (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)",
+            "CREATE TABLE t (k /* OWNS SEQUENCE t_k_seq */ BIGINT NOT NULL DEFAULT"
+                + " (nextval('t_k_seq')))");
   }
 
   /** In the definitions, $T stands for the renamed table and $C for its renamed column. */

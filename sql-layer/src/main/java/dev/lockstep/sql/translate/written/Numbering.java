@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.written;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
@@ -141,7 +142,8 @@ final class Numbering {
   /** Lets a table's counter survive a change to the names or the key that it depends on. */
   private void prepareCounter(TableModel table, Alteration action)
       throws StatementException, SQLException {
-    if (!table.hasAutoincrement()) {
+    // An import renames its tables at the end, and their counters must follow.
+    if (!table.hasAutoincrement() || table.name().startsWith(GeneratedNames.IMPORT_PREFIX)) {
       return;
     }
     String key = table.rowidAlias();

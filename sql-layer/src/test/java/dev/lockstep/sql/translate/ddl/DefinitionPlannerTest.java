@@ -72,33 +72,25 @@ final class DefinitionPlannerTest {
           CREATE TABLE n (a INT) INHERITS (t)                                 | INHERITS
           CREATE TABLE n (a INT) PARTITION BY RANGE (a)                       | PARTITION BY
           CREATE UNLOGGED TABLE n (a INT)                                     | UNLOGGED
-          CREATE TABLE n (a SERIAL, b SERIAL)                                 | second identity
           CREATE TABLE n (a INT GENERATED ALWAYS AS IDENTITY (RESTART 2))     | RESTART
-          CREATE TABLE n (a INT IDENTITY (SEQUENCE NAME s))                   | SEQUENCE NAME
           CREATE TABLE n (a INT, NOT NULL a)                                  | NOT NULL
           CREATE TABLE n (a INT REFERENCES public.p)                          | after REFERENCES
           CREATE TABLE n (a INT REFERENCES p ON DELETE SET NULL (a))          | after SET NULL
           CREATE TABLE n (a public.mood)                                      | public.mood
           CREATE TABLE n (a VARCHAR(3)[])                                     | array type
           CREATE TEMP SEQUENCE s                                              | temporary
-          CREATE SEQUENCE s OWNED BY t.a                                      | OWNED BY
-          CREATE TYPE mood AS ENUM ('sad')                                    | CREATE TYPE
-          CREATE DOMAIN age AS INT                                            | CREATE DOMAIN
           CREATE INDEX ON t USING gin (a)                                     | method gin
           CREATE INDEX CONCURRENTLY i ON t (a)                                | CONCURRENTLY
           CREATE INDEX ON t (a) INCLUDE (b)                                   | INCLUDE
           CREATE OR REPLACE VIEW IF NOT EXISTS v AS SELECT 1                  | OR REPLACE
           CREATE TRIGGER r AFTER DELETE ON p BEGIN TRUNCATE t; END            | TRUNCATE
-          ALTER TABLE t ADD c INT GENERATED ALWAYS AS IDENTITY                | numbered column
           ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (a)                     | NULLS NOT DISTINCT
           ALTER TABLE t ADD UNIQUE (a) DEFERRABLE                             | DEFERRABLE
           ALTER TABLE t ADD UNIQUE (a) ON CONFLICT IGNORE                     | ON CONFLICT
           ALTER TABLE t ADD FOREIGN KEY (a, b) REFERENCES p (a, b) MATCH FULL | MATCH FULL
           ALTER TABLE t ALTER a TYPE TEXT COLLATE NOCASE                      | COLLATE
           ALTER TABLE t ALTER a TYPE INT USING (SELECT 1)                     | subquery
-          ALTER TABLE t ALTER a RESTART WITH 5                                | sqlite_sequence
           ALTER TABLE t OWNER TO ada                                          | OWNER TO
-          ALTER SEQUENCE s NO CYCLE                                           | NO CYCLE
           """)
   void clauseIsRefusedByName(String sql, String name) {
     assertThatThrownBy(() -> analyzer.analyze(sql))

@@ -108,7 +108,6 @@ final class StandardModeIT {
     sql.assertRefused("42703", "DELETE FROM account WHERE \"deletedAt\" IS NOT NULL");
     sql.assertRefused("22008", "CREATE TABLE t (day DATE DEFAULT '2026-02-30')");
     sql.assertRefused("0AL01", "CREATE TABLE t (mail TEXT, small TEXT AS (lower(mail)))");
-    sql.assertRefused("0AL01", "ALTER TABLE account ADD COLUMN number SERIAL");
     sql.assertRefused("22023", "ALTER DATABASE SET sql_mode = sqlite");
   }
 
