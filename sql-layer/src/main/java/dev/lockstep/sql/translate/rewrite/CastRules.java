@@ -176,6 +176,8 @@ final class CastRules {
       case "INET", "CIDR", "MACADDR", "XML" ->
           new Operand(
               node, TypeMarker.around(toText(operand).sql(), OperandType.TEXT), OperandType.TEXT);
+      case "BIT", "VARBIT", "BIT VARYING" ->
+          throw Refusal.unsupported("bit strings are not supported; keep flags in a BIGINT");
       case "BLOB" -> context.keep(node, OperandType.ANY);
       case "BYTEA", "BINARY", "VARBINARY", "LONGVARBINARY" -> {
         if (operand.literal() instanceof String text && text.contains("\\")) {
