@@ -2,6 +2,7 @@ package dev.lockstep.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.cli.importer.ImportCluster.Run;
 import java.io.IOException;
@@ -89,6 +90,20 @@ class ImportedValuesIT {
     }
     succeeded(cluster.load(file));
     assertAnswer("SELECT count(*) FROM t, v WHERE NOT g AND NOT x", "1");
+  }
+
+  @Test
+  void rowsOfABackupMayViolateACheckThatIsNotValid() throws Exception {
+    assumeTrue(isStandardMode());
+    Path file = directory.resolve("not-valid.db");
+    try (Connection source = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = source.createStatement()) {
+      statement.execute("PRAGMA ignore_check_constraints = ON");
+      statement.execute("CREATE TABLE t (a INT, CHECK (/* NOT VALID */ a < 5))");
+      statement.execute("INSERT INTO t VALUES (9)");
+    }
+    succeeded(cluster.load(file));
+    assertAnswer("SELECT a FROM t, sqlite_schema WHERE sql LIKE '%NOT VALID%'", "9");
   }
 
   @Test

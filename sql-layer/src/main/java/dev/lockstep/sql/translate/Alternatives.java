@@ -41,9 +41,9 @@ public final class Alternatives {
           new Alternative(
               "CONSTRAINT", " RENAME CONSTRAINT ", "drop the constraint and add it again"),
           new Alternative("INDEX", "^ALTER INDEX ", "drop the index and create it again"),
-          new Alternative(",", "^DROP ", "drop each object with a statement of its own"),
+          new Alternative("VIEW", "^ALTER VIEW ", "drop the view and create it again"),
           new Alternative(
-              ".*", "^TRUNCATE ", "truncate one table at a time without CASCADE, or use DELETE"),
+              ".*", "^ALTER TABLE .* ALTER CONSTRAINT ", "drop the constraint and add it again"),
           new Alternative(
               "TYPE|DOMAIN",
               "^CREATE (TYPE|DOMAIN) ",
