@@ -3,8 +3,6 @@ package dev.lockstep.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.server.cli.Main;
-import dev.lockstep.server.cli.admin.BackupCommand;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -29,9 +27,7 @@ final class ImportedTypesIT {
           "CREATE VIEW best AS SELECT max(m) FROM t",
           "INSERT INTO t (m) VALUES ('glad'), ('sad')");
       String address = cluster.jdbcUrl().replaceAll(".*//|/.*", "");
-      assertThat(
-              Main.commandLine(BackupCommand.class).execute("backup", address, backup.toString()))
-          .isZero();
+      assertThat(ImportCluster.run("backup", address, backup.toString()).exitCode()).isZero();
       ImportCluster.database(backup, List.of("SELECT * FROM t, best", "PRAGMA integrity_check"));
       cluster.dropAll();
 
