@@ -18,6 +18,7 @@
     <!-- Only -Pall builds this module, so none of its tests has run before, whatever its tags. -->
     <slow-only.groups>any() | none()</slow-only.groups>
     <enforcer.skip>${skipTests}</enforcer.skip>
+    <debezium.version>3.3.1.Final</debezium.version>
   </properties>
 
   <dependencies>
@@ -53,8 +54,33 @@
     <dependency>
       <groupId>io.debezium</groupId>
       <artifactId>debezium-core</artifactId>
-      <version>3.3.1.Final</version>
+      <version>${debezium.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.debezium</groupId>
+      <artifactId>debezium-connector-jdbc</artifactId>
+      <version>${debezium.version}</version>
+      <scope>test</scope>
+      <!-- The sink writes only to PostgreSQL here. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.mysql</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.mariadb.jdbc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.microsoft.sqlserver</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.oracle.database.jdbc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

@@ -3,6 +3,8 @@ package dev.lockstep.kafka;
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangeFeed;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,11 +65,15 @@ final class ChangeRecordReader implements RecordReader {
       tables = tables.with(table, SourceColumn.ofChange(connection, change));
       topics.remove(table);
     }
-    List<SourceColumn> columns = tables.columns(table);
+    if (!topics.containsKey(table)) {
+      topics.put(
+          table,
+          new TableTopic(config, offset.records(), connection, table, tables.columns(table)));
+    }
     List<TopicMessage> messages =
-        topics
-            .computeIfAbsent(table, name -> new TableTopic(config, name, columns))
-            .changed(change);
+        change.operation() == Change.Operation.TRUNCATE && !sendsTruncation(change)
+            ? List.of(TopicMessage.notice(config, change))
+            : topics.get(table).changed(change);
     if (change.operation() == Change.Operation.TRUNCATE) {
       tables = tables.without(table);
       topics.remove(table);
@@ -75,9 +81,33 @@ final class ChangeRecordReader implements RecordReader {
     for (int i = offset.sent(); i < messages.size(); i++) {
       offset =
           i == messages.size() - 1
-              ? new SourceOffset(change.position(), 0, false, tables)
-              : new SourceOffset(offset.position(), i + 1, false, offset.tables());
+              ? offset.at(change.position(), 0, tables)
+              : offset.at(offset.position(), i + 1, offset.tables());
       records.add(messages.get(i).toRecord(config, offset));
+    }
+  }
+
+  /**
+   * Whether a truncation goes to its table's topic. It reaches only one partition, so a sink may
+   * apply it after later rows from the others.
+   */
+  private boolean sendsTruncation(Change truncation) throws SQLException {
+    return switch (config.skippedOperations()) {
+      case "none" -> true;
+      case "t" -> false;
+      default -> offset.records() == RecordFormat.V1 && !tableReturns(truncation);
+    };
+  }
+
+  private boolean tableReturns(Change truncation) throws SQLException {
+    String sql = "SELECT 1 FROM \"%s\" WHERE position > ? AND table_name = ? LIMIT 1";
+    try (PreparedStatement query =
+        connection.prepareStatement(sql.formatted(config.feed().replace("\"", "\"\"")))) {
+      query.setLong(1, truncation.position());
+      query.setString(2, truncation.table());
+      try (ResultSet row = query.executeQuery()) {
+        return row.next();
+      }
     }
   }
 

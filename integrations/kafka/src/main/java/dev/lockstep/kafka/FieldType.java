@@ -9,6 +9,7 @@ import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Function;
@@ -43,8 +44,8 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
     <V> V get(String column, Class<V> type) throws SQLException;
   }
 
-  static FieldType<?> of(String declaration) {
-    DeclaredType type = DeclaredType.of(declaration);
+  /** Returns the field of {@link RecordFormat#V1}. */
+  static FieldType<?> of(DeclaredType type) {
     if (NO_INTEGERS.matcher(type.name()).find()) {
       return byName(type.name());
     }
@@ -74,6 +75,7 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
               Instant.class,
               Instant::toString);
       case Types.BLOB, Types.BINARY, Types.VARBINARY -> bytes();
+      case Types.ARRAY -> optional(SchemaBuilder.string(), String.class, text -> text);
       default -> byName(type.name());
     };
   }
@@ -126,7 +128,7 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
    *
    * @throws ArithmeticException if significant digits would be lost, as for 0.205
    */
-  private static BigDecimal withScale(BigDecimal value, int scale) {
+  static BigDecimal withScale(BigDecimal value, int scale) {
     int exactScale = EXACT_DIGITS - (value.precision() - value.scale());
     return value
         .setScale(Math.max(scale, Math.min(scale + GUARD_DIGITS, exactScale)), RoundingMode.HALF_UP)
@@ -140,9 +142,26 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
     return value.toString();
   }
 
-  private static <T> FieldType<T> optional(
+  static <T> FieldType<T> optional(
       SchemaBuilder schema, Class<T> jdbcClass, Function<T, ?> conversion) {
     return new FieldType<>(schema.optional().build(), jdbcClass, conversion);
+  }
+
+  FieldType<T> named(String name) {
+    return optional(builder().name(name), jdbcClass, conversion);
+  }
+
+  FieldType<T> withDefault(Object value) {
+    // Sinks cannot write an array or bytes as the default of a column.
+    return value == null || value instanceof List || value instanceof byte[]
+        ? this
+        : optional(builder().defaultValue(value), jdbcClass, conversion);
+  }
+
+  private SchemaBuilder builder() {
+    SchemaBuilder builder =
+        SchemaBuilder.type(schema.type()).name(schema.name()).version(schema.version());
+    return schema.parameters() == null ? builder : builder.parameters(schema.parameters());
   }
 
   Object read(Values row, String column) throws SQLException {

@@ -57,7 +57,10 @@ final class InitialCopyReader implements RecordReader {
     this.standardMode = "standard".equals(connection.getClientInfo("sqlMode"));
     this.statement = connection.createStatement();
     this.tables = SourceTables.read(connection, config.feed());
-    this.offset = interrupted != null ? interrupted : new SourceOffset(end, 0, true, tables);
+    this.offset =
+        interrupted != null
+            ? interrupted
+            : new SourceOffset(end, 0, true, tables, config.recordFormat(RecordFormat.V2));
     this.remainingTables =
         config.copiesRows() ? tables.names().iterator() : Collections.emptyIterator();
   }
@@ -73,7 +76,7 @@ final class InitialCopyReader implements RecordReader {
       if (nextRow()) {
         records.add(topic.copied(this::value, offset.position()).toRecord(config, reached));
       } else {
-        reached = new SourceOffset(offset.position(), 0, false, offset.tables());
+        reached = offset.at(offset.position(), 0, offset.tables());
         records.add(
             TopicMessage.notice(config, "ready", offset.position()).toRecord(config, reached));
       }
@@ -87,7 +90,9 @@ final class InitialCopyReader implements RecordReader {
         return false;
       }
       String table = remainingTables.next();
-      topic = new TableTopic(config, table, tables.columns(table));
+      topic =
+          new TableTopic(
+              config, offset.records(), statement.getConnection(), table, tables.columns(table));
       rows = statement.executeQuery("SELECT * FROM \"" + table.replace("\"", "\"\"") + "\"");
       columnNumbers.clear();
       for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {

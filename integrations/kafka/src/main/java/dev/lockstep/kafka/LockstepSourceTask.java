@@ -39,6 +39,9 @@ public final class LockstepSourceTask extends SourceTask {
   private Connection connection;
   private RecordReader reader;
 
+  /** The records after the last page's commit point, which the next poll returns. */
+  private List<SourceRecord> heldBack = List.of();
+
   @Override
   public String version() {
     return LockstepSourceConnector.VERSION;
@@ -54,14 +57,28 @@ public final class LockstepSourceTask extends SourceTask {
   void start(Map<String, String> settings, Map<String, ?> storedOffset) {
     config = new SourceConfig(settings);
     offset = storedOffset == null ? null : SourceOffset.of(storedOffset);
+    if (offset != null) {
+      offset = offset.with(config.recordFormat(offset.records()));
+    }
+    heldBack = List.of();
   }
 
   @Override
   public List<SourceRecord> poll() throws InterruptedException {
+    if (!heldBack.isEmpty()) {
+      List<SourceRecord> records = heldBack;
+      heldBack = List.of();
+      return records;
+    }
     RecordReader.RecordPage page = nextPage();
     TransactionContext transactions = context.transactionContext();
     if (transactions != null && page.commitPoint() != null) {
-      transactions.commitTransaction(page.commitPoint());
+      // The batch ends at the commit point. A worker would not recognise that record itself after a
+      // transformation has added a header to it.
+      int end = page.records().lastIndexOf(page.commitPoint()) + 1;
+      heldBack = List.copyOf(page.records().subList(end, page.records().size()));
+      transactions.commitTransaction();
+      return page.records().subList(0, end);
     }
     return page.records().isEmpty() ? null : page.records();
   }

@@ -31,6 +31,8 @@ final class SourceConfig extends AbstractConfig {
   private static final String SKIPPED_OPERATIONS = "skipped.operations";
   private static final String BATCH_SIZE = "max.batch.size";
   private static final String HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
+  private static final String RECORD_FORMAT = "record.format";
+  private static final String DEFAULTS = "column.defaults";
   static final String EXCLUDED_COLUMNS = "column.exclude.list";
 
   static final ConfigDef DEFINITION =
@@ -62,10 +64,26 @@ final class SourceConfig extends AbstractConfig {
           .define(
               SKIPPED_OPERATIONS,
               Type.STRING,
-              "none",
-              ValidString.in("none", "t"),
+              "auto",
+              ValidString.in("auto", "none", "t"),
               LOW,
-              "With t, a truncation is only a notice, as compacted topics require.")
+              "With t, a truncation is only a notice. With none, it is always sent.")
+          .define(
+              RECORD_FORMAT,
+              Type.STRING,
+              "auto",
+              ValidString.in("auto", "1", "2"),
+              LOW,
+              "The version of the schemas. With auto, a connector keeps its version, and a new one"
+                  + " takes 2.")
+          .define(
+              DEFAULTS,
+              Type.STRING,
+              "not_null",
+              ValidString.in("not_null", "all"),
+              LOW,
+              "The columns whose defaults are sent. With all, converters must not replace null by"
+                  + " the default.")
           .define(
               EXCLUDED_COLUMNS,
               Type.LIST,
@@ -140,8 +158,18 @@ final class SourceConfig extends AbstractConfig {
     return getString(SNAPSHOT_MODE).equals("initial");
   }
 
-  boolean skipsTruncations() {
-    return getString(SKIPPED_OPERATIONS).equals("t");
+  /** Returns the configured format, or else the given one. */
+  RecordFormat recordFormat(RecordFormat otherwise) {
+    String format = getString(RECORD_FORMAT);
+    return format.equals("auto") ? otherwise : RecordFormat.of(Integer.parseInt(format));
+  }
+
+  String skippedOperations() {
+    return getString(SKIPPED_OPERATIONS);
+  }
+
+  boolean sendsDefaultOf(SourceColumn column) {
+    return column.keyIndex() == 0 && (column.notNull() || getString(DEFAULTS).equals("all"));
   }
 
   boolean excludes(String table, String column) {

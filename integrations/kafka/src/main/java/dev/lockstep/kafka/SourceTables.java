@@ -51,7 +51,8 @@ final class SourceTables {
 
   SourceTables with(String table, List<SourceColumn> columns) {
     Map<String, List<SourceColumn>> changed = new TreeMap<>(tables);
-    changed.put(table, columns);
+    List<SourceColumn> earlier = tables.getOrDefault(table, List.of());
+    changed.put(table, columns.stream().map(column -> column.withDefaultOf(earlier)).toList());
     return new SourceTables(changed);
   }
 
@@ -80,6 +81,9 @@ final class SourceTables {
           out.writeUTF(column.name());
           out.writeUTF(column.type());
           out.writeInt(column.keyIndex());
+          out.writeBoolean(column.notNull());
+          out.writeBoolean(column.narrow());
+          out.writeUTF(column.defaultLiteral());
         }
       }
     } catch (IOException e) {
@@ -88,7 +92,8 @@ final class SourceTables {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
-  static SourceTables decode(String encoded) {
+  /** Decodes the tables. The columns in an offset of format 1 are not {@code detailed}. */
+  static SourceTables decode(String encoded, boolean detailed) {
     Map<String, List<SourceColumn>> tables = new TreeMap<>();
     try (DataInputStream in =
         new DataInputStream(
@@ -98,7 +103,14 @@ final class SourceTables {
         List<SourceColumn> columns = new ArrayList<>();
         tables.put(in.readUTF(), columns);
         for (int columnsLeft = in.readInt(); columnsLeft > 0; columnsLeft--) {
-          columns.add(new SourceColumn(in.readUTF(), in.readUTF(), in.readInt()));
+          columns.add(
+              new SourceColumn(
+                  in.readUTF(),
+                  in.readUTF(),
+                  in.readInt(),
+                  detailed && in.readBoolean(),
+                  detailed && in.readBoolean(),
+                  detailed ? in.readUTF() : ""));
         }
       }
     } catch (IOException | IllegalArgumentException e) {

@@ -2,13 +2,15 @@ package dev.lockstep.kafka;
 
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangedRow;
+import dev.lockstep.jdbc.metadata.DeclaredType;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
+import java.sql.Statement;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Field;
@@ -20,18 +22,6 @@ import org.apache.kafka.connect.errors.DataException;
 /** Turns the rows and changes of one table into messages with Debezium's envelope. */
 final class TableTopic {
   private static final Pattern ILLEGAL_IN_TOPIC = Pattern.compile("[^\\w.-]");
-  private static final Schema SOURCE =
-      SchemaBuilder.struct()
-          .name("dev.lockstep.kafka.Source")
-          .field("version", Schema.STRING_SCHEMA)
-          .field("connector", Schema.STRING_SCHEMA)
-          .field("name", Schema.STRING_SCHEMA)
-          .field("ts_ms", Schema.INT64_SCHEMA)
-          .field("snapshot", Schema.STRING_SCHEMA)
-          .field("table", Schema.STRING_SCHEMA)
-          .field("position", Schema.INT64_SCHEMA)
-          .field("txId", Schema.OPTIONAL_INT64_SCHEMA)
-          .build();
 
   private final SourceConfig config;
   private final String table;
@@ -39,13 +29,23 @@ final class TableTopic {
   private final Map<String, FieldType<?>> types = new HashMap<>();
   private final Schema keySchema;
   private final Schema rowSchema;
-  private final Schema envelopeSchema;
+  private final RecordFormat format;
+  private final Envelopes envelopes;
 
-  TableTopic(SourceConfig config, String table, List<SourceColumn> columns) {
+  TableTopic(
+      SourceConfig config,
+      RecordFormat format,
+      Connection connection,
+      String table,
+      List<SourceColumn> columns)
+      throws SQLException {
+    this.format = format;
     this.config = config;
     this.table = table;
     this.topic = config.topicPrefix() + "." + escaped(table);
-    columns.forEach(column -> types.put(column.name(), FieldType.of(column.type())));
+    for (SourceColumn column : columns) {
+      types.put(column.name(), typeOf(column, connection));
+    }
     this.keySchema =
         struct(
                 "Key",
@@ -57,17 +57,25 @@ final class TableTopic {
         struct("Value", columns.stream().filter(column -> !config.excludes(table, column.name())))
             .optional()
             .build();
-    // The schema name must end in ".Envelope", because Debezium's transformations recognize change
-    // events by that suffix.
-    this.envelopeSchema =
-        SchemaBuilder.struct()
-            .name(topic + ".Envelope")
-            .field("before", rowSchema)
-            .field("after", rowSchema)
-            .field("source", SOURCE)
-            .field("op", Schema.STRING_SCHEMA)
-            .field("ts_ms", Schema.OPTIONAL_INT64_SCHEMA)
-            .build();
+    this.envelopes = new Envelopes(config, format, databaseOf(connection), table, topic, rowSchema);
+  }
+
+  private static String databaseOf(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT {fn database()}")) {
+      row.next();
+      return row.getString(1);
+    }
+  }
+
+  private FieldType<?> typeOf(SourceColumn column, Connection connection) throws SQLException {
+    if (format == RecordFormat.V1) {
+      return FieldType.of(DeclaredType.of(column.type()));
+    }
+    FieldType<?> type = DebeziumTypes.of(table, column);
+    return config.sendsDefaultOf(column)
+        ? type.withDefault(column.defaultValue(connection, type))
+        : type;
   }
 
   /**
@@ -89,9 +97,8 @@ final class TableTopic {
 
   /** Returns the message for a row of the initial copy. */
   TopicMessage copied(FieldType.Values row, long position) {
-    Struct source = source(position, Instant.now()).put("snapshot", "true");
     return new TopicMessage(
-        topic, key(row), envelope("r", source).put("after", read(rowSchema, row)));
+        topic, key(row), envelopes.ofInitialCopy(position, read(rowSchema, row)));
   }
 
   /** Returns the messages for a change; at least one. */
@@ -100,18 +107,16 @@ final class TableTopic {
       case INSERT -> List.of(creation(change));
       case UPDATE -> update(change);
       case DELETE -> deletion(change);
-      case TRUNCATE ->
-          List.of(
-              config.skipsTruncations()
-                  ? TopicMessage.notice(config, change)
-                  : new TopicMessage(topic, null, envelope("t", change, null, null)));
+      case TRUNCATE -> List.of(new TopicMessage(topic, null, envelope("t", change, null, null)));
       case SCHEMA -> List.of(TopicMessage.notice(config, change));
     };
   }
 
+  /** A copied row is sent as an update: sinks store it, and the outbox router passes over it. */
   private TopicMessage creation(Change change) {
+    String operation = change.copied() && format != RecordFormat.V1 ? "u" : "c";
     return new TopicMessage(
-        topic, key(change.newRow()::get), envelope("c", change, null, change.newRow()));
+        topic, key(change.newRow()::get), envelope(operation, change, null, change.newRow()));
   }
 
   /**
@@ -120,7 +125,8 @@ final class TableTopic {
    */
   private List<TopicMessage> update(Change change) {
     Struct key = key(change.newRow()::get);
-    if (Objects.equals(key, key(change.oldRow()::get))) {
+    Struct oldKey = readOld(keySchema, change);
+    if (key == null || key.equals(oldKey) || oldKey.equals(new Struct(keySchema))) {
       return List.of(
           new TopicMessage(topic, key, envelope("u", change, change.oldRow(), change.newRow())));
     }
@@ -132,35 +138,37 @@ final class TableTopic {
    * tombstone that lets Kafka's log compaction remove the key.
    */
   private List<TopicMessage> deletion(Change change) {
-    Struct key = key(change.oldRow()::get);
+    Struct key = keySchema.fields().isEmpty() ? null : readOld(keySchema, change);
     TopicMessage delete =
         new TopicMessage(topic, key, envelope("d", change, change.oldRow(), null));
     return key == null ? List.of(delete) : List.of(delete, new TopicMessage(topic, key, null));
   }
 
   private Struct envelope(String operation, Change change, ChangedRow before, ChangedRow after) {
-    return envelope(
-            operation, source(change.position(), change.time()).put("txId", change.transaction()))
-        .put("before", before == null ? null : read(rowSchema, before::get))
-        .put("after", after == null ? null : read(rowSchema, after::get));
+    return envelopes.ofChange(
+        operation,
+        change,
+        before == null ? null : readOld(rowSchema, change),
+        after == null ? null : read(rowSchema, after::get));
   }
 
-  private Struct envelope(String operation, Struct source) {
-    return new Struct(envelopeSchema)
-        .put("source", source)
-        .put("op", operation)
-        .put("ts_ms", System.currentTimeMillis());
-  }
-
-  private Struct source(long position, Instant time) {
-    return new Struct(SOURCE)
-        .put("version", LockstepSourceConnector.VERSION)
-        .put("connector", "lockstep")
-        .put("name", config.topicPrefix())
-        .put("ts_ms", time.toEpochMilli())
-        .put("snapshot", "false")
-        .put("table", table)
-        .put("position", position);
+  /**
+   * Reads the old row. If a migration has converted a value, the old one may not fit, and is null.
+   */
+  private Struct readOld(Schema schema, Change change) {
+    ChangedRow row = change.oldRow();
+    if (change.operation() != Change.Operation.UPDATE) {
+      return read(schema, row::get);
+    }
+    Struct struct = new Struct(schema);
+    for (Field field : schema.fields()) {
+      try {
+        struct.put(field, types.get(field.name()).read(row::get, field.name()));
+      } catch (SQLException | ArithmeticException | DataException unfit) {
+        struct.put(field, null);
+      }
+    }
+    return struct;
   }
 
   private Struct key(FieldType.Values row) {

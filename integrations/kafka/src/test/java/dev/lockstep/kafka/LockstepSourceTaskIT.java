@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.jdbc.Change;
+import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.jdbc.ChangesMissedException;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.Secret;
@@ -50,6 +51,8 @@ final class LockstepSourceTaskIT {
               "kafka",
               "database.password",
               "k",
+              "record.format",
+              "1",
               "feed",
               "f",
               "topic.prefix",
@@ -116,6 +119,53 @@ final class LockstepSourceTaskIT {
       assertThat(summaries(startAndRead(records.get(i - 1), rest.size())))
           .isEqualTo(summaries(rest));
     }
+  }
+
+  @Test
+  void offsetOfTheFirstFormatKeepsTheFirstSchemas() throws Exception {
+    settings.remove("record.format");
+    createTable("a TIMESTAMP");
+    long start = ChangeFeed.endPosition(connection, "f");
+    execute("INSERT INTO T VALUES ('1970-01-01 00:00:01'), ('1970-01-01 00:00:02')");
+    task.start(
+        settings,
+        Map.of(
+            "format",
+            1,
+            "position",
+            start,
+            "sent",
+            0,
+            "copying",
+            false,
+            "tables",
+            "eJxjYGBgZGAMYQBTiQycIZ6+rsEhjr4BQBEGACbuA3c="));
+
+    assertThat(summaries(startAndRead(read(2).get(0), 1)))
+        .containsExactly("null c null {a=1970-01-01T00:00:02Z}");
+    assertThat(summaries(startAndRead(null, 3))).contains("null r null {a=2000000}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,auto,truncate,c", "2,auto,truncate,u", "2,none,null t null null,u"})
+  void manualRebuildTruncatesNoSinkUnlessAsked(
+      String format, String skipped, String truncation, String copy) throws Exception {
+    settings.putAll(Map.of("record.format", format, "skipped.operations", skipped));
+    createTable("id INT PRIMARY KEY");
+    execute("INSERT INTO T VALUES (1)");
+    startAndRead(null, 2);
+    execute("ALTER TABLE T RENAME TO U; ALTER TABLE U RENAME TO T");
+
+    assertThat(summaries(read(3)))
+        .containsExactly(truncation, "schema", "{id=1} " + copy + " null {id=1}");
+  }
+
+  @Test
+  void secondFormatRoundsToTheColumnsScale() throws Exception {
+    settings.put("record.format", "2");
+    createTable("price DECIMAL(10,2)");
+    execute("INSERT INTO T VALUES (19.99 * 1.1)");
+    assertThat(summaries(startAndRead(null, 2))).contains("null r null {price=21.99}");
   }
 
   @Test
@@ -290,8 +340,10 @@ final class LockstepSourceTaskIT {
   }
 
   @Test
-  void charactersThatKafkaForbidsAreEscapedInTopics() {
-    TableTopic topic = new TableTopic(new SourceConfig(settings), "grüne Ware", List.of());
+  void charactersThatKafkaForbidsAreEscapedInTopics() throws SQLException {
+    TableTopic topic =
+        new TableTopic(
+            new SourceConfig(settings), RecordFormat.V1, connection, "grüne Ware", List.of());
     Change truncation =
         new Change(1, 1, Instant.EPOCH, "", Change.Operation.TRUNCATE, null, null, true);
 

@@ -39,8 +39,10 @@ record CapturedTable(
    * A column of the table.
    *
    * @param key the 1-based place in the primary key, or 0
+   * @param defaultSql the default, or null
    */
-  record Field(String name, String type, int key, boolean notNull, boolean generated) {}
+  record Field(
+      String name, String type, int key, boolean notNull, boolean generated, String defaultSql) {}
 
   /** Returns the tables whose changes the given feeds record, keyed by table name. */
   static Map<String, CapturedTable> read(Connection connection, List<Feed> feeds)
@@ -115,7 +117,8 @@ record CapturedTable(
   List<Field> columns(Connection connection) throws SQLException {
     try (PreparedStatement query =
         connection.prepareStatement(
-            "SELECT name, type, pk, \"notnull\", hidden FROM temp.pragma_table_xinfo(?, 'main')")) {
+            "SELECT name, type, pk, \"notnull\", hidden, dflt_value FROM temp.pragma_table_xinfo(?,"
+                + " 'main')")) {
       query.setString(1, name);
       List<Field> columns = new ArrayList<>();
       try (ResultSet row = query.executeQuery()) {
@@ -126,7 +129,8 @@ record CapturedTable(
                   row.getString(2),
                   row.getInt(3),
                   row.getBoolean(4),
-                  row.getBoolean(5)));
+                  row.getBoolean(5),
+                  row.getString(6)));
         }
       }
       return columns;

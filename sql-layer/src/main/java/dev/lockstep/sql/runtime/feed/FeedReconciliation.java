@@ -207,13 +207,13 @@ public final class FeedReconciliation {
       }
       CapturedTable before = tablesBefore.get(table.name());
       if (!keepsRows(feed, before, table)) {
-        storage.appendSchema(table);
+        storage.appendSchema(table, replaced != null);
         storage.appendRows(table);
       } else if (rebuilt.containsKey(table.name())) {
-        storage.appendSchema(table);
+        storage.appendSchema(table, replaced != null);
         rebuilt.get(table.name()).appendTo(storage);
       } else if (!table.isDefinedLike(before)) {
-        storage.appendSchema(table);
+        storage.appendSchema(table, replaced != null);
       }
     }
   }

@@ -202,10 +202,10 @@ public final class FeedStorage {
     execute(insertion(gone.name(), "truncate", "NULL", "NULL"));
   }
 
-  void appendSchema(CapturedTable defined) throws SQLException {
+  void appendSchema(CapturedTable defined, boolean detailed) throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement(insertion(defined.name(), "schema", "NULL", "?"))) {
-      insert.setString(1, RowJson.schema(defined, defined.columns(connection)));
+      insert.setString(1, RowJson.schema(defined, defined.columns(connection), detailed));
       insert.execute();
     }
   }

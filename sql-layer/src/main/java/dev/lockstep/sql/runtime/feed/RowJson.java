@@ -1,6 +1,7 @@
 package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.runtime.function.FeedFunctions;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.HexFormat;
@@ -67,23 +68,35 @@ final class RowJson {
   /**
    * Returns a table's definition (SQL, columns and indexes) as JSON. A feed stores this JSON in
    * {@code new_row} when it reports a schema change.
+   *
+   * @param detailed whether columns have the members that {@link Feed#MIGRATION_FORMAT} adds
    */
-  static String schema(CapturedTable table, List<CapturedTable.Field> columns) {
+  static String schema(CapturedTable table, List<CapturedTable.Field> columns, boolean detailed) {
     return "{\"sql\":%s,\"columns\":[%s],\"indexes\":%s}"
         .formatted(
             string(table.sql()),
-            columns.stream().map(RowJson::column).collect(Collectors.joining(",")),
+            columns.stream()
+                .map(column -> column(column, detailed ? details(column) : ""))
+                .collect(Collectors.joining(",")),
             array(table.indexes()));
   }
 
-  private static String column(CapturedTable.Field column) {
-    return "{\"name\":%s,\"type\":%s,\"key\":%s,\"not_null\":%s,\"generated\":%s}"
+  private static String details(CapturedTable.Field column) {
+    return ",\"sql_type\":%s,\"default\":%s"
+        .formatted(
+            string(StoredTypeName.shown(column.type())),
+            column.defaultSql() == null ? "null" : string(column.defaultSql()));
+  }
+
+  private static String column(CapturedTable.Field column, String details) {
+    return "{\"name\":%s,\"type\":%s,\"key\":%s,\"not_null\":%s,\"generated\":%s%s}"
         .formatted(
             string(column.name()),
             string(column.type()),
             column.key(),
             column.notNull(),
-            column.generated());
+            column.generated(),
+            details);
   }
 
   static String array(List<String> texts) {

@@ -67,6 +67,7 @@ final class KafkaExactlyOnceIT {
       placeOrders(sql, "price");
       worker.kill();
       placeOrders(sql, "price");
+      sql.execute("ALTER TABLE outbox ALTER payload TYPE VARCHAR(100), ADD note VARCHAR(9)");
       sql.execute("ALTER TABLE orders RENAME COLUMN price TO total");
       placeOrders(sql, "total");
       awaitDelivery(worker, consumer);
@@ -125,7 +126,8 @@ final class KafkaExactlyOnceIT {
           """
           INSERT INTO orders VALUES (%1$s, 19.99);
           UPDATE orders SET id = -id WHERE id = %1$s;
-          INSERT INTO outbox VALUES (%1$s, 'order', '%1$s', 'placed');
+          INSERT INTO outbox (id, aggregatetype, aggregateid, payload)
+            VALUES (%1$s, 'order', '%1$s', 'placed');
           DELETE FROM outbox WHERE id = %1$s
           """
               .formatted(id));
