@@ -1,5 +1,7 @@
 package dev.lockstep.kafka;
 
+import java.util.Set;
+
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -85,7 +87,7 @@ final class DebeziumTypes {
   /** Elements are integers, floats, booleans or texts; sinks ignore logical types within arrays. */
   private static FieldType<?> element(DeclaredType array) {
     FieldType<?> field = FieldType.of(DeclaredType.of(array.elementName()));
-    return field.schema().name() == null && field.schema().type() != Schema.Type.BYTES
+    return field.schema().name() == null && !Set.of(Schema.Type.BYTES, Schema.Type.STRING).contains(field.schema().type())
         ? field
         : FieldType.optional(SchemaBuilder.string(), String.class, text -> text);
   }
