@@ -56,6 +56,10 @@ public final class ChangedRow {
    * are not padded with zeros to the column's scale.
    */
   public <T> T get(String column, Class<T> type) throws SQLException {
+    if (type != null && type.isArray() && type != byte[].class) {
+      String literal = get(column, String.class);
+      return literal == null ? null : LockstepArray.elementsOf(literal, type, moments);
+    }
     RowBatch value = RowBatch.of(List.<Object[]>of(new Object[] {get(column)}));
     RowSet rows = new RowSet(false, List.of(new Column(column, "", "")), value, 0);
     try (ResultSet row = new LockstepResultSet(null, new RowStream(rows, null, null), 0, moments)) {

@@ -28,6 +28,7 @@ import java.util.UUID;
  */
 final class LockstepArray implements Array {
   private final LockstepConnection connection;
+  private final MomentFormat moments;
   private final DeclaredType elementType;
   private final List<Column> columns;
 
@@ -35,11 +36,23 @@ final class LockstepArray implements Array {
   private String literal;
 
   LockstepArray(LockstepConnection connection, String elementTypeName, String literal) {
+    this(connection, connection.moments(), elementTypeName, literal);
+  }
+
+  private LockstepArray(
+      LockstepConnection connection, MomentFormat moments, String elementTypeName, String literal) {
     this.connection = connection;
+    this.moments = moments;
     this.elementType = StandardTypes.of(elementTypeName);
     this.columns =
         List.of(new Column("INDEX", "", "INTEGER"), new Column("VALUE", "", elementTypeName));
     this.literal = literal;
+  }
+
+  /** Converts an array's text to a Java array, where the column's type is not known. */
+  static <T> T elementsOf(String literal, Class<T> arrayType, MomentFormat moments)
+      throws SQLException {
+    return new LockstepArray(null, moments, "TEXT", literal).as(arrayType);
   }
 
   static void requireStandardMode(boolean standardMode) throws SQLException {
@@ -140,7 +153,7 @@ final class LockstepArray implements Array {
       Object value =
           boxed == byte[].class && cell.value() instanceof String text
               ? bytes(text)
-              : Conversions.toClass(cell, boxed, connection.moments());
+              : Conversions.toClass(cell, boxed, moments);
       if (value == null && component.isPrimitive()) {
         throw DriverSqlState.INVALID_CAST.exception(component + "[] cannot hold the array's NULL");
       }

@@ -1,7 +1,5 @@
 package dev.lockstep.kafka;
 
-import java.util.Set;
-
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -10,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Decimal;
@@ -24,18 +23,15 @@ final class DebeziumTypes {
   private static final Pattern ZONED = Pattern.compile("(?i)TZ|\\bWITH\\s");
   private static final int MICROSECOND_DIGITS = 6;
 
-  /** The parameter from which Debezium's JDBC sink takes the type of a new column. */
-  private static final String SINK_TYPE = "__debezium.source.column.type";
-
   private DebeziumTypes() {}
 
-  static FieldType<?> of(String table, SourceColumn column) {
+  static FieldType<?> of(SourceConfig config, String table, SourceColumn column) {
     DeclaredType type = DeclaredType.of(column.type());
     FieldType<?> plain = FieldType.of(type);
     return switch (type.name().toUpperCase(Locale.ROOT)) {
       // A key stays int64, so that widening it moves no row to another partition.
       case "INT", "INTEGER", "INT4", "SMALLINT", "INT2" ->
-          column.narrow() && column.keyIndex() == 0 ? int32() : plain;
+          config.sendsInt32() && column.narrow() && column.keyIndex() == 0 ? int32() : plain;
       case "TIMESTAMP", "DATETIME", "TIMESTAMP WITHOUT TIME ZONE" ->
           ZONED.matcher(column.type()).find() || type.precision() > MICROSECOND_DIGITS
               ? plain
@@ -48,12 +44,8 @@ final class DebeziumTypes {
     };
   }
 
-  /** The sink never widens a column, so it is told to create one of 64 bits. */
   private static FieldType<?> int32() {
-    return FieldType.optional(
-        SchemaBuilder.int32().parameter(SINK_TYPE, "INT64"),
-        BigDecimal.class,
-        BigDecimal::intValueExact);
+    return FieldType.optional(SchemaBuilder.int32(), BigDecimal.class, BigDecimal::intValueExact);
   }
 
   private static FieldType<?> microseconds() {
@@ -87,7 +79,8 @@ final class DebeziumTypes {
   /** Elements are integers, floats, booleans or texts; sinks ignore logical types within arrays. */
   private static FieldType<?> element(DeclaredType array) {
     FieldType<?> field = FieldType.of(DeclaredType.of(array.elementName()));
-    return field.schema().name() == null && !Set.of(Schema.Type.BYTES, Schema.Type.STRING).contains(field.schema().type())
+    return field.schema().name() == null
+            && !Set.of(Schema.Type.BYTES, Schema.Type.STRING).contains(field.schema().type())
         ? field
         : FieldType.optional(SchemaBuilder.string(), String.class, text -> text);
   }

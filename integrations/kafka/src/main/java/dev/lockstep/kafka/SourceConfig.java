@@ -32,6 +32,7 @@ final class SourceConfig extends AbstractConfig {
   private static final String BATCH_SIZE = "max.batch.size";
   private static final String HEARTBEAT_INTERVAL = "heartbeat.interval.ms";
   private static final String RECORD_FORMAT = "record.format";
+  private static final String INTEGERS = "column.integers";
   private static final String DEFAULTS = "column.defaults";
   static final String EXCLUDED_COLUMNS = "column.exclude.list";
 
@@ -76,6 +77,13 @@ final class SourceConfig extends AbstractConfig {
               LOW,
               "The version of the schemas. With auto, a connector keeps its version, and a new one"
                   + " takes 2.")
+          .define(
+              INTEGERS,
+              Type.STRING,
+              "declared",
+              ValidString.in("declared", "int64"),
+              LOW,
+              "With int64, a sink needs no change when an INTEGER becomes a BIGINT.")
           .define(
               DEFAULTS,
               Type.STRING,
@@ -166,6 +174,10 @@ final class SourceConfig extends AbstractConfig {
 
   String skippedOperations() {
     return getString(SKIPPED_OPERATIONS);
+  }
+
+  boolean sendsInt32() {
+    return getString(INTEGERS).equals("declared");
   }
 
   boolean sendsDefaultOf(SourceColumn column) {

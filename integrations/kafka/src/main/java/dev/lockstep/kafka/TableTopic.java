@@ -72,7 +72,7 @@ final class TableTopic {
     if (format == RecordFormat.V1) {
       return FieldType.of(DeclaredType.of(column.type()));
     }
-    FieldType<?> type = DebeziumTypes.of(table, column);
+    FieldType<?> type = DebeziumTypes.of(config, table, column);
     return config.sendsDefaultOf(column)
         ? type.withDefault(column.defaultValue(connection, type))
         : type;

@@ -72,12 +72,13 @@ final class DebeziumConsumersIT {
         """
         CREATE TYPE mood AS ENUM ('low', 'high');
         CREATE TABLE t (id INT PRIMARY KEY, n INT, name VARCHAR(3), price DECIMAL(5,2), ref UUID,
-          seen TIMESTAMP, doc JSONB, image BYTEA, mail CITEXT, tags TEXT[], sizes INT[], m mood);
+          seen TIMESTAMP, doc JSONB, image BYTEA, mail CITEXT, tags TEXT[], sizes INT[], m mood,
+          flags BOOLEAN[]);
         INSERT INTO t VALUES (1, 1, 'pen', 1.5, gen_random_uuid(), '1969-05-01 08:00:00.123456',
-          '{"b":1,"a":[null]}', '\\x00ff', 'A@b', '{"a b",NULL}', '{1,2}', 'high');
+          '{"b":1,"a":[null]}', '\\x00ff', 'A@b', '{"a b",NULL}', '{1,2}', 'high', '{t,f}');
         INSERT INTO t (id) VALUES (2)
         """);
-    startSource();
+    startSource("int64");
     JdbcSinkConnectorTask sink = new JdbcSinkConnectorTask();
     try (PostgresServer server = PostgresServer.start(data);
         Connection postgres = server.connect();
@@ -136,7 +137,7 @@ final class DebeziumConsumersIT {
         "CREATE TABLE t (id INT PRIMARY KEY, aggregatetype TEXT DEFAULT 'order', aggregateid"
             + " VARCHAR(5) DEFAULT 'a', payload JSONB, made TIMESTAMP DEFAULT '1970-01-01"
             + " 00:00:01', lane INT DEFAULT 2)");
-    startSource();
+    startSource("declared");
     catchUp();
     try (EventRouter<SourceRecord> router = new EventRouter<>();
         ExtractNewRecordState<SourceRecord> unwrap = new ExtractNewRecordState<>()) {
@@ -169,7 +170,7 @@ final class DebeziumConsumersIT {
     }
   }
 
-  private void startSource() throws SQLException {
+  private void startSource(String integers) throws SQLException {
     sql.execute("CREATE FEED f ON t KEEP 1 HOUR");
     source.initialize(
         answering(
@@ -188,7 +189,9 @@ final class DebeziumConsumersIT {
             "topic.prefix",
             "p",
             "max.batch.size",
-            "3"));
+            "3",
+            "column.integers",
+            integers));
   }
 
   private static <T> T answering(Class<T> type, Map<String, Object> byMethod) {
