@@ -34,7 +34,8 @@ final class ImportedTypesIT {
       ImportCluster.Run run = cluster.load(backup);
 
       assertThat(run.exitCode()).as(run.err()).isZero();
-      cluster.execute("CREATE FEED f ON ALL TABLES", "ALTER TYPE mood ADD VALUE 'elated'");
+      cluster.execute(
+          "CREATE FEED f ON ALL TABLES KEEP 1 DAY", "ALTER TYPE mood ADD VALUE 'elated'");
       try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
           PreparedStatement insert = connection.prepareStatement("INSERT INTO t (m) VALUES (?)")) {
         insert.setString(1, "elated");
