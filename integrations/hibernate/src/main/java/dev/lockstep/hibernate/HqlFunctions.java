@@ -4,6 +4,7 @@ import static org.hibernate.query.sqm.produce.function.FunctionParameterType.INT
 import static org.hibernate.query.sqm.produce.function.FunctionParameterType.STRING;
 
 import java.util.Map;
+import org.hibernate.Version;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.query.sqm.function.SqmFunctionRegistry;
@@ -70,6 +71,10 @@ final class HqlFunctions {
         String.class,
         "case when ?1 is not null then hex(?1) end",
         FunctionParameterType.ANY);
+    // From Hibernate 7 on, md5() is a function of HQL, and gives bytes.
+    if (!Version.getVersionString().startsWith("6.")) {
+      define("md5", byte[].class, "unhex(md5(?1))", FunctionParameterType.STRING);
+    }
     common.ascii();
     common.repeat();
     common.reverse();
