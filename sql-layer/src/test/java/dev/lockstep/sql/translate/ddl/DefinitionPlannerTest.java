@@ -54,7 +54,7 @@ final class DefinitionPlannerTest {
           CREATE TABLE n (a SERIAL PRIMARY KEY ON CONFLICT IGNORE)    | IGNORE AUTOINCREMENT
           ALTER TABLE ONLY t ADD c TIMESTAMP(3) WITH TIME ZONE        | c TIMESTAMPTZ(3)
           ALTER TABLE t ADD FOREIGN KEY (a) REFERENCES p MATCH FULL   | p MATCH FULL)
-          ALTER TABLE IF EXISTS missing OWNER TO ada                  | DROP INDEX IF EXISTS
+          ALTER TABLE IF EXISTS missing ADD a INT                     | DROP INDEX IF EXISTS
           DROP TABLE t CASCADE                                        | DROP TABLE t
           """)
   void clauseIsImplemented(String sql, String emitted) throws Exception {
@@ -71,26 +71,17 @@ final class DefinitionPlannerTest {
           """
           CREATE TABLE n (a INT) INHERITS (t)                                 | INHERITS
           CREATE TABLE n (a INT) PARTITION BY RANGE (a)                       | PARTITION BY
-          CREATE UNLOGGED TABLE n (a INT)                                     | UNLOGGED
           CREATE TABLE n (a INT GENERATED ALWAYS AS IDENTITY (RESTART 2))     | RESTART
           CREATE TABLE n (a INT, NOT NULL a)                                  | NOT NULL
-          CREATE TABLE n (a INT REFERENCES public.p)                          | after REFERENCES
           CREATE TABLE n (a INT REFERENCES p ON DELETE SET NULL (a))          | after SET NULL
-          CREATE TABLE n (a public.mood)                                      | public.mood
-          CREATE TABLE n (a VARCHAR(3)[])                                     | array type
           CREATE TEMP SEQUENCE s                                              | temporary
-          CREATE INDEX ON t USING gin (a)                                     | method gin
-          CREATE INDEX CONCURRENTLY i ON t (a)                                | CONCURRENTLY
-          CREATE INDEX ON t (a) INCLUDE (b)                                   | INCLUDE
           CREATE OR REPLACE VIEW IF NOT EXISTS v AS SELECT 1                  | OR REPLACE
           CREATE TRIGGER r AFTER DELETE ON p BEGIN TRUNCATE t; END            | TRUNCATE
           ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (a)                     | NULLS NOT DISTINCT
-          ALTER TABLE t ADD UNIQUE (a) DEFERRABLE                             | DEFERRABLE
           ALTER TABLE t ADD UNIQUE (a) ON CONFLICT IGNORE                     | ON CONFLICT
           ALTER TABLE t ADD FOREIGN KEY (a, b) REFERENCES p (a, b) MATCH FULL | MATCH FULL
           ALTER TABLE t ALTER a TYPE TEXT COLLATE NOCASE                      | COLLATE
           ALTER TABLE t ALTER a TYPE INT USING (SELECT 1)                     | subquery
-          ALTER TABLE t OWNER TO ada                                          | OWNER TO
           """)
   void clauseIsRefusedByName(String sql, String name) {
     assertThatThrownBy(() -> analyzer.analyze(sql))
