@@ -15,6 +15,15 @@ final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
   }
 
   @Test
+  @Override
+  void unknownTypeDoesNotTurnTextsIntoOtherNumbers() throws Exception {
+    sql.run("CREATE TABLE agent (code TEXT)");
+    sql.run("INSERT INTO agent VALUES ('007'), ('8'), ('9a'), (''), (NULL)");
+    sql.run("ALTER TABLE agent ALTER code TYPE rank_enum");
+    assertThat(sql.query("SELECT code FROM agent")).isEqualTo("007, 8, 9a, , null");
+  }
+
+  @Test
   void changedTypeIsCheckedAndComputedWith() throws Exception {
     sql.run("CREATE TABLE item (price DECIMAL(4, 2) DEFAULT 1.25, sold BOOLEAN, n BIGINT)");
     sql.run("INSERT INTO item VALUES (9.5, TRUE, 3000000000)");
