@@ -2,6 +2,8 @@ package dev.lockstep.server.step;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.keys.KeyedStep;
+import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.query.BatchAnalysis;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
@@ -9,9 +11,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.KeyedStep;
 import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;

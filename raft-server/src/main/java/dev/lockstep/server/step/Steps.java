@@ -20,6 +20,7 @@ import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.sequence.SequenceSteps;
 import dev.lockstep.server.step.StepPlanner.EarlyPlan;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;

@@ -9,6 +9,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionAbortedException;
+import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;

@@ -3,6 +3,7 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.lock.LockManager;

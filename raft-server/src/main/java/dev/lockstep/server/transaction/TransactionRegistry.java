@@ -5,6 +5,7 @@ import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;

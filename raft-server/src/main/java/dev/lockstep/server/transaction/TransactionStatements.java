@@ -11,6 +11,7 @@ import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.StatementRanges;
 import dev.lockstep.sql.statement.RowLock;

@@ -7,6 +7,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.proposal.WriteBarrier;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;

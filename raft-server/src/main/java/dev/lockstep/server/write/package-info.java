@@ -1,5 +1,2 @@
-/**
- * Takes client writes into the log. Covers admission control, proposals, retries, long writes and
- * named locks.
- */
+/** Screens autocommit writes, tries long ones first, and turns their results into answers. */
 package dev.lockstep.server.write;

@@ -3,6 +3,7 @@ package dev.lockstep.server.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.keys.KeyedStep;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

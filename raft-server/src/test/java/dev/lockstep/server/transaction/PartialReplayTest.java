@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult.Done;
+import dev.lockstep.server.keys.KeyedStep;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;

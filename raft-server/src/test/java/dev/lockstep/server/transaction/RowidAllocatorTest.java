@@ -3,6 +3,7 @@ package dev.lockstep.server.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.LeaderAndFollower;
+import dev.lockstep.server.keys.RowidAllocator;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,6 +12,7 @@ import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.sql.rows.KeyedInsert;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.maintenance;
 
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;

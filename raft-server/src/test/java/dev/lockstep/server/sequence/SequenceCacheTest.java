@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.sequence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

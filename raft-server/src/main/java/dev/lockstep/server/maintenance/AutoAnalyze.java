@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.maintenance;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;

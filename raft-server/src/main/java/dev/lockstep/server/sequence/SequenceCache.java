@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.sequence;
 
 import dev.lockstep.protocol.NumberRange;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * Sequence values reserved in advance. Clients can use them without a log entry while a long
  * transaction keeps other writes out of the log. Thread-safe; never blocks.
  */
-final class SequenceCache {
+public final class SequenceCache {
   /**
    * How many values to reserve from a sequence that has not been used recently. If the leader
    * fails, reserved values are lost and leave a gap in the sequence.
@@ -55,13 +55,13 @@ final class SequenceCache {
    *
    * @param leads tests whether this node is the leader in the given Raft term
    */
-  SequenceCache(LongPredicate leads, LongSupplier nanoTime) {
+  public SequenceCache(LongPredicate leads, LongSupplier nanoTime) {
     this.leads = leads;
     this.nanoTime = nanoTime;
   }
 
   /** Takes {@code count} cached values, or returns null if there are too few. */
-  synchronized NumberRange take(String sequence, long count) {
+  public synchronized NumberRange take(String sequence, long count) {
     NumberRange range = left.get(sequence);
     if (range == null || range.count() < count || !leads.test(term)) {
       return null;
@@ -87,7 +87,8 @@ final class SequenceCache {
    *     lock, so that no long transaction can block the log between the cache miss and the
    *     allocation
    */
-  synchronized void take(String sequence, long count, Consumer<NumberRange> got, Runnable propose) {
+  public synchronized void take(
+      String sequence, long count, Consumer<NumberRange> got, Runnable propose) {
     if (askedNanos.size() > SEQUENCES_MAX) {
       askedNanos.clear();
     }
@@ -144,7 +145,7 @@ final class SequenceCache {
    *
    * @return the unused values
    */
-  synchronized List<NumberRange> close() {
+  public synchronized List<NumberRange> close() {
     List<NumberRange> unused = List.copyOf(left.values());
     left.clear();
     enter(State.NONE);

@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.proposal;
 
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -16,7 +16,7 @@ public final class Proposals {
   private final DiskFullGuard room;
   private final Measurements measurements;
 
-  Proposals(
+  public Proposals(
       ServedDatabase database, Admission admission, DiskFullGuard room, Measurements measurements) {
     this.database = database;
     this.admission = admission;
@@ -25,7 +25,7 @@ public final class Proposals {
   }
 
   /** Returns the number of pending writes. */
-  int count() {
+  public int count() {
     return admission.count();
   }
 
@@ -68,7 +68,7 @@ public final class Proposals {
    * that got no response to it. This is allowed even when the disk is full, because the entry is
    * tiny and the client has no other way to learn the outcome.
    */
-  boolean proposeDecision(Request request, Command command, PendingWrite.Proposer proposer) {
+  public boolean proposeDecision(Request request, Command command, PendingWrite.Proposer proposer) {
     return propose(request, command.encode(), proposer, null);
   }
 

@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.proposal;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -7,13 +7,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits the number and total size of writes that await consensus. A write stops counting when it
  * is answered. Thread-safe.
  */
-final class Admission {
+public final class Admission {
   private final int countMax;
   private final long bytesMax;
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
 
-  Admission(int countMax, long bytesMax) {
+  public Admission(int countMax, long bytesMax) {
     this.countMax = countMax;
     this.bytesMax = bytesMax;
   }
@@ -41,11 +41,11 @@ final class Admission {
     }
   }
 
-  int count() {
+  public int count() {
     return count.get();
   }
 
-  long bytes() {
+  public long bytes() {
     return bytes.get();
   }
 }

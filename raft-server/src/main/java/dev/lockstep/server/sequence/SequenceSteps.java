@@ -1,4 +1,4 @@
-package dev.lockstep.server.step;
+package dev.lockstep.server.sequence;
 
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ServerMessage;
@@ -7,8 +7,6 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.SequenceReservations;
-import dev.lockstep.server.write.SequenceAllocator;
-import dev.lockstep.server.write.SequenceUses;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,7 +19,7 @@ import java.util.regex.Pattern;
  * write, so that transactions that share a sequence do not wait for each other. Confined to the
  * request's thread.
  */
-final class SequenceSteps {
+public final class SequenceSteps {
   /**
    * The maximum length of a sequence name for which values are reserved in advance. The name is
    * sent to the client with the reserved values, and a longer name may not fit in that message.
@@ -43,7 +41,7 @@ final class SequenceSteps {
    */
   private int failures;
 
-  SequenceSteps(
+  public SequenceSteps(
       ServedDatabase database,
       SequenceAllocator draws,
       Request request,
@@ -62,7 +60,7 @@ final class SequenceSteps {
   }
 
   /** Returns the values reserved for this request so far. */
-  List<NumberRange> ranges() {
+  public List<NumberRange> ranges() {
     return List.copyOf(ranges);
   }
 
@@ -73,7 +71,7 @@ final class SequenceSteps {
    * @return the response, or null if no value was reserved; the transaction must then update the
    *     sequence's row itself
    */
-  ServerMessage answer(SequenceUpdate.Query query) throws RefusedException, SQLException {
+  public ServerMessage answer(SequenceUpdate.Query query) throws RefusedException, SQLException {
     Long number = query.counter() == null ? nextNumber(query.sequence()) : nextKey(query);
     if (number == null) {
       return null;
@@ -102,7 +100,7 @@ final class SequenceSteps {
    * @param counts the number of values needed, by sequence name
    * @param times the factor by which each count is multiplied
    */
-  void reserve(Map<String, Long> counts, long times) throws RefusedException, SQLException {
+  public void reserve(Map<String, Long> counts, long times) throws RefusedException, SQLException {
     for (Map.Entry<String, Long> count : counts.entrySet()) {
       String sequence = count.getKey();
       if (isRow(sequence) || !take(sequence, count.getValue() * times)) {
@@ -117,7 +115,7 @@ final class SequenceSteps {
    *
    * @return whether any sequence ran out, in which case the request must run again
    */
-  boolean reserveLacking() throws RefusedException, SQLException {
+  public boolean reserveLacking() throws RefusedException, SQLException {
     Map<String, Long> lacking = drawn.takeLacking();
     if (lacking.isEmpty()) {
       return false;

@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.maintenance;
 
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.ReplicatedLog;
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Transfers leadership when this node's replica has a fault. The node's Raft log may still be
  * healthy, in which case the other nodes would not elect a new leader although no client can write.
  */
-final class FaultyLeader {
+public final class FaultyLeader {
   private static final Logger LOG = LoggerFactory.getLogger(FaultyLeader.class);
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -24,14 +24,14 @@ final class FaultyLeader {
   private boolean tried;
   private long triedNanos;
 
-  FaultyLeader(Membership membership, ReplicatedLog log, Replica replica) {
+  public FaultyLeader(Membership membership, ReplicatedLog log, Replica replica) {
     this.membership = membership;
     this.log = log;
     this.replica = replica;
   }
 
   /** Transfers leadership if the replica has a fault. Call periodically, on one thread. */
-  void sweep(long nanoTime) {
+  public void sweep(long nanoTime) {
     if (replica.fault().isEmpty() || !log.status().leads() || membership.members().size() == 1) {
       return;
     }

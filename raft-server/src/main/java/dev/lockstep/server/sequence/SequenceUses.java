@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.sequence;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;

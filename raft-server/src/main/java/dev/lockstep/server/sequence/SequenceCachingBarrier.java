@@ -1,10 +1,11 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.sequence;
 
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.proposal.WriteBarrier;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.LogHold;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * only the long transaction's commit, which does not touch these sequences, can come between the
  * two entries. Thread-safe.
  */
-final class SequenceCachingBarrier implements LogHold.Source {
+public final class SequenceCachingBarrier implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(SequenceCachingBarrier.class);
 
   /**
@@ -42,7 +43,7 @@ final class SequenceCachingBarrier implements LogHold.Source {
   private final SequenceCache stock;
   private final SequenceAllocator draws;
 
-  SequenceCachingBarrier(
+  public SequenceCachingBarrier(
       ServedDatabase database, WriteBarrier holds, SequenceCache stock, SequenceAllocator draws) {
     this.database = database;
     this.holds = holds;

@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.proposal;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandProposal;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * not change. The blocked writes are queued without entering the log, and thus do not delay reads.
  * Thread-safe.
  */
-final class WriteBarrier implements LogHold.Source {
+public final class WriteBarrier implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(WriteBarrier.class);
 
   private static final long POLL_MILLIS = 20;
@@ -69,7 +69,7 @@ final class WriteBarrier implements LogHold.Source {
    * @param lockHolders supplies the sessions that currently hold named locks
    * @param renewal builds the log entry that renews a given session
    */
-  WriteBarrier(
+  public WriteBarrier(
       ReplicatedLog log,
       ScheduledExecutorService timer,
       Supplier<Set<SessionId>> lockHolders,
@@ -115,7 +115,7 @@ final class WriteBarrier implements LogHold.Source {
     return begun ? hold : null;
   }
 
-  boolean isHeld() {
+  public boolean isHeld() {
     return free.availablePermits() == 0;
   }
 
@@ -126,20 +126,20 @@ final class WriteBarrier implements LogHold.Source {
    *
    * @return a future that completes with null when the entry is applied, or with the failure
    */
-  CompletableFuture<LogFailure> passBarrier(SessionId session) {
+  public CompletableFuture<LogFailure> passBarrier(SessionId session) {
     Barrier barrier = new Barrier(renewal.apply(session), new CompletableFuture<>());
     log.propose(log.status().term(), barrier);
     return barrier.failure;
   }
 
   /** Returns the SQL without its literals, truncated for use in a message. */
-  static String textOf(String sql) {
+  public static String textOf(String sql) {
     String text = StatementStatistics.withoutLiterals(sql);
     return text.length() <= TEXT_CHARACTERS ? text : text.substring(0, TEXT_CHARACTERS) + "…";
   }
 
   /** One period during which a long write or transaction keeps other writes out of the log. */
-  final class Hold implements LogHold {
+  public final class Hold implements LogHold {
     private final ReplicatedLog.Hold kept;
     private final long begun = System.nanoTime();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -187,7 +187,7 @@ final class WriteBarrier implements LogHold.Source {
      * Waits for the outcome of a proposal that bypassed the barrier. Returns empty if the wait is
      * cancelled or this node loses leadership.
      */
-    <T> Optional<T> await(CompletableFuture<T> outcome, BooleanSupplier wanted) {
+    public <T> Optional<T> await(CompletableFuture<T> outcome, BooleanSupplier wanted) {
       while (wanted.getAsBoolean() && log.status().leads()) {
         try {
           return Optional.ofNullable(outcome.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
@@ -207,7 +207,7 @@ final class WriteBarrier implements LogHold.Source {
      * Sets an action that proposes one final log entry just before the blocked writes are released.
      * Runs the action immediately if their release has already begun.
      */
-    synchronized void endWith(Runnable proposal) {
+    public synchronized void endWith(Runnable proposal) {
       lastEntry = proposal;
       if (ending) {
         proposal.run();
@@ -267,7 +267,7 @@ final class WriteBarrier implements LogHold.Source {
      * although other writes are blocked. Synchronized, because the log exempts only one thread at a
      * time.
      */
-    synchronized <T> T passing(Supplier<T> proposal) {
+    public synchronized <T> T passing(Supplier<T> proposal) {
       kept.letPass(Thread.currentThread());
       try {
         return proposal.get();

@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.namedlock;
 
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
@@ -7,6 +7,8 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.LockBusy;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.SchemaStamp;
+import dev.lockstep.server.proposal.PendingWrite;
+import dev.lockstep.server.proposal.Proposals;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -22,8 +24,8 @@ import java.util.function.Function;
  * cancel or timeout takes effect only between attempts; otherwise the client could get an error
  * although it has acquired the lock. Thread-safe.
  */
-final class NamedLockRequest implements PendingWrite.Proposer {
-  static final Failure TAKES_LONG =
+public final class NamedLockRequest implements PendingWrite.Proposer {
+  public static final Failure TAKES_LONG =
       Failures.statement(
           SqlState.STATEMENT_TOO_COMPLEX,
           "a statement that uses a named lock must not take long: ask for the lock alone");
@@ -65,7 +67,7 @@ final class NamedLockRequest implements PendingWrite.Proposer {
 
   private Future<?> deadline;
 
-  NamedLockRequest(
+  public NamedLockRequest(
       ServedDatabase database,
       Proposals proposals,
       NamedLockWaiters waits,
@@ -87,7 +89,7 @@ final class NamedLockRequest implements PendingWrite.Proposer {
    *
    * @return false if the request has ended and needs no further attempts
    */
-  boolean tryAgain() {
+  public boolean tryAgain() {
     boolean waiting;
     synchronized (this) {
       if (trying) {

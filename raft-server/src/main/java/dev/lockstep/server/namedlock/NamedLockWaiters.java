@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.namedlock;
 
 import dev.lockstep.server.apply.ReplicaListener;
 import java.util.ArrayDeque;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * is released, and also periodically, because lease expiry raises no event. Retries run on the
  * timer thread. Thread-safe; never blocks.
  */
-final class NamedLockWaiters implements ReplicaListener {
+public final class NamedLockWaiters implements ReplicaListener {
   /**
    * The interval at which the first waiter retries a lock that has not been released, in case the
    * holder's lease has expired.
@@ -25,7 +25,7 @@ final class NamedLockWaiters implements ReplicaListener {
   private final ScheduledThreadPoolExecutor timer;
   private final Map<String, Deque<NamedLockRequest>> queues = new HashMap<>();
 
-  NamedLockWaiters(ScheduledThreadPoolExecutor timer) {
+  public NamedLockWaiters(ScheduledThreadPoolExecutor timer) {
     this.timer = timer;
   }
 
@@ -63,7 +63,7 @@ final class NamedLockWaiters implements ReplicaListener {
   }
 
   /** Returns the number of waiting requests. */
-  int count() {
+  public int count() {
     synchronized (queues) {
       return queues.values().stream().mapToInt(Deque::size).sum();
     }

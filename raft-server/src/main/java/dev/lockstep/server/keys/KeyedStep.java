@@ -1,4 +1,4 @@
-package dev.lockstep.server.transaction;
+package dev.lockstep.server.keys;
 
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
@@ -44,20 +44,20 @@ public final class KeyedStep {
    * Returns the INSERT with the largest possible keys filled in, which gives an upper bound for its
    * encoded size.
    */
-  List<StatementCommand> atItsLargest() {
+  public List<StatementCommand> atItsLargest() {
     return withKeys(1L << RowidAllocator.KEY_BITS);
   }
 
-  KeyRange supremum() {
+  public KeyRange supremum() {
     return insert.supremum();
   }
 
-  String table() {
+  public String table() {
     return insert.table();
   }
 
   /** Returns the INSERT as the client sent it, without allocated keys. */
-  List<StatementCommand> withoutKeys() {
+  public List<StatementCommand> withoutKeys() {
     return List.of(command);
   }
 
@@ -69,7 +69,7 @@ public final class KeyedStep {
    *     It is passed in because the transaction's uncommitted rows may not be visible to {@code
    *     writer}
    */
-  List<StatementCommand> draw(
+  public List<StatementCommand> draw(
       RowidAllocator keys, Object transaction, SqliteWriter writer, long own) throws SQLException {
     int count = command.call().parameterRows().size();
     if (given > 0) {

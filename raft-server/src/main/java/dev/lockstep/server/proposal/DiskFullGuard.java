@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.proposal;
 
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * writes and tries to transfer leadership. Pending writes fail with an unknown outcome, and reads
  * that wait for unapplied entries are aborted. Thread-safe.
  */
-final class DiskFullGuard {
+public final class DiskFullGuard {
   private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
 
   /**
@@ -58,7 +58,7 @@ final class DiskFullGuard {
   private long nextHandOverNanos;
   private long handOverNanos = HAND_OVER_NANOS_MIN;
 
-  DiskFullGuard(ServedDatabase database) {
+  public DiskFullGuard(ServedDatabase database) {
     this.database = database;
     this.node = database.options().nodeId();
     this.log = database.log();
@@ -66,7 +66,7 @@ final class DiskFullGuard {
   }
 
   /** Returns the error for new writes while disk space or memory is short, otherwise null. */
-  Failure refusal() {
+  public Failure refusal() {
     String full = database.fullDisk();
     if (full.isEmpty()) {
       if (isStuck()) {
@@ -114,7 +114,7 @@ final class DiskFullGuard {
    * Whether the autocommit write with this session and sequence number was proposed by this node
    * and is still pending.
    */
-  boolean holds(SessionId session, long sequence) {
+  public boolean holds(SessionId session, long sequence) {
     return writes.stream().anyMatch(write -> write.is(session, sequence));
   }
 
@@ -124,7 +124,7 @@ final class DiskFullGuard {
    * effect only if applying the entry does not execute the write, for example because another
    * session holds a named lock that it needs.
    */
-  void end(SessionId session, long sequence, Failure why) {
+  public void end(SessionId session, long sequence, Failure why) {
     writes.stream().filter(write -> write.is(session, sequence)).forEach(write -> write.end(why));
   }
 
@@ -132,7 +132,7 @@ final class DiskFullGuard {
    * While disk space or memory is short, fails the requests that wait for log entries to be
    * applied, and tries to transfer leadership. Call periodically, on one thread.
    */
-  void sweep(long nanoTime) {
+  public void sweep(long nanoTime) {
     String lack = lack();
     if (!lack.isEmpty()) {
       LogStatus status = log.status();

@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.proposal;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage;
@@ -85,7 +85,7 @@ public final class PendingWrite implements CommandProposal {
    * @param request the client's request; the caller must have claimed the exclusive right to answer
    *     it
    */
-  PendingWrite(
+  public PendingWrite(
       Request request,
       byte[] command,
       Admission admission,
@@ -103,7 +103,7 @@ public final class PendingWrite implements CommandProposal {
   }
 
   /** Whether this is the autocommit write with the given session and sequence number. */
-  boolean is(SessionId session, long sequence) {
+  public boolean is(SessionId session, long sequence) {
     return request.message() instanceof Execute execute
         && execute.sequence() == sequence
         && execute.session().equals(session);
@@ -113,7 +113,7 @@ public final class PendingWrite implements CommandProposal {
    * Requests an abort of this write. A log entry cannot be withdrawn, so the abort takes effect
    * only if the write ends up not being executed, for example because a named lock is busy.
    */
-  void end(Failure why) {
+  public void end(Failure why) {
     request.outcome().end(why);
   }
 

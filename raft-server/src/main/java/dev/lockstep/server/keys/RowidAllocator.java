@@ -1,4 +1,4 @@
-package dev.lockstep.server.transaction;
+package dev.lockstep.server.keys;
 
 import com.google.common.cache.CacheBuilder;
 import dev.lockstep.server.command.StatementCommand;
@@ -83,7 +83,7 @@ public final class RowidAllocator {
               .<Integer, Boolean>build()
               .asMap());
 
-  RowidAllocator(LongSupplier nanoTime) {
+  public RowidAllocator(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
@@ -117,7 +117,7 @@ public final class RowidAllocator {
    * @param stored the greatest key in the table, including the transaction's earlier inserts
    * @return the first key, or 0 if SQLite should assign the keys
    */
-  synchronized long draw(Object transaction, String table, long stored, int count) {
+  public synchronized long draw(Object transaction, String table, long stored, int count) {
     Counter counter = counters.get(table);
     if (stored >= 1L << KEY_BITS) {
       return 0;
@@ -177,7 +177,7 @@ public final class RowidAllocator {
   }
 
   /** Releases the keys of a transaction that has committed or rolled back. */
-  synchronized void release(Object transaction) {
+  public synchronized void release(Object transaction) {
     counters
         .values()
         .removeIf(
@@ -188,7 +188,7 @@ public final class RowidAllocator {
   }
 
   /** Removes counters that are no longer in use. Call periodically. */
-  synchronized void expire(long now) {
+  public synchronized void expire(long now) {
     counters
         .values()
         .removeIf(counter -> counter.open.isEmpty() && now - counter.metNanos > LINGER_NANOS);
@@ -198,7 +198,7 @@ public final class RowidAllocator {
    * Forgets the allocated keys of each table, if one of these statements may replace a table. Skips
    * the tables in which an open transaction holds keys.
    */
-  synchronized void applying(List<StatementCommand> statements) {
+  public synchronized void applying(List<StatementCommand> statements) {
     if (statements.stream().anyMatch(RowidAllocator::definesTable)) {
       counters.values().removeIf(counter -> counter.open.isEmpty());
     }

@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.namedlock;
 
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.execute.SchemaStamp;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Keeps a query that waits for a named lock from running through a view that has changed since its
  * analysis. Other changes of the schema cost it neither its place nor its deadline. Immutable.
  */
-final class ViewGuard {
+public final class ViewGuard {
   /** Makes the driver send the statement again, so that it is analysed anew. */
   static final Failure SCHEMA_CHANGED =
       Failures.busy("the schema has changed while the statement waited for a named lock");
@@ -25,7 +25,7 @@ final class ViewGuard {
 
   private final int analysedDigest;
 
-  ViewGuard(Plan plan, SchemaStamp schema) throws RefusedException {
+  public ViewGuard(Plan plan, SchemaStamp schema) throws RefusedException {
     String sql = plan.statements().get(0).call().sql();
     Set<String> words =
         SqlTokens.of(sql).stream()

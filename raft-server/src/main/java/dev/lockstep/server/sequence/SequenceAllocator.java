@@ -1,4 +1,4 @@
-package dev.lockstep.server.write;
+package dev.lockstep.server.sequence;
 
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.NumberRange;
@@ -21,12 +21,12 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.execute.SchemaStamp;
+import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
@@ -69,7 +69,7 @@ public final class SequenceAllocator {
   /** Held from drawing keys to proposing their write, so that the log has the keys in order. */
   private final Object drawing;
 
-  SequenceAllocator(ServedDatabase database, SequenceCache stock, Object drawing) {
+  public SequenceAllocator(ServedDatabase database, SequenceCache stock, Object drawing) {
     this.drawing = drawing;
     this.database = database;
     this.stock = stock;
@@ -131,7 +131,8 @@ public final class SequenceAllocator {
   /**
    * Takes the next number of a table's counter, above the keys that open transactions have drawn.
    */
-  void takeKey(SequenceUpdate.Query query, Consumer<NumberRange> taken, Consumer<Failure> failed) {
+  public void takeKey(
+      SequenceUpdate.Query query, Consumer<NumberRange> taken, Consumer<Failure> failed) {
     RowidAllocator keys = database.transactions().keys();
     String table = query.sequence();
     synchronized (drawing) {
@@ -214,7 +215,7 @@ public final class SequenceAllocator {
    * started earlier, it would delay the remaining entries, and with them all reads that wait for
    * those entries.
    */
-  CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
+  public CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
     CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
     return take(term, counts, ANY_TRIGGERS, outcome -> taken.complete(outcome.ranges()))
         .thenCompose(ended -> taken);

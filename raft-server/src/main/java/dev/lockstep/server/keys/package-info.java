@@ -1,0 +1,2 @@
+/** Draws generated keys on the leader, so that open transactions do not insert the same key. */
+package dev.lockstep.server.keys;
