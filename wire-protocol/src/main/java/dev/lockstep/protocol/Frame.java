@@ -13,7 +13,7 @@ public record Frame(int requestId, Message message) {
   public static final int HEADER_BYTES = 5;
 
   /** The newest version of the protocol that this code speaks. */
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   /** The oldest protocol version that this code supports. */
   public static final int OLDEST_VERSION = 1;
@@ -56,10 +56,10 @@ public record Frame(int requestId, Message message) {
   }
 
   private static Message inVersion(Message message, int version) {
-    if (version >= LockedRows.VERSION) {
-      return message;
-    } else if (message instanceof ServerMessage.Stepped step) {
+    if (message instanceof ServerMessage.Stepped step) {
       return step.inVersion(version);
+    } else if (version >= LockedRows.VERSION) {
+      return message;
     } else if (message instanceof ServerMessage.Executed executed) {
       return executed.withoutWarning();
     }

@@ -338,16 +338,36 @@ public sealed interface ServerMessage extends Message {
    *
    * @param executed the results, or null if the statements failed
    * @param failure the error, of kind STATEMENT, or null if the statements succeeded
+   * @param commitCertain whether the transaction could not fail to commit now. It has only read,
+   *     from one snapshot that is fresh enough and not after the log index in {@code executed}. The
+   *     client then need not wait for the answer to its {@code Commit} or {@code Rollback}
    */
-  record Stepped(Receipt receipt, Executed executed, Failure failure) implements ServerMessage {
+  record Stepped(Receipt receipt, Executed executed, Failure failure, boolean commitCertain)
+      implements ServerMessage {
+    /** The first protocol version with the flag {@code commitCertain}. */
+    static final int COMMIT_CERTAIN_VERSION = 4;
+
     private static final int FAILED = 1;
     private static final int HAS_NUMBERS = 2;
     private static final int HAS_LOCKED_ROWS = 4;
+    private static final int COMMIT_CERTAIN = 8;
 
     public Stepped {
       if ((executed == null) == (failure == null)) {
         throw new IllegalArgumentException("a step either fails or does not");
       }
+      if (commitCertain && failure != null) {
+        throw new ProtocolException("a failed step cannot make a commit certain");
+      }
+    }
+
+    public Stepped(Receipt receipt, Executed executed, Failure failure) {
+      this(receipt, executed, failure, false);
+    }
+
+    /** Returns a copy of a successful step with other results. */
+    public Stepped withExecuted(Executed other) {
+      return new Stepped(receipt, other, null, commitCertain);
     }
 
     @Override
@@ -363,7 +383,8 @@ public sealed interface ServerMessage extends Message {
       out.writeByte(
           (failure == null ? 0 : FAILED)
               | (numbered ? HAS_NUMBERS : 0)
-              | (locked ? HAS_LOCKED_ROWS : 0));
+              | (locked ? HAS_LOCKED_ROWS : 0)
+              | (commitCertain ? COMMIT_CERTAIN : 0));
       if (numbered) {
         NumberRange.encodeAll(out, receipt.numbers());
       }
@@ -377,8 +398,13 @@ public sealed interface ServerMessage extends Message {
       }
     }
 
-    /** Returns a copy without the fields that the given protocol version (1 or 2) lacks. */
+    /** Returns a copy without the fields that the given protocol version lacks. */
     Stepped inVersion(int version) {
+      if (version >= COMMIT_CERTAIN_VERSION) {
+        return this;
+      } else if (version >= LockedRows.VERSION) {
+        return new Stepped(receipt, executed, failure);
+      }
       Receipt older = receipt.withLockedRows(List.of());
       return new Stepped(
           version == 1 ? older.withNumbers(List.of()) : older,
@@ -389,7 +415,7 @@ public sealed interface ServerMessage extends Message {
     static Stepped decode(WireReader in) {
       Receipt receipt = Receipt.decode(in);
       int flags = in.readByte();
-      if ((flags & ~(FAILED | HAS_NUMBERS | HAS_LOCKED_ROWS)) != 0) {
+      if ((flags & ~(FAILED | HAS_NUMBERS | HAS_LOCKED_ROWS | COMMIT_CERTAIN)) != 0) {
         throw new ProtocolException("unknown flags of a step: " + flags);
       }
       if ((flags & HAS_NUMBERS) != 0) {
@@ -398,9 +424,10 @@ public sealed interface ServerMessage extends Message {
       if ((flags & HAS_LOCKED_ROWS) != 0) {
         receipt = receipt.withLockedRows(LockedRows.decodeAll(in));
       }
+      boolean certain = (flags & COMMIT_CERTAIN) != 0;
       return (flags & FAILED) != 0
-          ? new Stepped(receipt, null, Failure.decode(in))
-          : new Stepped(receipt, Executed.decode(in), null);
+          ? new Stepped(receipt, null, Failure.decode(in), certain)
+          : new Stepped(receipt, Executed.decode(in), null, certain);
     }
   }
 

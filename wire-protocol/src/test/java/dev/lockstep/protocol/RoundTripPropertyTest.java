@@ -255,7 +255,8 @@ final class RoundTripPropertyTest {
                     new ServerMessage.Stepped(
                         new Receipt(number, seed, new Fingerprint(seed, ~seed)),
                         new ServerMessage.Executed(number, false, results),
-                        null)),
+                        null,
+                        seed % 2 == 0)),
         Combinators.combine(rows(), Arbitraries.of(true, false))
             .as((rows, last) -> new ServerMessage.Rows(RowBatch.of(rows), last)),
         Combinators.combine(Arbitraries.of(true, false), columns().list().ofMaxSize(4))

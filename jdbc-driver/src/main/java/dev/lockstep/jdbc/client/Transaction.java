@@ -21,34 +21,42 @@ final class Transaction {
   /** The largest result that a read-write transaction receives in one response. */
   private static final int RESULT_BYTES_MAX = 15 << 20;
 
+  /**
+   * Whether the node lets the transaction write.
+   *
+   * <pre>
+   * READ_WRITE ← STREAMABLE → STREAMING ⇢ SUCCESSOR (a new transaction)     READ_ONLY
+   * </pre>
+   */
+  private enum Access {
+    /** The application has declared the transaction read-only. */
+    READ_ONLY,
+    READ_WRITE,
+    /** Read-write, but all requests so far could be replayed in a read-only transaction. */
+    STREAMABLE,
+    /** The driver has made the transaction read-only in order to stream a large result. */
+    STREAMING,
+    /**
+     * Read-write, in place of a streaming transaction whose application went on to write. It
+     * inherits the timestamp and the random seed.
+     */
+    SUCCESSOR
+  }
+
   private final ClientState state;
   private final ClientOptions options;
-  private boolean readOnly;
   private final TransactionScript script;
+  private Access access = Access.READ_WRITE;
   private boolean foreignKeys;
 
   /** Whether all requests of this transaction so far are known to have written nothing. */
   private boolean onlyRead = true;
 
-  /**
-   * Whether the driver may switch this transaction to read-only in order to stream a large result.
-   * The switch replays all earlier requests, so they must all be replayable in a read-only
-   * transaction. Also false if the application has limited the result size.
-   */
-  private boolean mayStream;
+  /** Whether the answer to the latest request has said that a commit cannot fail. */
+  private boolean commitCertain;
 
-  /**
-   * The queries executed since the driver switched this transaction to read-only to stream a large
-   * result. Null if there was no such switch.
-   */
+  /** The queries executed while {@link Access#STREAMING}; null in the other states. */
   private StreamedReads streamed;
-
-  /**
-   * Whether this transaction replaces an earlier one. That happens when the driver makes a
-   * transaction read-only to stream a result, and the application then writes. The replacement is
-   * read-write, and inherits the original's timestamp and random seed.
-   */
-  private boolean successor;
 
   /** The connection to the node that runs this transaction, or null. May be closed. */
   private Link link;
@@ -76,10 +84,12 @@ final class Transaction {
   /** Creates a transaction that begins with the given request. */
   Transaction(ClientState state, ClientOptions options, ExecutionRequest first) {
     this(state, options, new TransactionScript(options.failoverScriptBytesMax()));
-    readOnly = first.readOnly();
-    // If the application has reduced the maximum result size, a larger result must fail rather
-    // than be streamed.
-    mayStream = !readOnly && options.transaction().resultBytesMax() >= RESULT_BYTES_MAX;
+    if (first.readOnly()) {
+      access = Access.READ_ONLY;
+    } else if (options.transaction().resultBytesMax() >= RESULT_BYTES_MAX) {
+      // If the application has reduced the maximum result size, a larger result must fail instead.
+      access = Access.STREAMABLE;
+    }
     if (state.expectsLargeResult(first)) {
       becomeReadOnly(first);
     }
@@ -93,7 +103,17 @@ final class Transaction {
   }
 
   boolean isReadOnly() {
-    return readOnly;
+    return access == Access.READ_ONLY || access == Access.STREAMING;
+  }
+
+  /** Returns whether the transaction can end without an answer from its node. */
+  boolean isCommitCertain() {
+    return commitCertain;
+  }
+
+  /** Call before sending a request, which may write or lock rows even if no answer says so. */
+  void beginStep() {
+    commitCertain = false;
   }
 
   /** Returns whether this transaction enforces foreign keys. */
@@ -135,7 +155,7 @@ final class Transaction {
   }
 
   private boolean canStream(ExecutionRequest request) {
-    return mayStream && script.isKept() && request.isPlainQuery();
+    return access == Access.STREAMABLE && script.isKept() && request.isPlainQuery();
   }
 
   /**
@@ -162,8 +182,7 @@ final class Transaction {
     script.forget(large);
     state.hadLargeResult(large.text(), false);
     streamed = new StreamedReads(script.copy(), large.text());
-    mayStream = false;
-    readOnly = true;
+    access = Access.STREAMING;
     leave();
     return true;
   }
@@ -182,7 +201,7 @@ final class Transaction {
    */
   Transaction successor() {
     Transaction next = new Transaction(state, options, streamed.before().copy());
-    next.successor = true;
+    next.access = Access.SUCCESSOR;
     next.foreignKeys = foreignKeys;
     next.clockMillis = clockMillis;
     next.seed = seed;
@@ -190,7 +209,7 @@ final class Transaction {
   }
 
   boolean isSuccessor() {
-    return successor;
+    return access == Access.SUCCESSOR;
   }
 
   /**
@@ -201,7 +220,7 @@ final class Transaction {
    */
   boolean needsResume(int version) {
     return !script.isEmpty()
-        || (successor && clockMillis != 0 && version >= ClientMessage.Resume.NO_STEPS_VERSION);
+        || (isSuccessor() && clockMillis != 0 && version >= ClientMessage.Resume.NO_STEPS_VERSION);
   }
 
   /** Returns whether this request instance is the last request that the transaction executed. */
@@ -318,8 +337,11 @@ final class Transaction {
     clockMillis = receipt.clockMillis();
     seed = receipt.seed();
     onlyRead = onlyRead && request.onlyReads();
-    mayStream = mayStream && request.isPlainQuery() && isComparable(step);
-    if (!readOnly && !cursors.isEmpty()) {
+    commitCertain = step.commitCertain();
+    if (access == Access.STREAMABLE && !(request.isPlainQuery() && isComparable(step))) {
+      access = Access.READ_WRITE;
+    }
+    if (!isReadOnly() && !cursors.isEmpty()) {
       cursors.forEach(cursor -> cursor.isCoveredBy(receipt.seen()));
     }
     script.add(request, receipt, cursors);
@@ -359,7 +381,7 @@ final class Transaction {
     return new ClientMessage.Resume(
         state.session,
         renumber(),
-        readOnly,
+        isReadOnly(),
         options.transaction(),
         clockMillis,
         seed,

@@ -123,6 +123,13 @@ final class TransactionRunner {
       rollback(transaction);
       return;
     }
+    if (transaction.isCommitCertain()) {
+      // Unlike a Rollback, a Commit leaves the cursors of large results open.
+      sendEnd(
+          transaction.linkForRollback(),
+          new ClientMessage.Commit(state.session, ++state.lastSequence, transaction.number()));
+      return;
+    }
     ServerMessage answer = commit(transaction);
     if (!(answer instanceof Done done)) {
       throw RequestSender.unexpected(answer);
@@ -174,14 +181,35 @@ final class TransactionRunner {
     if (link == null) {
       return;
     }
+    ClientMessage rollback = new ClientMessage.Rollback(state.session, transaction.number());
+    if (transaction.isCommitCertain()) {
+      sendEnd(link, rollback);
+      return;
+    }
     try {
-      ClientMessage rollback = new ClientMessage.Rollback(state.session, transaction.number());
       if (!(links.call(link, rollback, 0) instanceof Done)) {
         // The node did not confirm the rollback. Closing the socket ends the transaction anyway.
         links.leave(link);
       }
     } catch (NetworkTimeoutException e) {
       throw sender.networkTimeout(e);
+    } catch (IOException e) {
+      links.lost(link);
+    }
+  }
+
+  /**
+   * Lets the node release a transaction whose commit is certain. The link's next call skips the
+   * answer. If the link is lost, the node releases the transaction by itself.
+   *
+   * @param link the connection to that node, or null if there is none
+   */
+  private void sendEnd(Link link, ClientMessage end) {
+    if (link == null) {
+      return;
+    }
+    try {
+      link.send(end);
     } catch (IOException e) {
       links.lost(link);
     }

@@ -45,6 +45,7 @@ final class TransactionStep extends Operation {
 
   @Override
   ClientMessage message(Link link, int timeoutMillis) throws SQLException {
+    transaction.beginStep();
     int version = link.welcome().version();
     resuming = !transaction.livesAt(link) && transaction.needsResume(version);
     if (!resuming) {

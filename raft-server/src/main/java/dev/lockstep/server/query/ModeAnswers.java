@@ -76,7 +76,7 @@ public final class ModeAnswers {
   private static ServerMessage completed(
       ServerMessage answer, Plan plan, List<OneTimeWarning> pending) {
     if (answer instanceof Stepped step && step.executed() != null) {
-      return new Stepped(step.receipt(), executed(step.executed(), plan, pending), null);
+      return step.withExecuted(executed(step.executed(), plan, pending));
     }
     return answer instanceof Executed executed ? executed(executed, plan, pending) : answer;
   }

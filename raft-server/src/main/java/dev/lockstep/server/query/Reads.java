@@ -149,8 +149,7 @@ public final class Reads {
       }
       request.check();
       if (answer instanceof ServerMessage.Stepped step && step.executed() != null) {
-        return new ServerMessage.Stepped(
-            step.receipt(), results.keep(step.executed(), cursors), null);
+        return step.withExecuted(results.keep(step.executed(), cursors));
       }
       return answer instanceof ServerMessage.Executed executed
           ? results.keep(executed, cursors)

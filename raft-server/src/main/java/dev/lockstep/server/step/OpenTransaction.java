@@ -46,6 +46,9 @@ final class OpenTransaction {
   /** The latest INSERT without RETURNING, or null. Used by one request at a time. */
   String lastInsert;
 
+  /** Whether a statement, failed or not, has asked for row locks. Used by one request at a time. */
+  private boolean requestedRowLocks;
+
   OpenTransaction(
       long number,
       TransactionStart start,
@@ -100,6 +103,18 @@ final class OpenTransaction {
   static long firstKeyOf(Fingerprint seen) {
     long key = seen.low() ^ (HAS_KEY << RowidAllocator.KEY_BITS);
     return key >>> RowidAllocator.KEY_BITS == 0 ? key : 0;
+  }
+
+  void noteRowLockRequest() {
+    requestedRowLocks = true;
+  }
+
+  /**
+   * Whether the client may end the transaction without waiting for the answer. Row locks rule that
+   * out, because NOWAIT and SKIP LOCKED would notice their late release. Call during a request.
+   */
+  boolean isCommitCertain() {
+    return !requestedRowLocks && provisional.isCommitCertain();
   }
 
   /** Work that may have to wait for a lock. */

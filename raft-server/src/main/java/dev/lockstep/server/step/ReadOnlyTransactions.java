@@ -248,7 +248,8 @@ public final class ReadOnlyTransactions {
         // client does not replay the query after a failover.
         return executed;
       }
-      return new ServerMessage.Stepped(snapshot.receipt(fingerprint(executed)), executed, null);
+      return new ServerMessage.Stepped(
+          snapshot.receipt(fingerprint(executed)), executed, null, /* commitCertain= */ true);
     } catch (SQLException e) {
       Plan executed = results.plan();
       if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT

@@ -116,6 +116,8 @@ final class StepRunner {
     provisional.allow(execute.timeoutMillis());
     if (plan.rowLock() == null) {
       refresh(request, interrupt, commands, provisional);
+    } else {
+      transaction.noteRowLockRequest();
     }
     planner.noteAskedKeys(plan, transaction);
     KeyedStep keyed =
@@ -140,7 +142,8 @@ final class StepRunner {
         ? new ServerMessage.Stepped(
             receipt,
             new ServerMessage.Executed(index, false, executed.results(), executed.warning()),
-            null)
+            null,
+            transaction.isCommitCertain())
         : new ServerMessage.Stepped(
             receipt, null, Failures.failure((CommandResult.Failed) result.result()));
   }

@@ -38,6 +38,9 @@ public final class ActiveTransaction {
    */
   private static final long SNAPSHOT_IDLE_MILLIS = 1_000;
 
+  /** Beyond this many steps, checking them all after each one costs more than a round trip. */
+  private static final int CERTAIN_STEPS_MAX = 256;
+
   private final TransactionContext context;
   final TransactionStart start;
   private final TransactionLimits limits;
@@ -381,6 +384,19 @@ public final class ActiveTransaction {
    */
   public boolean commitsAtOnce() {
     return hasReadOneState() && steps.ranOnSameSnapshot();
+  }
+
+  /**
+   * Whether all steps were queries on one snapshot, taken after a read index. The transaction then
+   * has its place in the serial order, whatever becomes of this node. Call during a request, since
+   * an ended transaction drops its steps afterwards.
+   */
+  public boolean isCommitCertain() {
+    int count = steps.count();
+    return count > 0
+        && count <= CERTAIN_STEPS_MAX
+        && steps.list().get(count - 1).ranAt >= 0
+        && commitsAtOnce();
   }
 
   /** Whether other transactions are waiting for this transaction's locks. */

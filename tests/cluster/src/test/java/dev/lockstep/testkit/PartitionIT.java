@@ -65,11 +65,7 @@ final class PartitionIT {
       try (ResultSet rows = read.executeQuery("SELECT count(*) FROM mark")) {
         assertThat(rows.next()).isTrue();
       }
-      cluster.partition(old);
-      String others =
-          cluster.jdbcUrl(
-              cluster.running().stream().filter(id -> !id.equals(old)).toArray(String[]::new));
-      execute(others, "INSERT INTO mark (word) VALUES ('new')");
+      deposeAndInsert(old);
 
       Future<Long> count =
           threads.submit(
@@ -84,6 +80,51 @@ final class PartitionIT {
     }
     cluster.heal(old);
     assertThatAllApplyTheSame();
+  }
+
+  @Test
+  void readerCommitsAtTheDeposedLeaderAndItsNextTransactionSeesTheLaterWrite() throws Exception {
+    String old = leader();
+    try (Connection reader = DriverManager.getConnection(cluster.jdbcUrl(old))) {
+      reader.setAutoCommit(false);
+      assertThat(marks(reader)).isZero();
+      deposeAndInsert(old);
+
+      reader.commit();
+
+      assertThat(marks(reader)).isEqualTo(1);
+      reader.commit();
+    }
+  }
+
+  @Test
+  void transactionThatBeginsAtTheDeposedLeaderDoesNotMissAnEarlierWrite() throws Exception {
+    String old = leader();
+    try (Connection reader = DriverManager.getConnection(cluster.jdbcUrl(old))) {
+      reader.setAutoCommit(false);
+      assertThat(marks(reader)).isZero();
+      reader.commit();
+      deposeAndInsert(old);
+
+      assertThat(marks(reader)).isEqualTo(1);
+      reader.commit();
+    }
+  }
+
+  private void deposeAndInsert(String old) throws SQLException {
+    cluster.partition(old);
+    String others =
+        cluster.jdbcUrl(
+            cluster.running().stream().filter(id -> !id.equals(old)).toArray(String[]::new));
+    execute(others, "INSERT INTO mark (word) VALUES ('new')");
+  }
+
+  private static long marks(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT count(*) FROM mark")) {
+      rows.next();
+      return rows.getLong(1);
+    }
   }
 
   private void assertThatAllApplyTheSame() {
