@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -58,6 +59,17 @@ final class BenchmarkCluster implements AutoCloseable {
   /** Returns a URL that names only one node. */
   String url(int node) {
     return "jdbc:lockstep://" + HOST + ":" + (firstPort + node) + "/" + DATABASE;
+  }
+
+  /** Returns the number of the leading node, counted from 0. */
+  int leader() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url());
+        Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery("SELECT node_id FROM lockstep.nodes WHERE role = 'leader'")) {
+      row.next();
+      return Integer.parseInt(row.getString(1).substring(1)) - 1;
+    }
   }
 
   /** Returns a clock for the CPU time of the nodes and of this process. */

@@ -7,14 +7,16 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
- * A TCP proxy that simulates network latency by delaying the data that clients send. It affects
- * only real network traffic, whereas {@link SimulatedLatency} also delays JDBC calls that need no
- * round trip.
+ * A TCP proxy that simulates network latency by delaying the data that clients send. As on a real
+ * network, messages that are sent together travel together, and a client that does not wait for an
+ * answer loses no time.
  */
 final class DelayingProxy implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -40,8 +42,8 @@ final class DelayingProxy implements AutoCloseable {
       while (true) {
         Socket client = server.accept();
         Socket database = new Socket(InetAddress.getLoopbackAddress(), port);
-        threads.execute(() -> forward(client, database, delay));
-        threads.execute(() -> forward(database, client, Duration.ZERO));
+        threads.execute(() -> forwardLate(client, database, delay.toNanos()));
+        threads.execute(() -> forward(database, client));
       }
     } catch (IOException e) {
       if (!server.isClosed()) {
@@ -50,19 +52,49 @@ final class DelayingProxy implements AutoCloseable {
     }
   }
 
-  private static void forward(Socket from, Socket to, Duration delay) {
-    byte[] buffer = new byte[1 << 16];
+  private static void forward(Socket from, Socket to) {
     try (from;
         to) {
       to.setTcpNoDelay(true);
-      InputStream in = from.getInputStream();
-      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-        LockSupport.parkNanos(delay.toNanos());
-        to.getOutputStream().write(buffer, 0, count);
-      }
+      from.getInputStream().transferTo(to.getOutputStream());
     } catch (IOException closed) {
       // One side has closed the connection, which ends both directions.
     }
+  }
+
+  /** Keeps reading while earlier bytes wait, so that their delays do not add up. */
+  private static void forwardLate(Socket from, Socket to, long delayNanos) {
+    ScheduledExecutorService line = Executors.newSingleThreadScheduledExecutor();
+    byte[] buffer = new byte[1 << 16];
+    try {
+      to.setTcpNoDelay(true);
+      InputStream in = from.getInputStream();
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        byte[] bytes = Arrays.copyOf(buffer, count);
+        schedule(line, delayNanos, () -> to.getOutputStream().write(bytes));
+      }
+    } catch (IOException closed) {
+      // One side has closed the connection, which ends both directions.
+    } finally {
+      schedule(line, delayNanos, to::close);
+      line.shutdown();
+    }
+  }
+
+  private interface Delivery {
+    void run() throws IOException;
+  }
+
+  private static void schedule(ScheduledExecutorService line, long delayNanos, Delivery delivery) {
+    // A delivery fails only on a broken socket, which the other direction notices.
+    var unused =
+        line.schedule(
+            () -> {
+              delivery.run();
+              return null;
+            },
+            delayNanos,
+            TimeUnit.NANOSECONDS);
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -22,9 +23,6 @@ import picocli.CommandLine.Parameters;
     description = "Compares three nodes with PostgreSQL, which commits on one of two standbys.")
 public final class PostgresBenchmark implements Callable<Integer> {
   private static final int ROWS = 1_000;
-
-  /** The warm-up time before each measurement. */
-  private static final int SETTLE_SECONDS = 4;
 
   /**
    * The header of the results table. Each of the last three columns shows Lockstep's value followed
@@ -45,6 +43,9 @@ public final class PostgresBenchmark implements Callable<Integer> {
           "read:32",
           "read:1",
           "mixed:32",
+          "query:1:1000",
+          "web:16",
+          "web:16:1000",
           "transfer:32",
           "transfer:32:1000",
           "transfer:1",
@@ -59,6 +60,18 @@ public final class PostgresBenchmark implements Callable<Integer> {
       paramLabel = "N",
       description = "How long the nodes run each workload before any is measured.")
   private double warmUpSeconds = 20;
+
+  @Option(
+      names = "--settle-seconds",
+      paramLabel = "N",
+      description = "How long to run each just before it is measured.")
+  private double settleSeconds = 4;
+
+  @Option(
+      names = "--sql-mode",
+      paramLabel = "MODE",
+      description = "standard or sqlite. With --replica it is always sqlite.")
+  private String sqlMode = "standard";
 
   @Option(names = "--warehouses", paramLabel = "N", description = "Warehouses of tpcc.")
   private int warehouses = Scale.DEFAULT_WAREHOUSES;
@@ -106,7 +119,8 @@ public final class PostgresBenchmark implements Callable<Integer> {
     List<Workload> reusing = workloads.stream().filter(Workload::reusesTables).toList();
     Scale scale = Scale.of(ROWS, warehouses);
 
-    try (BenchmarkCluster cluster = new BenchmarkCluster(data, port, List.of("-Xmx1g"))) {
+    List<String> mode = List.of("--sql-mode", replica ? "sqlite" : sqlMode);
+    try (BenchmarkCluster cluster = new BenchmarkCluster(data, port, List.of("-Xmx1g"), mode)) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
       if (replica) {
@@ -127,8 +141,13 @@ public final class PostgresBenchmark implements Callable<Integer> {
           Locale.ROOT, "%,.0f fdatasync a second%n%n", DiskRate.measure(data).perSecond());
       System.out.print(HEADER);
       for (Cell cell : wanted) {
-        LoadResult ours = run(cell, scale, cluster.url(), SETTLE_SECONDS);
-        LoadResult theirs = run(cell, scale, postgresUrl, SETTLE_SECONDS);
+        int leader = cluster.leader();
+        LoadResult ours = measure(cell, scale, cluster.url(leader));
+        if (cluster.leader() != leader) {
+          // The driver reaches a new leader directly, without the delay.
+          System.out.println("The leader has changed: discard the next line");
+        }
+        LoadResult theirs = measure(cell, scale, postgresUrl);
         System.out.print(line(cell, ours, theirs));
       }
       for (Workload workload : reusing) {
@@ -179,10 +198,21 @@ public final class PostgresBenchmark implements Callable<Integer> {
             });
   }
 
+  /** Runs a cell at its distance from the one server that the URL names. */
+  private LoadResult measure(Cell cell, Scale scale, String url) throws Exception {
+    if (cell.roundTripMicros() == 0) {
+      return run(cell, scale, url, settleSeconds);
+    }
+    Duration delay = Duration.ofNanos(cell.roundTripMicros() * 1_000);
+    try (DelayingProxy proxy = new DelayingProxy(url, delay)) {
+      return run(cell, scale, proxy.url(), settleSeconds);
+    }
+  }
+
   private LoadResult run(Cell cell, Scale scale, String url, double warmUp) throws Exception {
     LoadRun run =
         new LoadRun(
-            () -> SimulatedLatency.add(DriverManager.getConnection(url), cell.roundTripMicros()),
+            () -> DriverManager.getConnection(url),
             cell.workload(),
             cell.clients(),
             scale,

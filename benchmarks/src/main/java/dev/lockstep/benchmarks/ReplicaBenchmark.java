@@ -61,7 +61,8 @@ final class ReplicaBenchmark {
     print("| read by key, one client | replica/s | node/s | PostgreSQL/s | ratio | p50 µs |");
     print("|---|--:|--:|--:|--:|--:|");
     compareReads("loopback", cluster.url(), postgresUrl, warmUpSeconds);
-    try (DelayingProxy node = new DelayingProxy(cluster.url(leader()), Duration.ofMillis(1));
+    try (DelayingProxy node =
+            new DelayingProxy(cluster.url(cluster.leader()), Duration.ofMillis(1));
         DelayingProxy postgres = new DelayingProxy(postgresUrl, Duration.ofMillis(1))) {
       compareReads("1 ms away", node.url(), postgres.url(), 1);
     }
@@ -123,7 +124,7 @@ final class ReplicaBenchmark {
         replicas.add(openPool(withReplica(cluster.url(), "catalog", "many" + i), 1));
       }
       writeSteadily(writers, CHANGE_PRODUCT, 200, warmUpSeconds).join();
-      ProcessHandle leader = ProcessHandle.of(cluster.pid(leader())).orElseThrow();
+      ProcessHandle leader = ProcessHandle.of(cluster.pid(cluster.leader())).orElseThrow();
       Duration before = leader.info().totalCpuDuration().orElseThrow();
       double rate = writeSteadily(writers, CHANGE_PRODUCT, 200, seconds).join();
       Duration used = leader.info().totalCpuDuration().orElseThrow().minus(before);
@@ -251,17 +252,6 @@ final class ReplicaBenchmark {
   }
 
   /** Returns the leader's number, from 0. */
-  private int leader() throws SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.url());
-        Statement statement = connection.createStatement();
-        ResultSet row =
-            statement.executeQuery(
-                "SELECT substr(node_id, 2) - 1 FROM lockstep.nodes WHERE role = 'leader'")) {
-      row.next();
-      return row.getInt(1);
-    }
-  }
-
   private static long deadline(double duration) {
     return System.nanoTime() + (long) (duration * 1e9);
   }

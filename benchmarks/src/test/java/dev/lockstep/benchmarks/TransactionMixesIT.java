@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TransactionMixesIT {
   private static final Scale SMALL = new Scale(0, 200, 2, 100, 10);
 
-  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
+  @RegisterExtension
+  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().inStandardMode();
 
   @Test
   void tpccOrdersPaysAndDeliversAndStaysConsistent() throws SQLException {

@@ -47,6 +47,24 @@ public enum Workload {
       return new AccountOperation(connection, scale.rows(), 0.05);
     }
   },
+  /** A transaction: reads a random account by key, commits. */
+  QUERY(1) {
+    @Override
+    public TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new WebOperation(connection, scale.rows(), 1, 0.0);
+    }
+  },
+
+  /** Four of five transactions read one to three accounts. The fifth reads and updates one. */
+  WEB(1) {
+    @Override
+    public TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new WebOperation(connection, scale.rows(), 3, 0.2);
+    }
+  },
+
   /** A transaction: reads a balance, moves money from that account to another one, commits. */
   TRANSFER(1) {
     @Override

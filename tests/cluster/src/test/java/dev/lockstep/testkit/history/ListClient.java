@@ -102,7 +102,8 @@ public final class ListClient implements Clients.Client {
     long invoked = System.nanoTime();
     Outcome outcome;
     try {
-      connection.setReadOnly(readOnly);
+      // A reader ends without waiting for the node, whether or not it is declared read-only.
+      connection.setReadOnly(readOnly && random.nextBoolean());
       connection.setAutoCommit(autoCommit);
       for (int i = 0; i < stepCount; i++) {
         int key = lists.firstKey + random.nextInt(lists.keys);

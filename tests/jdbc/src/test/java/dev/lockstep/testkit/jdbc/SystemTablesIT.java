@@ -225,7 +225,7 @@ final class SystemTablesIT {
           .containsExactly("queued|active|2|1|1|1|1", "read only|active|0|0|0|1|1");
 
       writing.rollback();
-      reading.rollback();
+      rollBackAndWait(reading);
       assertThat(query(looking, transactions)).isEmpty();
     }
   }
@@ -244,9 +244,17 @@ final class SystemTablesIT {
                   "SELECT mode, application FROM lockstep.transactions JOIN lockstep.connections"
                       + " USING (connection_id)"))
           .containsExactlyInAnyOrder("queued|till", "read only|report");
-      writing.rollback();
-      reading.rollback();
+      rollBackAndWait(writing);
+      rollBackAndWait(reading);
     }
+  }
+
+  /** A reader does not wait for its end, but the node answers that before the next query. */
+  private void rollBackAndWait(Connection reader) throws SQLException {
+    reader.rollback();
+    reader.setAutoCommit(true);
+    query(reader, "SELECT count(*) FROM work");
+    reader.setAutoCommit(false);
   }
 
   @Test
@@ -256,7 +264,7 @@ final class SystemTablesIT {
       reading.setAutoCommit(false);
       for (int i = 0; i < 200; i++) {
         query(reading, "SELECT count(*) FROM work");
-        reading.rollback();
+        rollBackAndWait(reading);
         assertThat(query(looking, "SELECT mode FROM lockstep.transactions")).isEmpty();
       }
     }
