@@ -121,7 +121,8 @@ export function quoteName(name) {
 /** Returns name and type of the user's tables and views. */
 export function listTables() {
   return query(`SELECT name, type FROM sqlite_schema
-    WHERE type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' ORDER BY name COLLATE NOCASE`);
+    WHERE type IN ('table', 'view') AND name NOT GLOB 'sqlite_*'
+      AND name NOT GLOB 'lockstep_type_*' ORDER BY name COLLATE NOCASE`);
 }
 
 /** @param {string} table */

@@ -1,5 +1,6 @@
 package dev.lockstep.replica;
 
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.jdbc.spi.LocalReplica.Column;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.sql.analysis.StatementCompiler;
@@ -68,7 +69,7 @@ final class LocalQuery {
     this.statement = statement;
     this.columns =
         statement.columns().stream()
-            .map(column -> new Column(column.label(), column.table(), column.declaredType()))
+            .map(column -> new Column(column.label(), column.table(), StoredTypeName.shown(column.declaredType())))
             .toList();
     this.warning = String.join("; ", statement.mode().warnings());
   }

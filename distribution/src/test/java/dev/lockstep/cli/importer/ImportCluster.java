@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer;
 
+import dev.lockstep.cli.shell.SqlCommand;
 import dev.lockstep.server.cli.Main;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.PrintWriter;
@@ -47,7 +48,7 @@ final class ImportCluster implements AutoCloseable {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     CommandLine command =
-        Main.commandLine(ImportCommand.class)
+        Main.commandLine(ImportCommand.class, SqlCommand.class)
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err));
     int exitCode = command.execute(args);
@@ -62,7 +63,7 @@ final class ImportCluster implements AutoCloseable {
     List<String> statements = new ArrayList<>(List.of("PRAGMA foreign_keys = OFF"));
     String drops =
         query(
-            "SELECT 'DROP ' || type || ' \"' || name || '\"' FROM sqlite_schema AS s WHERE type IN"
+            "SELECT 'DROP ' || type || ' IF EXISTS \"' || name || '\"' FROM sqlite_schema AS s WHERE type IN"
                 + " ('table', 'view') AND name NOT LIKE 'sqlite%' AND name NOT IN (SELECT name FROM"
                 + " pragma_table_list WHERE type = 'shadow') ORDER BY type DESC, rowid DESC");
     statements.addAll(drops.isEmpty() ? List.of() : List.of(drops.split("\\|")));

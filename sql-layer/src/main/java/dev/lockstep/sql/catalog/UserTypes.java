@@ -25,9 +25,9 @@ public final class UserTypes {
   /** Reads the types from the definitions of their views. */
   UserTypes(List<String> views) {
     for (String view : views) {
-      Words words = Words.of(view);
+      
       try {
-        add(ParsedStatement.of(words.unquoted(words.size() - 3), Dialect.EXTENDED));
+        add(ParsedStatement.of(definitionIn(view), Dialect.EXTENDED));
       } catch (StatementException e) {
         // This is a client's own view, which only has the prefix in its name.
       }
@@ -48,7 +48,18 @@ public final class UserTypes {
         .formatted(SqlNames.quoted(VIEW_PREFIX + type), Words.string(definition));
   }
 
-  public boolean isEmpty() {
+  /** Whether a view's stored definition is that of a type. */
+public static boolean isView(String sql) {
+return sql.startsWith("CREATE VIEW \"" + VIEW_PREFIX) && sql.contains("\" AS SELECT 'CREATE ") && sql.endsWith("' AS definition");
+}
+
+/** Returns the CREATE statement that a type's view stores. */
+public static String definitionIn(String view) {
+Words words = Words.of(view);
+return words.unquoted(words.size() - 3);
+}
+
+public boolean isEmpty() {
     return enums.isEmpty() && domains.isEmpty();
   }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.web.hrana;
 
+import dev.lockstep.sql.runtime.value.StoredTypeName;
+import java.util.Arrays;
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
 import dev.lockstep.sql.error.SqlState;
@@ -177,7 +179,7 @@ final class StreamExecutor {
         if (count++ < rowsMax) {
           Object[] row = result.row();
           HranaValues.checkRow(row);
-          formatter.accept(row);
+          formatter.accept(row); if (text.has(StatementText.Trait.TABLE_INFO)) { showTypeNames(row); }
           sink.row(row);
         }
       }
@@ -187,7 +189,10 @@ final class StreamExecutor {
     }
   }
 
-  /**
+  /** Replaces stored type names with the user's, since HTTP has no other metadata of tables. */
+private static void showTypeNames(Object[] row) { Arrays.setAll(row, i -> row[i] instanceof String text ? StoredTypeName.shown(text) : row[i]); }
+
+/**
    * Returns the error for a successful write whose result could not be delivered. Clients assume
    * that a failed statement had no effect, so an open transaction is rolled back; in autocommit
    * mode, the error states that the write was applied.

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.core;
 
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Decimals;
@@ -97,7 +98,7 @@ public final class StandardValues {
       return stored;
     } catch (InvalidValueException e) {
       report.lost(
-          "values of " + column + " do not fit " + type.sql() + ", and become NULL",
+          "values of " + column + " do not fit " + StoredTypeName.shown(type.sql()) + ", and become NULL",
           Coercion.literal(value));
       return null;
     }

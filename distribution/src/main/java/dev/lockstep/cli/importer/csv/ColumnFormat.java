@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.csv;
 
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ExactNumber;
 import dev.lockstep.cli.importer.core.ImportException;
@@ -284,7 +285,7 @@ final class ColumnFormat {
             + "' for column "
             + column.name()
             + " ("
-            + column.type()
+            + StoredTypeName.shown(column.type())
             + ") "
             + why);
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import java.sql.SQLException;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportSql;
@@ -45,7 +46,7 @@ final class DefinitionCollector {
   }
 
   /** Reads a CREATE or an ALTER SEQUENCE. Returns false if the caller must report the statement. */
-  boolean read(String sql) throws ImportException {
+  boolean read(String text) throws ImportException { String sql = context.withPlainOperators(text);
     StatementTree tree = parse(sql);
     if (tree instanceof Definition.CreateTable table) {
       createTable(table, sql);
@@ -56,13 +57,6 @@ final class DefinitionCollector {
         return false;
       }
       new ConstraintCollector(report, table, sql).add(index);
-    } else if (tree instanceof Definition.CreateDomain domain) {
-      createDomain(domain, sql);
-    } else if (tree instanceof Definition.CreateEnum create) {
-      DumpColumn type = new DumpColumn(create.name().name());
-      type.setLabels(
-          create.labels().stream().map(ImportSql::literal).collect(Collectors.joining(", ")));
-      schema.types.put(session.qualified(create.name()), type);
     } else if (tree instanceof Definition.CreateSequence create) {
       DumpSequence sequence = new DumpSequence(session.qualified(create.head().name()));
       sequence.isDeclared = true;
@@ -78,8 +72,23 @@ final class DefinitionCollector {
     return true;
   }
 
-  /** Reads a domain as a column named VALUE, which is the name that its checks use. */
-  private void createDomain(Definition.CreateDomain create, String sql) throws ImportException {
+  /** Reads an enum or a domain. Returns false if the caller must report the statement. */
+boolean readType(String text, TypeWriter types) throws ImportException, SQLException {
+String sql = context.withPlainOperators(text);
+StatementTree tree = parse(sql);
+if (tree instanceof Definition.CreateDomain domain) {
+createDomain(domain, sql, types);
+} else if (tree instanceof Definition.CreateEnum create) {
+DumpColumn type = new DumpColumn(create.name().name());
+type.setLabels(create.labels().stream().map(ImportSql::literal).collect(Collectors.joining(", ")));
+types.keepEnum(session.qualified(create.name()), type);
+schema.types.put(session.qualified(create.name()), type);
+} else { return false; }
+return true;
+}
+
+/** Reads a domain as a column named VALUE, which is the name that its checks use. */
+  private void createDomain(Definition.CreateDomain create, String sql, TypeWriter types) throws SQLException, ImportException {
     DumpTable holder = new DumpTable(session.qualified(create.name()));
     DumpColumn domain = new DumpColumn("VALUE");
     new ColumnCollector(context, session, holder, domain)
@@ -91,7 +100,7 @@ final class DefinitionCollector {
         report.leftOut(constraint.description() + " of " + holder.name);
       }
     }
-    schema.types.put(holder.name, domain);
+    types.keepDomain(holder, domain); schema.types.put(holder.name, domain);
   }
 
   private void createTable(Definition.CreateTable create, String sql) throws ImportException {
@@ -157,7 +166,7 @@ final class DefinitionCollector {
 
   /** Applies one action of ALTER TABLE. Returns false if the caller must report the action. */
   boolean alter(DumpTable table, String text) throws ImportException {
-    String sql = "ALTER TABLE t " + text;
+    String sql = "ALTER TABLE t " + context.withPlainOperators(text);
     Alteration action =
         parse(sql) instanceof Definition.AlterTable alter ? alter.actions().get(0) : null;
     if (action instanceof Alteration.AddColumn add) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * expression, because imported rows pass through both.
  */
 final class DefinitionProbe implements AutoCloseable {
-  private static final String TABLE = "lockstep_import_probe";
+  static final String TABLE = "lockstep_import_probe";
 
   private final Connection local;
   private final Connection target;
@@ -31,12 +31,12 @@ final class DefinitionProbe implements AutoCloseable {
     // Insert a row too, because SQLite resolves the functions in a DEFAULT only when the default is
     // used.
     return accepts(
-        "CREATE TABLE %s (c %s DEFAULT %s)".formatted(TABLE, type.declaration(), expression),
+        "CREATE TABLE %s (c %s DEFAULT %s)".formatted(TABLE, type.staged(), expression),
         "INSERT INTO " + TABLE + " DEFAULT VALUES");
   }
 
   boolean acceptsGenerated(DumpTable table, DumpType type, String clause) throws SQLException {
-    return accepts(create(table, ", lockstep_generated " + type.declaration() + " " + clause));
+    return accepts(create(table, ", lockstep_generated " + type.staged() + " " + clause));
   }
 
   boolean acceptsCheck(DumpTable table, String check) throws SQLException {
@@ -52,9 +52,12 @@ final class DefinitionProbe implements AutoCloseable {
     return accepts(create(table, ""), "CREATE INDEX %s_i ON %s %s".formatted(TABLE, TABLE, keys));
   }
 
-  private static String create(DumpTable table, String extra) {
+  /** Whether the target accepts a definition that never reaches plain SQLite. */
+boolean targetAccepts(String sql) throws SQLException { return succeeds(target, List.of(sql)); }
+
+private static String create(DumpTable table, String extra) {
     return table.columns().stream()
-        .map(column -> ImportSql.quoted(column.name) + " " + column.type.declaration())
+        .map(column -> ImportSql.quoted(column.name) + " " + column.type.staged())
         .collect(Collectors.joining(", ", "CREATE TABLE " + TABLE + " (", extra + ")"));
   }
 

@@ -1,5 +1,9 @@
 package dev.lockstep.cli.importer.foreign;
 
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.dialect.DumpToken;
 import java.util.ArrayList;
@@ -24,6 +28,9 @@ final class DumpColumn {
 
   boolean isNotNull;
   boolean isUnsigned;
+
+/** Whether only the column's domain says NOT NULL. */
+boolean isRequiredByDomain;
 
   /** The labels of an enum as a list of SQL literals; empty for other types. */
   String labels = "";
@@ -80,7 +87,7 @@ final class DumpColumn {
     type = from.type;
     collation = from.collation;
     isNotNull = from.isNotNull;
-    labels = from.labels;
+    isRequiredByDomain = from.isRequiredByDomain; labels = from.labels;
     domainChecks.addAll(from.domainChecks);
     defaultValue = from.defaultValue;
     defaultLiteral = from.defaultLiteral;
@@ -95,13 +102,16 @@ final class DumpColumn {
     labels = literals;
   }
 
-  /**
-   * Changes a boolean column's type to INTEGER if the literal is an integer other than 0 or 1,
-   * which MySQL's TINYINT(1) allows.
-   */
+  /** Widens the type if it cannot hold a literal. MySQL's TINYINT(1) allows more than 0 and 1, and PostgreSQL's arrays may have several dimensions. */
   void widenFor(DumpToken literal) {
     if (type.kind() == ColumnKind.BOOLEAN && NO_BOOLEAN.matcher(literal.text()).matches()) {
       type = DumpType.of("INTEGER");
-    }
+    } else if (type.isCustom() && type.kind() == ColumnKind.TEXT && literal.type() == DumpToken.Type.STRING) {
+CustomType custom = type.standardType().custom();
+try { custom.convert(literal.text()); } catch (InvalidValueException e) {
+collation = custom instanceof CitextType ? "NOCASE" : collation;
+String name = type.domain().isEmpty() ? SqlNames.lower(custom.name()) : "domain " + type.domain();
+type = DumpType.TEXT.withCaveat(name + " became TEXT, without its rules, to keep all values");
+}}
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -11,13 +12,14 @@ import dev.lockstep.sql.text.SqlNames;
  * @param declaration the type in the new table
  * @param standardType what the declaration means in the standard mode
  * @param caveat how the new type behaves differently, for the report; empty if it does not
+ * @param domain the target's domain over this type; empty if there is none
  */
 record DumpType(
     String declaration,
     ColumnKind kind,
     ColumnType standardType,
     Notation notation,
-    String caveat) {
+    String caveat, String domain) {
   static final DumpType TEXT = of("TEXT");
   static final DumpType ENUM =
       TEXT.withCaveat("enum became TEXT with a CHECK, and is sorted alphabetically");
@@ -51,9 +53,19 @@ record DumpType(
         declaration,
         isBinary ? ColumnKind.BLOB : ColumnKind.of(declaration),
         ColumnType.of(declaration),
-        Notation.PLAIN,
-        "");
-  }
+        Notation.PLAIN, "", ""); }
+
+/** Returns a type of the standard mode that plain SQLite lacks. */
+static DumpType of(String declaration, CustomType custom) {
+return new DumpType(declaration, ColumnKind.of(custom.storedName()), ColumnType.of(custom), Notation.PLAIN, "", "");
+}
+
+boolean isCustom() { return standardType.custom() != null; }
+
+/** Returns the declaration with which plain SQLite keeps the values as they are. */
+String staged() { return isCustom() ? standardType.sql() : declaration; }
+
+DumpType inDomain(String name) { return new DumpType(declaration, kind, standardType, notation, caveat, name); }
 
   /**
    * Returns TEXT as the substitute for an unsupported type, with a warning for the import report.
@@ -68,11 +80,11 @@ record DumpType(
   }
 
   DumpType written(Notation other) {
-    return new DumpType(declaration, kind, standardType, other, caveat);
+    return new DumpType(declaration, kind, standardType, other, caveat, domain);
   }
 
   DumpType withCaveat(String other) {
-    return new DumpType(declaration, kind, standardType, notation, other);
+    return new DumpType(declaration, kind, standardType, notation, other, domain);
   }
 
   /**

@@ -1,5 +1,11 @@
 package dev.lockstep.cli.importer.foreign;
 
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.BytesType;
+import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.runtime.value.CustomType;
+import java.util.Map;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.cli.importer.foreign.DumpType.Notation;
@@ -14,16 +20,18 @@ import java.util.function.Function;
 
 /** Maps the built-in types of PostgreSQL and MySQL to those of Lockstep. */
 final class DumpTypes {
-  private DumpTypes() {}
+  private static final Map<String, CustomType> CUSTOM = Map.of("json", JsonType.JSON, "jsonb", JsonType.JSONB, "bytea", BytesType.BYTEA, "citext", CitextType.CITEXT);
+
+private DumpTypes() {}
 
   /** Returns the type of a cast or typed literal, as the attributes of a nameless column. */
-  static DumpColumn ofCast(Expression cast, DumpSchema schema, String defaultSchema) {
+  static DumpColumn ofCast(Expression cast, DumpContext context, String defaultSchema) {
     DumpColumn holder = new DumpColumn("");
     try {
       setPostgres(
           new SqlParser(cast.name(), Dialect.DUMP).parseType(),
           holder,
-          name -> schema.types.get(name.withDefaultSchema(defaultSchema)));
+          context, defaultSchema);
     } catch (StatementException e) {
       holder.type = DumpType.textInPlaceOf(cast.name());
     }
@@ -33,10 +41,10 @@ final class DumpTypes {
   /**
    * Gives a column the type that stands for one of PostgreSQL.
    *
-   * @param userTypes finds a domain or an enum; returns null for other names
+   * @param defaultSchema the schema of a domain or enum whose name has none
    */
   static void setPostgres(
-      TypeName declared, DumpColumn column, Function<DumpName, DumpColumn> userTypes) {
+      TypeName declared, DumpColumn column, DumpContext context, String defaultSchema) {
     String type =
         SqlNames.lower(declared.name())
             .replaceFirst("(?: precision| without time zone|(?<=^interval) .*)$", "")
@@ -44,17 +52,22 @@ final class DumpTypes {
     String size =
         declared.modifiers().isEmpty() ? "" : "(" + String.join(",", declared.modifiers()) + ")";
     DumpColumn userType =
-        userTypes.apply(
-            new DumpName(Objects.requireNonNullElse(declared.schema(), ""), declared.name()));
-    if (declared.dimensions() > 0) {
-      column.type = DumpType.textInPlaceOf(type + "[]");
-    } else if (userType != null) {
-      column.inherit(userType);
-    } else {
-      column.type = postgres(type, size);
+        context.schema().types.get(
+            new DumpName(Objects.requireNonNullElse(declared.schema(), defaultSchema), declared.name()));
+    boolean isCustom = context.keepsTypes() && CUSTOM.containsKey(type);
+DumpType builtIn = isCustom ? DumpType.of(SqlNames.upper(type), CUSTOM.get(type)) : postgres(type, size);
+if (declared.dimensions() > 0) {
+DumpType element = userType == null ? builtIn : userType.type;
+boolean isKept = context.keepsTypes() && !element.isSubstitute() && !(element.standardType().custom() instanceof ArrayType);
+column.type = isKept ? arrayOf(element) : DumpType.textInPlaceOf(type + "[]");
+if (isKept && !element.domain().isEmpty()) { context.report().changed("arrays of domains became arrays of their base types", type); }
+} else if (userType != null) {
+column.inherit(userType);
+} else {
+column.type = builtIn;
       column.collation =
           switch (type) {
-            case "citext" -> "NOCASE";
+            case "citext" -> isCustom ? "" : "NOCASE";
             // Use SQLite's RTRIM collation, because PostgreSQL pads CHAR values with spaces and
             // ignores the padding in comparisons.
             case "character", "char", "bpchar" -> "RTRIM";
@@ -63,7 +76,12 @@ final class DumpTypes {
     }
   }
 
-  private static DumpType postgres(String type, String size) {
+  private static DumpType arrayOf(DumpType element) {
+DumpType kept = element.notation() == Notation.INSTANT ? DumpType.of(element.declaration().replace("TIMESTAMP", "TIMESTAMPTZ")) : element;
+return DumpType.of(kept.declaration() + "[]", ArrayType.of(kept.standardType()));
+}
+
+private static DumpType postgres(String type, String size) {
     return switch (type) {
       case "smallint", "int2", "smallserial", "serial2" -> DumpType.of("SMALLINT");
       case "integer", "int", "int4", "serial", "serial4" -> DumpType.of("INTEGER");

@@ -28,7 +28,7 @@ import java.util.Map;
  * <ol>
  *   <li>{@link #readSchema} collects the definitions. A dump adds keys after the rows, but SQLite
  *       needs them in CREATE TABLE.
- *   <li>The first reader from {@link #open} is a dry run, which completes the report.
+ *   <li>The first reader is a dry run, which completes the report.
  *   <li>The second reader yields the statements to execute.
  * </ol>
  *
@@ -40,7 +40,7 @@ public final class ForeignDump implements AutoCloseable {
   private final Connection target;
   private final DumpContext context;
   private final LateDefinitions late;
-  private final Map<DumpTable, TableWriter> tables = new LinkedHashMap<>();
+  private final Map<DumpTable, TableWriter> tables = new LinkedHashMap<>(); private TypeWriter types;
 
   /**
    * Prepares to translate a dump.
@@ -68,15 +68,14 @@ public final class ForeignDump implements AutoCloseable {
    */
   public void readSchema(List<String> largeObjectColumns, Import.Progress progress)
       throws IOException, SQLException, ImportException {
-    collect(progress);
-    DumpSchema schema = context.schema();
+    try (DefinitionProbe probe = new DefinitionProbe(target)) {
+types = new TypeWriter(context, probe, target);
+collect(progress); DumpSchema schema = context.schema();
     Partitions.merge(schema.tables(), context.report());
     Identities.assign(context);
     schema.assignTargetNames(context.report());
     for (String column : largeObjectColumns) {
-      markLargeObjects(column);
-    }
-    try (DefinitionProbe probe = new DefinitionProbe(target)) {
+      markLargeObjects(column); }
       for (DumpTable table : schema.tables()) {
         if (table.partitionOf == null) {
           tables.put(table, new TableWriter(context, table, probe, late));
@@ -85,8 +84,8 @@ public final class ForeignDump implements AutoCloseable {
     }
   }
 
-  private void collect(Import.Progress progress) throws IOException, ImportException {
-    SchemaCollector collector = new SchemaCollector(context);
+  private void collect(Import.Progress progress) throws IOException, SQLException, ImportException {
+    SchemaCollector collector = new SchemaCollector(context, types);
     long size = Files.size(file);
     try (DumpSplitter in = new DumpSplitter(file, charset, context.dialect())) {
       for (DumpTokens next = in.nextStatement(); next != null; next = in.nextStatement()) {
@@ -119,8 +118,24 @@ public final class ForeignDump implements AutoCloseable {
 
   /** Begins a pass over the translated statements. */
   public StatementSource open() throws IOException, ImportException {
-    return new DumpTranslator(new DumpSplitter(file, charset, context.dialect()), context, tables);
-  }
+    return open(false); }
+
+private StatementSource open(boolean forStaging) throws IOException, ImportException {
+return new DumpTranslator(new DumpSplitter(file, charset, context.dialect()), context, tables, types, forStaging);
+}
+
+/** Begins a pass whose definitions are for plain SQLite, which lacks PostgreSQL's types. */
+public StatementSource openForStaging() throws IOException, ImportException { return open(true); }
+
+/** Returns the definitions that the target gets in place of the staged ones, by table. */
+public Map<String, String> translatedTables() {
+Map<String, String> definitions = new LinkedHashMap<>();
+tables.forEach((table, writer) -> {
+String definition = writer.createTable(false);
+if (!definition.equals(writer.createTable(true))) { definitions.put(table.targetName, definition); }
+});
+return definitions;
+}
 
   /**
    * Creates the {@link LateDefinitions}. Call this once the target has the tables and rows.

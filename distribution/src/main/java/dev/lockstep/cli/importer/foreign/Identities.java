@@ -33,14 +33,14 @@ final class Identities {
   private static void assign(
       DumpContext context, DumpTable table, DumpColumn column, boolean isShared) {
     DumpSequence sequence = column.sequence;
-    boolean isKey = table.isWholePrimaryKey(column) && column.type.kind() == ColumnKind.WHOLE;
+    sequence.isOwned &= !isShared; boolean isKey = table.isWholePrimaryKey(column) && column.type.kind() == ColumnKind.WHOLE;
     if (isKey
         && !isShared
         && !sequence.isExisting
         && sequence.increment == 1
         && sequence.next > 0) {
       sequence.identityOf = table;
-      if (sequence.isDeclared) {
+      if (sequence.isDeclared && !context.keepsTypes()) {
         context
             .report()
             .changed(

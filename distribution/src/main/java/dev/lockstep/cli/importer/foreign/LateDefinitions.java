@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import java.util.function.Supplier;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.sql.text.SqlNames;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
  * of its own, or reported as left out.
  */
 final class LateDefinitions {
-  private record Addition(String description, List<String> statements) {}
+  private record Addition(String description, Supplier<String> statement, DumpTable table) {}
 
   private final DumpContext context;
   private final Connection target;
@@ -31,20 +32,23 @@ final class LateDefinitions {
     this.target = target;
   }
 
-  /** Notes a statement that adds something to a table. */
-  void add(String description, String sql, DumpTable table) {
-    // SQLite looks for the functions of a default or check only when it compiles an INSERT.
-    additions.add(
-        new Addition(
-            description,
-            List.of(sql, "EXPLAIN INSERT INTO " + table.quotedName() + " DEFAULT VALUES")));
+  /**
+ * Notes an addition to a table.
+ *
+ * @param statement is asked once the columns' types are final; gives null if it has no translation
+ */
+void add(String description, Supplier<String> statement, DumpTable table) {
+additions.add(new Addition(description, statement, table));
   }
 
   /** Creates what the target accepts, and returns the number of views among it. */
   int create() throws SQLException {
     for (Addition addition : additions) {
-      try {
-        execute(addition.statements());
+      String sql = addition.statement().get();
+if (sql == null) { context.report().leftOut(addition.description()); continue; }
+try {
+// SQLite looks for the functions of a default or check only when it compiles an INSERT.
+execute(List.of(sql, "EXPLAIN INSERT INTO " + addition.table().quotedName() + " DEFAULT VALUES"));
       } catch (NotImportable e) {
         context.report().leftOut(addition.description() + ": " + e.getMessage());
       }

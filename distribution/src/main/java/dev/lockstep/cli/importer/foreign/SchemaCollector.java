@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import java.sql.SQLException;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.dialect.DumpName;
@@ -30,9 +31,9 @@ final class SchemaCollector {
   private final ImportReport report;
   private final DumpSession session;
   private final DefinitionCollector definitions;
-  private final MySqlTableParser mySql;
+  private final MySqlTableParser mySql; private final TypeWriter types;
 
-  SchemaCollector(DumpContext context) {
+  SchemaCollector(DumpContext context, TypeWriter types) { this.types = types;
     this.context = context;
     this.schema = context.schema();
     this.report = context.report();
@@ -48,7 +49,7 @@ final class SchemaCollector {
     return found;
   }
 
-  void read(DumpTokens statement) throws IOException, ImportException {
+  void read(DumpTokens statement) throws IOException, SQLException, ImportException {
     DumpTokens in = statement.copy();
     if (skipCreateTable(in)) {
       if (context.isMySql()) {
@@ -92,18 +93,18 @@ final class SchemaCollector {
     }
   }
 
-  private void create(DumpTokens in, DumpTokens statement) throws ImportException {
+  private void create(DumpTokens in, DumpTokens statement) throws SQLException, ImportException {
     boolean replaces = in.skip("OR", "REPLACE");
     in.skip("UNLOGGED");
     boolean isUnique = in.skip("UNIQUE");
     if (in.skip("INDEX")) {
       createIndex(isUnique, in, statement);
     } else if (in.isAt("SEQUENCE", "DOMAIN", "TYPE")) {
-      if (!definitions.read("CREATE " + (context.isMySql() ? in.copy().until("ENGINE") : in))) {
+      String sql = "CREATE " + (context.isMySql() ? in.copy().until("ENGINE") : in); if (!(in.isAt("SEQUENCE") ? definitions.read(sql) : definitions.readType(sql, types))) {
         report.leftOut(SqlNames.lower(in.keyword()) + " " + newName(in));
       }
     } else if (!context.isMySql() && in.skip("VIEW")) {
-      schema.addView(newName(in), statement.toString(), session.schema(), replaces);
+      schema.addView(newName(in), context.withPlainOperators(statement.toString()), session.schema(), replaces);
     } else if (in.skip("COLLATION")) {
       createCollation(newName(in), SqlNames.lower(in.toString()));
     } else if (in.skipAny("ROLE", "USER")) {
@@ -258,7 +259,7 @@ final class SchemaCollector {
         schema.drop(name);
       } else if (kind.equals("VIEW")) {
         schema.dropView(name);
-      }
+      } else if (kind.equals("TYPE") || kind.equals("DOMAIN")) { types.drop(name); }
     }
   }
 

@@ -72,16 +72,16 @@ class TargetSql extends TreeWalker<NotImportable> {
       case POSTFIX_CAST, CAST, TYPED_LITERAL -> text.replace(node.span(), cast(node));
       case CALL -> call(node);
       case OPERATOR -> {
-        require(LIKE_OPERATORS.containsKey(node.name()), node);
+        if (LIKE_OPERATORS.containsKey(node.name())) {
         text.replace(
             node.span(),
             "(%s %s %s)"
                 .formatted(
                     current(node.operand(0)),
                     LIKE_OPERATORS.get(node.name()),
-                    current(node.operand(1))));
+                    current(node.operand(1)))); }
       }
-      case ARRAY, SUBSCRIPT, BLOB, PARAMETER, COLLATE -> require(false, node);
+      case BLOB, PARAMETER, COLLATE -> require(false, node);
       default -> {}
     }
   }
@@ -152,8 +152,7 @@ class TargetSql extends TreeWalker<NotImportable> {
     DumpColumn holder = typeOf(node);
     DumpType type = holder.type;
     require(!type.isSubstitute() && !holder.collation.equals("NOCASE"), node);
-    String value =
-        isString
+    String value = isString && !type.isCustom()
             ? ValueTranslator.constant(
                 new DumpToken(DumpToken.Type.STRING, operand.name(), false), type, context)
             : current(node.operand(0));
@@ -177,7 +176,7 @@ class TargetSql extends TreeWalker<NotImportable> {
   }
 
   private DumpColumn typeOf(Expression cast) {
-    return DumpTypes.ofCast(cast, context.schema(), searchSchema);
+    return DumpTypes.ofCast(cast, context, searchSchema);
   }
 
   private void call(Expression node) throws NotImportable {
@@ -190,9 +189,9 @@ class TargetSql extends TreeWalker<NotImportable> {
         || (node.qualifier() != null && !node.qualifier().equals("pg_catalog"))) {
       throw new NotImportable("it calls " + name + ", which is left out");
     }
-    // SQLite's JSON functions have some of PostgreSQL's names, but write other texts.
+    // These two JSON functions are SQLite's, and take other arguments than PostgreSQL's.
     require(
-        name.matches("(?!json)\\w+")
+        name.matches("(?!jsonb?_object$)\\w+")
             && !ExpressionTranslator.FALSE_FRIENDS.contains(name)
             && !SEQUENCE_FUNCTIONS.contains(name),
         node);

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.script;
 
+import java.util.Map;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.cli.importer.foreign.ForeignDump;
@@ -17,4 +18,10 @@ record DumpFile(Path path, Charset charset, ForeignDump foreign) {
   StatementSource open() throws IOException, ImportException {
     return foreign == null ? new DumpReader(path, charset) : foreign.open();
   }
+
+/** Opens the file for plain SQLite, in which an import stages new tables. */
+StatementSource openForStaging() throws IOException, ImportException { return foreign == null ? open() : foreign.openForStaging(); }
+
+/** Returns the definitions that the target gets in place of the staged ones, by table. */
+Map<String, String> translatedTables() { return foreign == null ? Map.of() : foreign.translatedTables(); }
 }

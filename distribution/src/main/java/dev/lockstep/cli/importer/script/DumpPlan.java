@@ -85,7 +85,7 @@ final class DumpPlan {
     plan.examinesValues = file.foreign() == null;
     present.forEach((name, table) -> plan.present.put(name, SqlNames.lower(table)));
     plan.present.keySet().removeIf(name -> name.startsWith("sqlite_"));
-    try (StatementSource dump = file.open()) {
+    try (StatementSource dump = file.openForStaging()) {
       for (String sql = dump.next(); sql != null; sql = dump.next()) {
         if (dump.place().line() >= fromLine) {
           plan.see(sql, dump.place());

@@ -62,7 +62,7 @@ final class ScratchDatabase implements AutoCloseable {
   void read(DumpFile file, long fromLine, Import.Progress progress)
       throws IOException, SQLException, ImportException {
     long size = Files.size(file.path());
-    try (StatementSource dump = file.open();
+    try (StatementSource dump = file.openForStaging();
         Statement statement = connection.createStatement()) {
       for (String sql = dump.next(); sql != null; sql = dump.next()) {
         try {

@@ -132,7 +132,7 @@ public final class StatementImport implements Import {
         scratch.setPragma("ignore_check_constraints = " + isStandardMode);
         if (isRead(scratch, dump, plan, progress)) {
           return new DatabaseCopy(scratch.connection(), file.toString(), options, report)
-              .into(connection, progress);
+              .into(connection, dump.translatedTables(), progress);
         }
       }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.sqlite;
 
+import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.Counts;
 import dev.lockstep.cli.importer.core.FirstColumn;
@@ -71,14 +72,18 @@ public final class DatabaseCopy {
     SchemaObject.sortForCreation(definitions);
   }
 
-  /** Copies everything, and returns a summary for the user. */
-  public String into(Connection target, Import.Progress progress)
+  /**
+ * Copies everything, and returns a summary for the user.
+ *
+ * @param translated the definitions that the target gets in place of the source's, by table
+ */
+public String into(Connection target, Map<String, String> translated, Import.Progress progress)
       throws SQLException, ImportException {
     checkMode(target);
     checkSource();
     checkValues(target);
     if (TargetSettings.of(target).isStandardMode()) {
-      keepGrouping();
+      adaptToStandardMode(translated); skipKnownTypes(target);
     }
     boolean hasForeignKeys =
         !FirstColumn.of(
@@ -88,7 +93,7 @@ public final class DatabaseCopy {
             .isEmpty();
     List<String> names =
         definitions.stream().filter(SchemaObject::hasRows).map(SchemaObject::name).toList();
-    try (StagedTables staged = new StagedTables(target, names)) {
+    try (StagedTables staged = new StagedTables(target, names, translated.keySet())) {
       checkTarget(target);
       if (hasForeignKeys) {
         switchForeignKeys(target, "OFF");
@@ -127,11 +132,17 @@ public final class DatabaseCopy {
     }
   }
 
-  private void keepGrouping() throws SQLException {
+  /** Leaves out the types that the target has with the same definition, as after a killed import. */
+private void skipKnownTypes(Connection target) throws SQLException {
+List<String> views = FirstColumn.of(target, "SELECT sql FROM sqlite_schema AS stored_schema WHERE type = 'view'");
+definitions.removeIf(each -> each.isType() && views.contains(each.sql()));
+}
+
+private void adaptToStandardMode(Map<String, String> translated) throws SQLException {
     for (int i = 0; i < definitions.size(); i++) {
       SchemaObject each = definitions.get(i);
       String sql = SqliteGrouping.explicit(each.sql());
-      definitions.set(i, SchemaObject.of(each.type(), each.name(), each.table(), sql));
+      definitions.set(i, translated.containsKey(each.name()) ? each.translated(translated.get(each.name())) : SchemaObject.of(each.type(), each.name(), each.table(), sql));
     }
   }
 
@@ -210,7 +221,7 @@ public final class DatabaseCopy {
                 ? "another import of "
                     + definition.name()
                     + " runs, or was killed within the last minute; nothing was imported"
-                : "the database has a " + definition.name() + " already; nothing was imported");
+                : "the database has a " + (definition.isType() ? definition.label() : definition.name()) + " already; nothing was imported");
       }
     }
     target.setAutoCommit(false);
@@ -228,12 +239,10 @@ public final class DatabaseCopy {
       throws SQLException, ImportException {
     try (Statement statement = target.createStatement()) {
       statement.setEscapeProcessing(false);
-      statement.execute(ExportedFeeds.creation(source, definition.sql()));
+      statement.execute(definition.isType() ? UserTypes.definitionIn(definition.sql()) : ExportedFeeds.creation(source, definition.sql()));
     } catch (SQLException e) {
       throw new ImportException(
-          definition.type()
-              + " "
-              + definition.name()
+          definition.label()
               + ": "
               + e.getMessage()
               + "; nothing was imported",
@@ -243,7 +252,7 @@ public final class DatabaseCopy {
 
   private String copy(Connection target, StagedTables staged, Import.Progress progress)
       throws SQLException, ImportException {
-    long rows = 0;
+    for (SchemaObject type : definitions) { if (type.isType()) { staged.createType(type); } } long rows = 0;
     List<SchemaObject> tables = definitions.stream().filter(SchemaObject::hasRows).toList();
     for (SchemaObject table : tables) {
       staged.create(table);
@@ -279,7 +288,7 @@ public final class DatabaseCopy {
    */
   private void finish(Statement statement) throws SQLException, ImportException {
     List<SchemaObject> others =
-        definitions.stream().filter(d -> !d.hasRows() && !d.isIndex()).toList();
+        definitions.stream().filter(d -> !d.hasRows() && !d.isIndex() && !d.isType()).toList();
     for (SchemaObject other : others) {
       statement.execute(ExportedFeeds.creation(source, other.sql()));
     }

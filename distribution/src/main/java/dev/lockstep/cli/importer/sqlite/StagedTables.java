@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.sqlite;
 
+import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
@@ -29,7 +30,7 @@ final class StagedTables implements AutoCloseable {
   static final String PREFIX = GeneratedNames.IMPORT_PREFIX;
   private static final int ID_CHARS = 16;
   private static final Pattern STAGED =
-      Pattern.compile("(" + PREFIX + "[0-9a-f]{" + ID_CHARS + "})_.*", Pattern.DOTALL);
+      Pattern.compile("(" + PREFIX + "[0-9a-f]{" + ID_CHARS + "})" + GeneratedNames.TRANSLATED + "?_.*", Pattern.DOTALL);
 
   /**
    * Matches SQLite's error about a broken view or trigger, and captures its name. While such an
@@ -66,14 +67,18 @@ final class StagedTables implements AutoCloseable {
   /** The statements that add the NOT VALID checks, which the imported rows may violate. */
   private final List<String> lateChecks = new ArrayList<>();
 
+/** The types that this import has created, the newest first. */
+private final List<String> types = new ArrayList<>();
+
   /**
    * Acquires this import's lock and drops the tables left by killed imports.
    *
    * @param tables the final names of the tables to import
+   * @param translated those of them whose type names have the meaning of the standard mode
    */
-  StagedTables(Connection connection, List<String> tables) throws SQLException {
+  StagedTables(Connection connection, List<String> tables, Set<String> translated) throws SQLException {
     this.connection = connection;
-    tables.forEach(table -> names.put(SqlNames.lower(table), id + "_" + table));
+    tables.forEach(table -> names.put(SqlNames.lower(table), id + (translated.contains(table) ? GeneratedNames.TRANSLATED : "") + "_" + table));
     lock(id);
     removeAbandoned();
   }
@@ -111,11 +116,7 @@ final class StagedTables implements AutoCloseable {
 
   /** Creates a table under its temporary name, or an index on such a table. */
   void create(SchemaObject definition) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.setEscapeProcessing(false);
-      String sql = definition.with(names);
-      statement.execute(definition.isTable() ? NotValid.withoutChecks(sql) : sql);
-    }
+    String sql = definition.with(names); execute(definition.isTable() ? NotValid.withoutChecks(sql) : sql);
     if (definition.isTable()) {
       made.add(definition.name());
       for (String check : NotValid.checks(definition.sql())) {
@@ -124,7 +125,20 @@ final class StagedTables implements AutoCloseable {
     }
   }
 
-  /** The temporary name of a table. */
+  /** Creates an enum or a domain. It has its final name at once, because columns store that. */
+void createType(SchemaObject type) throws SQLException {
+execute(UserTypes.definitionIn(type.sql()));
+types.add(0, type.name().substring(UserTypes.VIEW_PREFIX.length()));
+}
+
+private void execute(String sql) throws SQLException {
+try (Statement statement = connection.createStatement()) {
+statement.setEscapeProcessing(false);
+statement.execute(sql);
+}
+}
+
+/** The temporary name of a table. */
   String name(String table) {
     return names.get(SqlNames.lower(table));
   }
@@ -222,7 +236,7 @@ final class StagedTables implements AutoCloseable {
     boolean interrupted = Thread.interrupted();
     try {
       drop(made.stream().map(this::name).toList());
-      made.clear();
+      made.clear(); for (String type : types) { execute("DROP TYPE " + ImportSql.quoted(type)); }
       return new ImportException(failure.getMessage() + "; nothing was imported", failure);
     } catch (SQLException e) {
       return new ImportException(

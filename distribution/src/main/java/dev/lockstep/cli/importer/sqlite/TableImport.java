@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.sqlite;
 
+import java.util.Map;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportOptions;
@@ -25,7 +26,7 @@ public final class TableImport implements Import {
       // One read transaction gives a snapshot, even while an application writes the file.
       source.setAutoCommit(false);
       ImportReport report = new ImportReport();
-      return new DatabaseCopy(source, file.toString(), options, report).into(connection, progress)
+      return new DatabaseCopy(source, file.toString(), options, report).into(connection, Map.of(), progress)
           + report.text();
     }
   }

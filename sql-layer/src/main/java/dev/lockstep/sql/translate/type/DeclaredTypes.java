@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.type;
 
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.BytesType;
@@ -89,10 +90,10 @@ public final class DeclaredTypes {
   /** Whether a stored table is run again, as in the import of a backup. */
   private static boolean isStoredForm(ParsedStatement statement) {
     return statement.tree() instanceof Definition.CreateTable table
-        && table.columns().stream()
+        && (GeneratedNames.isCopiedTable(table.head().name().name()) || table.columns().stream()
             .flatMap(column -> column.constraints().stream())
             .map(constraint -> constraint.span().in(statement.sql()))
-            .anyMatch(sql -> TypeCheck.isTypeCheck(sql) && !DomainSql.isCheck(sql));
+            .anyMatch(sql -> TypeCheck.isTypeCheck(sql) && !DomainSql.isCheck(sql)));
   }
 
   /**
