@@ -1,6 +1,5 @@
 package dev.lockstep.replica;
 
-import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.jdbc.spi.LocalReplica.Column;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.sql.analysis.StatementCompiler;
@@ -10,6 +9,7 @@ import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rows.TableUse;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.WaitClause;
@@ -69,7 +69,12 @@ final class LocalQuery {
     this.statement = statement;
     this.columns =
         statement.columns().stream()
-            .map(column -> new Column(column.label(), column.table(), StoredTypeName.shown(column.declaredType())))
+            .map(
+                column ->
+                    new Column(
+                        column.label(),
+                        column.table(),
+                        StoredTypeName.shown(column.declaredType())))
             .toList();
     this.warning = String.join("; ", statement.mode().warnings());
   }

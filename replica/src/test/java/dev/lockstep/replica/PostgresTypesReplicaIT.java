@@ -1,52 +1,90 @@
 package dev.lockstep.replica;
 
-import static dev.lockstep.replica.Replicas.locally;
-import static dev.lockstep.replica.Replicas.localRows;
-import static dev.lockstep.replica.Replicas.rows;
-import static dev.lockstep.replica.Replicas.execute;
-import static dev.lockstep.replica.Replicas.url;
 import static dev.lockstep.replica.Replicas.connect;
+import static dev.lockstep.replica.Replicas.execute;
+import static dev.lockstep.replica.Replicas.localRows;
+import static dev.lockstep.replica.Replicas.locally;
+import static dev.lockstep.replica.Replicas.rows;
+import static dev.lockstep.replica.Replicas.url;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.testkit.LocalCluster;
-import java.sql.SQLException;
-import java.sql.ResultSet;
-import java.sql.Statement;
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A replica answers as a node does for PostgreSQL's types, also after they are altered. */
 final class PostgresTypesReplicaIT {
-private static final List<String> LOCAL = List.of("SELECT * FROM t ORDER BY id", "SELECT d -> 'n', tags[1], encode(b, 'hex') FROM t WHERE d @> '{}' AND 'a b' = ANY (tags)", "SELECT id FROM t WHERE c = 'ANN' AND m = 'ok'");
+  private static final List<String> LOCAL =
+      List.of(
+          "SELECT * FROM t ORDER BY id",
+          "SELECT d -> 'n', tags[1], encode(b, 'hex') FROM t WHERE d @> '{}' AND 'a b' = ANY"
+              + " (tags)",
+          "SELECT id FROM t WHERE c = 'ANN' AND m = 'ok'");
 
-/** Queries that need the definition of a type. */
-private static final List<String> TYPED = List.of("SELECT m FROM t ORDER BY m", "SELECT max(m) FROM t", "SELECT id FROM t WHERE m < 'ok' ORDER BY id", "SELECT id FROM t ORDER BY m::text::mood", "SELECT (m::text)::mood < 'ok', id::amount FROM t ORDER BY id", "SELECT x FROM t, unnest('{ok}'::mood[] || m::text::mood) x ORDER BY x", "SELECT x FROM t, unnest('{ok,wild}'::mood[]) x ORDER BY x", "SELECT enum_first(NULL::mood) FROM t");
+  /** Queries that need the definition of a type. */
+  private static final List<String> TYPED =
+      List.of(
+          "SELECT m FROM t ORDER BY m",
+          "SELECT max(m) FROM t",
+          "SELECT id FROM t WHERE m < 'ok' ORDER BY id",
+          "SELECT id FROM t ORDER BY m::text::mood",
+          "SELECT (m::text)::mood < 'ok', id::amount FROM t ORDER BY id",
+          "SELECT x FROM t, unnest('{ok}'::mood[] || m::text::mood) x ORDER BY x",
+          "SELECT x FROM t, unnest('{ok,wild}'::mood[]) x ORDER BY x",
+          "SELECT enum_first(NULL::mood) FROM t");
 
-@Test void answersFollowTheTypes(@TempDir Path directory) throws Exception {
-try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1); Connection node = connect(url(cluster))) {
-execute(node, "ALTER DATABASE SET sql_mode = standard", "CREATE TYPE mood AS ENUM ('sad', 'wild', 'ok')", "CREATE DOMAIN amount AS NUMERIC(6,2) CHECK (VALUE::text ~ '^[0-9]')",
-"CREATE TABLE t (id SERIAL PRIMARY KEY, m mood, d JSONB, tags TEXT[], b BYTEA, c CITEXT, a amount, n SERIAL)", "CREATE INDEX ON t (jsonb_typeof(d)) WHERE m < 'ok'",
-"INSERT INTO t VALUES (1, 'ok', '{\"n\":1.50}', '{a b}', '\\x00ff', 'Ann', 1.5, 1)", "CREATE FEED catalog ON t KEEP 1 HOUR");
-try (Connection replica = connect(url(url(cluster), directory.resolve("replica")))) {
-for (String change : List.of("UPDATE t SET a = 2", "INSERT INTO t VALUES (2, 'sad', '1.50', '{NULL}', '', '007', 0, 2)", "ALTER TYPE mood ADD VALUE 'tired' BEFORE 'sad'", "INSERT INTO t (m, d) VALUES ('tired', 'null')", "ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'")) {
-execute(replica, change);
-for (String query : LOCAL) {
-assertThat(localRows(replica, query)).as(change).isEqualTo(rows(node, query));
-assertThat(locally(replica, () -> types(replica, query))).isEqualTo(types(node, query));
-}
-for (String query : TYPED) { assertThat(rows(replica, query)).as(query).isEqualTo(rows(node, query)); }
-}
-assertThat(rows(replica, TYPED.get(0))).containsExactly("tired", "blue", "ok");
-}}}
+  @Test
+  void answersFollowTheTypes(@TempDir Path directory) throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1);
+        Connection node = connect(url(cluster))) {
+      execute(
+          node,
+          "ALTER DATABASE SET sql_mode = standard",
+          "CREATE TYPE mood AS ENUM ('sad', 'wild', 'ok')",
+          "CREATE DOMAIN amount AS NUMERIC(6,2) CHECK (VALUE::text ~ '^[0-9]')",
+          "CREATE TABLE t (id SERIAL PRIMARY KEY, m mood, d JSONB, tags TEXT[], b BYTEA, c CITEXT,"
+              + " a amount, n SERIAL)",
+          "CREATE INDEX ON t (jsonb_typeof(d)) WHERE m < 'ok'",
+          "INSERT INTO t VALUES (1, 'ok', '{\"n\":1.50}', '{a b}', '\\x00ff', 'Ann', 1.5, 1)",
+          "CREATE FEED catalog ON t KEEP 1 HOUR");
+      try (Connection replica = connect(url(url(cluster), directory.resolve("replica")))) {
+        for (String change :
+            List.of(
+                "UPDATE t SET a = 2",
+                "INSERT INTO t VALUES (2, 'sad', '1.50', '{NULL}', '', '007', 0, 2)",
+                "ALTER TYPE mood ADD VALUE 'tired' BEFORE 'sad'",
+                "INSERT INTO t (m, d) VALUES ('tired', 'null')",
+                "ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'")) {
+          execute(replica, change);
+          for (String query : LOCAL) {
+            assertThat(localRows(replica, query)).as(change).isEqualTo(rows(node, query));
+            assertThat(locally(replica, () -> types(replica, query))).isEqualTo(types(node, query));
+          }
+          for (String query : TYPED) {
+            assertThat(rows(replica, query)).as(query).isEqualTo(rows(node, query));
+          }
+        }
+        assertThat(rows(replica, TYPED.get(0))).containsExactly("tired", "blue", "ok");
+      }
+    }
+  }
 
-private static List<String> types(Connection connection, String query) throws SQLException {
-try (Statement statement = connection.createStatement(); ResultSet rows = statement.executeQuery(query)) {
-List<String> types = new ArrayList<>();
-for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) { types.add(rows.getMetaData().getColumnTypeName(i) + " " + rows.getMetaData().getColumnType(i)); }
-return types;
-}}
+  private static List<String> types(Connection connection, String query) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      List<String> types = new ArrayList<>();
+      for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+        types.add(
+            rows.getMetaData().getColumnTypeName(i) + " " + rows.getMetaData().getColumnType(i));
+      }
+      return types;
+    }
+  }
 }

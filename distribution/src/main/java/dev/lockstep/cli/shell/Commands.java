@@ -1,8 +1,8 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.csv.RowImport;
+import dev.lockstep.sql.catalog.UserTypes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,8 @@ final class Commands {
     DESCRIBE("\\d", "[TABLE]", "tables and views; or the columns, comments and definition of one"),
     TABLES("\\dt", "", "tables"),
     VIEWS("\\dv", "", "views"),
-    TYPES("\\dT", "", "enums and domains"), INDEXES("\\di", "", "indexes"),
+    TYPES("\\dT", "", "enums and domains"),
+    INDEXES("\\di", "", "indexes"),
     DATABASES("\\l", "", "databases"),
     NODES(
         "\\nodes", "", "nodes of the cluster: the leader, nodes that are behind or do not answer"),
@@ -70,9 +71,13 @@ final class Commands {
 
   private static final String OBJECTS =
       "SELECT name, type FROM sqlite_schema WHERE type IN (%s) AND name NOT LIKE 'sqlite\\_%%'"
-          + " ESCAPE '\\' AND name NOT GLOB '" + UserTypes.VIEW_PREFIX + "*' ORDER BY name";
+          + " ESCAPE '\\' AND name NOT GLOB '"
+          + UserTypes.VIEW_PREFIX
+          + "*' ORDER BY name";
 
-private static final String TYPES = "SELECT substr(name, %s) AS name, sql AS definition FROM sqlite_schema WHERE name GLOB '%s*' ORDER BY 1".formatted(UserTypes.VIEW_PREFIX.length() + 1, UserTypes.VIEW_PREFIX);
+  private static final String TYPES =
+      "SELECT substr(name, %s) AS name, sql AS definition FROM sqlite_schema WHERE name GLOB '%s*' ORDER BY 1"
+          .formatted(UserTypes.VIEW_PREFIX.length() + 1, UserTypes.VIEW_PREFIX);
 
   private final Shell shell;
 
@@ -94,7 +99,8 @@ private static final String TYPES = "SELECT substr(name, %s) AS name, sql AS def
       case DESCRIBE -> describe(rest);
       case TABLES -> shell.query(OBJECTS.formatted("'table'"));
       case VIEWS -> shell.query(OBJECTS.formatted("'view'"));
-      case TYPES -> shell.query(TYPES); case INDEXES ->
+      case TYPES -> shell.query(TYPES);
+      case INDEXES ->
           shell.query(
               "SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"
                   + " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY tbl_name, name");

@@ -30,6 +30,13 @@ final class ImportCluster implements AutoCloseable {
     cluster.awaitLeader(LEADER_TIMEOUT);
   }
 
+  /** Restarts the node at an address that {@link #jdbcUrl} knows, unlike that of restored data. */
+  void moveToFreePorts() throws Exception {
+    cluster.stop("n1");
+    cluster.startElsewhere("n1");
+    cluster.awaitLeader(LEADER_TIMEOUT);
+  }
+
   String jdbcUrl() {
     return cluster.jdbcUrl();
   }
@@ -63,9 +70,10 @@ final class ImportCluster implements AutoCloseable {
     List<String> statements = new ArrayList<>(List.of("PRAGMA foreign_keys = OFF"));
     String drops =
         query(
-            "SELECT 'DROP ' || type || ' IF EXISTS \"' || name || '\"' FROM sqlite_schema AS s WHERE type IN"
-                + " ('table', 'view') AND name NOT LIKE 'sqlite%' AND name NOT IN (SELECT name FROM"
-                + " pragma_table_list WHERE type = 'shadow') ORDER BY type DESC, rowid DESC");
+            "SELECT 'DROP ' || type || ' IF EXISTS \"' || name || '\"' FROM sqlite_schema AS s"
+                + " WHERE type IN ('table', 'view') AND name NOT LIKE 'sqlite%' AND name NOT IN"
+                + " (SELECT name FROM pragma_table_list WHERE type = 'shadow') ORDER BY type DESC,"
+                + " rowid DESC");
     statements.addAll(drops.isEmpty() ? List.of() : List.of(drops.split("\\|")));
     statements.add("PRAGMA user_version = 0");
     execute(statements.toArray(String[]::new));

@@ -69,10 +69,11 @@ class ImportedValuesIT {
     assertRulesOfShop();
     assertThat(report)
         .contains("merged into one table: reading, visit", "audit.bill to audit_bill")
-        .contains("interval became TEXT", "zip ~")
+        .contains("interval became TEXT")
         .contains(
             "EXCLUDE", "ROW LEVEL SECURITY", "1 view was created", "function one", "rule keep")
         .doesNotContain("Lost", "numbering");
+    assertThat(report.contains("zip ~")).isEqualTo(!isStandardMode());
     assertThat(report.contains("sqlMode=standard")).isEqualTo(!isStandardMode());
     assertThat(report.contains("DEFAULT (CURRENT_DATE + 7) of bill.due"))
         .isEqualTo(!isStandardMode());
@@ -136,7 +137,7 @@ class ImportedValuesIT {
         -- PostgreSQL database dump
         CREATE TYPE level AS ENUM ('low', 'high');
         CREATE FUNCTION abs(text) RETURNS text AS $$ SELECT 'x' $$ LANGUAGE sql;
-        CREATE TABLE t (l level, i interval, s text);
+        CREATE TABLE t (l %s, i interval, s text);
         CREATE TABLE city (name text);
         CREATE TABLE capital (state text) INHERITS (city);
         CREATE VIEW kept AS SELECT l AS grade, i FROM t;
@@ -148,12 +149,13 @@ class ImportedValuesIT {
         CREATE VIEW f AS WITH t AS (SELECT 1 AS s) SELECT s FROM public.t;
         CREATE VIEW g AS SELECT xmin FROM t;
         """;
-    assertThat(succeeded(load("a.sql", dump)))
+    // The standard mode has enums, but no addresses.
+    assertThat(succeeded(load("a.sql", dump.formatted(isStandardMode() ? "inet" : "level"))))
         .contains("view a: it computes with grade", "view b: it computes with i")
         .contains("view c: it would miss the rows of capital", "view d: it calls abs")
         .contains(
             "view e: it reads a", "view f: its WITH clause would hide t", "view g: no such column");
-    assertAnswer("SELECT name FROM sqlite_schema WHERE type = 'view'", "kept");
+    assertAnswer("SELECT name FROM sqlite_schema WHERE sql LIKE 'CREATE VIEW%'", "kept");
   }
 
   @Test
@@ -206,10 +208,12 @@ class ImportedValuesIT {
     assertAnswer("INSERT INTO credit (note) VALUES ('') RETURNING id", "104");
     assertAnswer("INSERT INTO customer (nick) VALUES ('Bo') RETURNING id", "2");
     assertRefused("INSERT INTO customer (email) VALUES ('ANN@example.org')", "UNIQUE");
-    assertRefused("UPDATE customer SET mood = 'angry'", "CHECK");
+    assertRefused("UPDATE customer SET mood = 'angry'", isStandardMode() ? "enum mood" : "CHECK");
     assertRefused("UPDATE customer SET state = 'old'", "CHECK");
-    assertRefused("UPDATE bill SET pieces = -1", "CHECK");
-    assertRefused("UPDATE bill SET pieces = NULL", "NOT NULL");
+    assertRefused(
+        "UPDATE bill SET pieces = -1", isStandardMode() ? "violates check constraint" : "CHECK");
+    assertRefused(
+        "UPDATE bill SET pieces = NULL", isStandardMode() ? "does not allow null" : "NOT NULL");
     assertRefused("UPDATE audit_bill SET bill = 1", "FOREIGN KEY");
   }
 

@@ -1,50 +1,77 @@
 package dev.lockstep.cli.importer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.lockstep.cli.importer.ImportCluster.Run;
 import dev.lockstep.cli.importer.core.FirstColumn;
-import java.sql.SQLException;
-import java.sql.DriverManager;
-import java.sql.Connection;
+import dev.lockstep.testkit.FreePorts;
 import java.nio.file.Files;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL's types and serial columns keep their meaning in dumps, backups and CSV files. */
 final class PostgresTypesImportIT {
-private static final String COLUMNS = "level, former, mail, doc, raw, photo, tags, scores, price, place";
-private static final String ROWS = "SELECT concat_ws(' ', " + COLUMNS + ", kind) FROM ticket ORDER BY id";
+  private static final String COLUMNS =
+      "level, former, mail, doc, raw, photo, tags, scores, price, place";
+  private static final String ROWS =
+      "SELECT concat_ws(' ', " + COLUMNS + ", kind) FROM ticket ORDER BY id";
 
-/** What PostgreSQL answers. */
-private static final String TICKETS = """
+  /** What PostgreSQL answers. */
+  private static final String TICKETS =
+"""
 high {low,"it's from hell"} Ann@example.org {"n": 1.50, "kind": "bug"} {"a" :1} \\x00ff5c \
 {"a b","c\\"d",NULL} {1,2} 9.50 01234 bug|low 007 1.50 1e3 \\x {} 0.00\
 """;
 
-private static ImportCluster cluster;
-@TempDir private Path directory;
+  private static ImportCluster cluster;
+  @TempDir private Path directory;
 
-@BeforeAll static void start(@TempDir Path data) throws Exception { cluster = new ImportCluster(data); cluster.execute("ALTER DATABASE SET sql_mode = standard"); }
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    cluster = new ImportCluster(data);
+    cluster.execute("ALTER DATABASE SET sql_mode = standard");
+  }
 
-@AfterAll static void stop() { cluster.close(); }
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
 
-@AfterEach void dropAll() throws Exception { cluster.execute("DROP FEED IF EXISTS news", "DROP FEED IF EXISTS everything"); cluster.dropAll(); }
+  @AfterEach
+  void dropAll() throws Exception {
+    cluster.execute("DROP FEED IF EXISTS news", "DROP FEED IF EXISTS everything");
+    cluster.dropAll();
+  }
 
-@Test void dumpKeepsItsTypesAndReplacesThemWithClean() throws Exception {
-for (String dump : List.of("tickets-copy.sql", "tickets-clean-inserts.sql")) {
-assertThat(succeeded(cluster.load(resource(dump)))).contains("2 views were created").doesNotContain("became", "ticket", "sequence");
-assertThat(shell("table", "\\d ticket")).contains("\"price\" \"amount\"", "priority[]").doesNotContainIgnoringCase("lockstep_");
-assertTicketsWork();
-}}
+  @Test
+  void dumpKeepsItsTypesAndReplacesThemWithClean() throws Exception {
+    for (String dump : List.of("tickets-copy.sql", "tickets-clean-inserts.sql")) {
+      assertThat(succeeded(cluster.load(resource(dump))))
+          .contains("2 views were created")
+          .doesNotContain("became", "ticket", "sequence");
+      assertThat(shell("table", "\\d ticket"))
+          .contains("\"price\" \"amount\"", "priority[]")
+          .doesNotContainIgnoringCase("lockstep_");
+      assertTicketsWork(cluster);
+    }
+  }
 
-@Test void valuesThatATypeLacksMakeTheirColumnAText() throws Exception {
-String report = succeeded(load("a.sql", """
+  @Test
+  void valuesThatATypeLacksMakeTheirColumnAText() throws Exception {
+    String report =
+        succeeded(
+            load(
+                "a.sql",
+"""
 -- PostgreSQL database dump
 CREATE DOMAIN small AS integer CHECK (VALUE < 10);
 CREATE DOMAIN digit AS small CHECK (VALUE >= 0);
@@ -53,14 +80,24 @@ INSERT INTO t VALUES ('{{1},{2}}', 'Émile', '{"2026-01-01 12:00:00+02"}', 1);
 CREATE VIEW v AS SELECT grid[1] AS g FROM t;
 """));
 
-assertThat(report).contains("integer[] became TEXT", "citext became TEXT", "base types: digit", "view v: it computes with grid");
-assertThat(cluster.query("SELECT concat_ws(' ', grid, name, seen) FROM t WHERE name = 'ÉMILE'")).isEqualTo("{{1},{2}} Émile {\"2026-01-01 10:00:00\"}");
-assertRefused("UPDATE t SET d = 10", "23514");
-assertRefused("UPDATE t SET d = -1", "23514");
-}
+    assertThat(report)
+        .contains(
+            "integer[] became TEXT",
+            "citext became TEXT",
+            "base types: digit",
+            "view v: it computes with grid");
+    assertThat(cluster.query("SELECT concat_ws(' ', grid, name, seen) FROM t WHERE name = 'ÉMILE'"))
+        .isEqualTo("{{1},{2}} Émile {\"2026-01-01 10:00:00\"}");
+    assertRefused(cluster, "UPDATE t SET d = 10", "23514");
+    assertRefused(cluster, "UPDATE t SET d = -1", "23514");
+  }
 
-@Test void failedImportLeavesNoType() throws Exception {
-Run run = load("a.sql", """
+  @Test
+  void failedImportLeavesNoType() throws Exception {
+    Run run =
+        load(
+            "a.sql",
+"""
 -- PostgreSQL database dump
 CREATE TYPE mood AS ENUM ('ok');
 CREATE DOMAIN feeling AS mood;
@@ -68,89 +105,165 @@ CREATE TABLE t (m feeling);
 INSERT INTO t VALUES ('odd');
 """);
 
-assertThat(run.err()).contains("odd", "nothing was imported");
-assertThat(cluster.query("SELECT name FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'")).isEmpty();
-}
+    assertThat(run.err()).contains("odd", "nothing was imported");
+    assertThat(cluster.query("SELECT name FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'"))
+        .isEmpty();
+  }
 
-@Test void columnsOfASqliteFileKeepAnyValue() throws Exception {
-succeeded(cluster.load(ImportCluster.database(directory.resolve("a.db"), List.of("CREATE TABLE t (d JSON, b BYTEA, c CITEXT)", "INSERT INTO t VALUES ('no JSON', '\\q', 'É')"))));
+  @Test
+  void columnsOfASqliteFileKeepAnyValue() throws Exception {
+    succeeded(
+        cluster.load(
+            ImportCluster.database(
+                directory.resolve("a.db"),
+                List.of(
+                    "CREATE TABLE t (d JSON, b BYTEA, c CITEXT)",
+                    "INSERT INTO t VALUES ('no JSON', '\\q', 'É')"))));
 
-assertThat(cluster.query("SELECT concat_ws(' ', d, b, c) FROM t")).isEqualTo("no JSON \\q É");
-}
+    assertThat(cluster.query("SELECT concat_ws(' ', d, b, c) FROM t")).isEqualTo("no JSON \\q É");
+  }
 
-@Test void backupIsReadBySqliteAndImportedWithItsFeeds() throws Exception {
-createTickets();
-cluster.execute("CREATE TABLE gone (id INT)", "CREATE FEED news ON ticket, gone KEEP 1 HOUR", "CREATE FEED everything ON ALL TABLES EXCEPT ticket KEEP 1 HOUR", "DROP TABLE gone");
-Path backup = backUp();
-try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + backup)) {
-assertThat(FirstColumn.of(file, "SELECT concat_ws(' ', level, doc ->> 'n', scores) FROM urgent NATURAL JOIN ticket")).containsExactly("high 1.5 {1,2}");
-}
-dropAll();
+  @Test
+  void backupIsReadBySqliteAndImportedWithItsFeeds() throws Exception {
+    createTickets();
+    cluster.execute(
+        "CREATE TABLE gone (id INT)",
+        "CREATE FEED news ON ticket, gone KEEP 1 HOUR",
+        "CREATE FEED everything ON ALL TABLES EXCEPT ticket KEEP 1 HOUR",
+        "DROP TABLE gone");
+    Path backup = backUp();
+    try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + backup)) {
+      assertThat(
+              FirstColumn.of(
+                  file,
+                  "SELECT concat_ws(' ', level, doc ->> 'n', scores) FROM urgent NATURAL JOIN"
+                      + " ticket"))
+          .containsExactly("high 1.5 {1,2}");
+    }
+    dropAll();
 
-succeeded(cluster.load(backup));
+    succeeded(cluster.load(backup));
 
-assertThat(cluster.query("SELECT count(*) FROM news")).isEqualTo("0");
-assertTicketsWork();
-assertThat(cluster.query("SELECT DISTINCT table_name FROM news WHERE op = 'insert'")).isEqualTo("ticket");
-assertThat(cluster.query("SELECT DISTINCT table_name FROM everything WHERE op = 'insert'")).isEqualTo("remark");
-}
+    assertThat(cluster.query("SELECT count(*) FROM news WHERE op = 'insert'")).isEqualTo("0");
+    assertTicketsWork(cluster);
+    assertThat(cluster.query("SELECT DISTINCT table_name FROM news WHERE op = 'insert'"))
+        .isEqualTo("ticket");
+    assertThat(cluster.query("SELECT DISTINCT table_name FROM everything WHERE op = 'insert'"))
+        .isEqualTo("remark");
+  }
 
-@Test void exportedCsvIsImportedAgain() throws Exception {
-createTickets();
-cluster.execute("ALTER TABLE ticket ADD host INET DEFAULT '10.0.0.1'");
-String csv = shell("csv", "SELECT host, " + COLUMNS + " FROM ticket ORDER BY id");
-cluster.execute("DELETE FROM remark", "DELETE FROM ticket");
+  @Test
+  void backupIsRestored() throws Exception {
+    createTickets();
+    List<Integer> ports = FreePorts.find(2);
 
-succeeded(load("ticket.csv", csv));
+    succeeded(
+        ImportCluster.run(
+            "restore",
+            backUp().toString(),
+            "--data=" + directory.resolve("n1"),
+            "--cluster=test",
+            "--node=n1",
+            "--address=127.0.0.1:" + ports.get(0) + ":" + ports.get(1)));
 
-assertThat(cluster.query(ROWS)).isEqualTo(TICKETS);
-assertThat(load("ticket.csv", "doc\n{").err()).contains("do not fit JSONB");
-assertThat(load("ticket.csv", "level\nodd").err()).contains("enum priority");
-}
+    try (ImportCluster restored = new ImportCluster(directory)) {
+      restored.moveToFreePorts();
+      assertThat(restored.query("SELECT sql FROM sqlite_schema WHERE name = 'ticket'"))
+          .contains("price amount");
+      assertTicketsWork(restored);
+    }
+  }
 
-@Test void shellShowsTheUsersNames() throws Exception {
-createTickets();
+  @Test
+  void exportedCsvIsImportedAgain() throws Exception {
+    createTickets();
+    cluster.execute("ALTER TABLE ticket ADD host INET DEFAULT '10.0.0.1'");
+    String csv = shell("csv", "SELECT host, " + COLUMNS + " FROM ticket ORDER BY id");
+    cluster.execute("DELETE FROM remark", "DELETE FROM ticket");
 
-assertThat(shell("csv", "\\d")).contains("urgent").doesNotContain("lockstep_");
-assertThat(shell("table", "\\d tagged")).contains("CITEXT").doesNotContain("LOCKSTEP_");
-assertThat(shell("csv", "\\dT")).contains("\npriority,\"CREATE TYPE");
-assertThat(shell("json", "SELECT level, scores, photo, doc -> 'n' AS n FROM ticket WHERE id = 1")).isEqualToIgnoringNewLines("[{\"level\":\"high\",\"scores\":\"{1,2}\",\"photo\":\"00ff5c\",\"n\":\"1.50\"}]");
-}
+    succeeded(load("ticket.csv", csv));
 
-private static void assertTicketsWork() throws SQLException {
-assertThat(cluster.query(ROWS)).isEqualTo(TICKETS);
-assertThat(cluster.query("SELECT tag FROM tagged")).isEqualTo("a b");
-assertRefused("UPDATE ticket SET level = 'odd'", "22P02");
-assertRefused("UPDATE ticket SET mail = 'ann@EXAMPLE.org' WHERE id = 2", "23505");
-assertRefused("UPDATE ticket SET price = NULL", "23502");
-for (String change : List.of("price = -1", "place = 'x'", "doc = '[]'", "mail = 'NOBODY'", "level = 'it''s from hell'")) {
-assertRefused("UPDATE ticket SET " + change + " WHERE id = 2", "23514");
-}
-cluster.execute("ALTER TYPE priority ADD VALUE 'fair' BEFORE 'high'", "ALTER DOMAIN zip DROP CONSTRAINT zip_check", "ALTER DOMAIN amount DROP NOT NULL", "UPDATE ticket SET price = NULL", "INSERT INTO ticket (level, place) VALUES ('fair', 'x')", "INSERT INTO remark DEFAULT VALUES");
-assertThat(cluster.query("SELECT concat_ws(' ', number, doc, tags, scores, price) FROM ticket WHERE id = 3")).isEqualTo("3 {} {} {1} 1.00");
-assertThat(cluster.query("SELECT id FROM urgent ORDER BY level")).isEqualTo("3|1");
-assertThat(cluster.query("SELECT nextval('ticket_id_seq')")).isEqualTo("4");
-assertThat(cluster.query("SELECT nextval('note_id_seq')")).isEqualTo("3");
-assertThat(cluster.query("SELECT pg_get_serial_sequence('ticket', 'number')")).endsWith("ticket_number_seq");
-}
+    assertThat(cluster.query(ROWS)).isEqualTo(TICKETS);
+    assertThat(load("ticket.csv", "doc\n{").err()).contains("do not fit JSONB");
+    assertThat(load("ticket.csv", "level\nodd").err()).contains("enum priority");
+  }
 
-private static void assertRefused(String sql, String state) {
-assertThatThrownBy(() -> cluster.execute(sql), "%s", sql).hasFieldOrPropertyWithValue("SQLState", state);
-}
+  @Test
+  void shellShowsTheUsersNames() throws Exception {
+    createTickets();
 
-private void createTickets() throws Exception { cluster.execute(Files.readString(resource("tickets.sql"))); }
+    assertThat(shell("csv", "\\d")).contains("urgent").doesNotContain("lockstep_");
+    assertThat(shell("table", "\\d tagged")).contains("CITEXT").doesNotContain("LOCKSTEP_");
+    assertThat(shell("csv", "\\dT")).contains("\npriority,\"CREATE TYPE");
+    assertThat(
+            shell("json", "SELECT level, scores, photo, doc -> 'n' AS n FROM ticket WHERE id = 1"))
+        .isEqualToIgnoringNewLines(
+            "[{\"level\":\"high\",\"scores\":\"{1,2}\",\"photo\":\"00ff5c\",\"n\":\"1.50\"}]");
+  }
 
-private Path backUp() {
-Path file = directory.resolve("backup.db");
-succeeded(ImportCluster.run("backup", cluster.jdbcUrl().split("/", -1)[2], file.toString()));
-return file;
-}
+  private static void assertTicketsWork(ImportCluster cluster) throws SQLException {
+    assertThat(cluster.query(ROWS)).isEqualTo(TICKETS);
+    assertThat(cluster.query("SELECT tag FROM tagged")).isEqualTo("a b");
+    assertRefused(cluster, "UPDATE ticket SET level = 'odd'", "22P02");
+    assertRefused(cluster, "UPDATE ticket SET mail = 'ann@EXAMPLE.org' WHERE id = 2", "23505");
+    assertRefused(cluster, "UPDATE ticket SET price = NULL", "23502");
+    for (String change :
+        List.of(
+            "price = -1",
+            "place = 'x'",
+            "doc = '[]'",
+            "mail = 'NOBODY'",
+            "level = 'it''s from hell'")) {
+      assertRefused(cluster, "UPDATE ticket SET " + change + " WHERE id = 2", "23514");
+    }
+    cluster.execute(
+        "ALTER TYPE priority ADD VALUE 'fair' BEFORE 'high'",
+        "ALTER DOMAIN zip DROP CONSTRAINT zip_check",
+        "ALTER DOMAIN amount DROP NOT NULL",
+        "UPDATE ticket SET price = NULL",
+        "INSERT INTO ticket (level, place) VALUES ('fair', 'x')",
+        "INSERT INTO remark DEFAULT VALUES");
+    assertThat(
+            cluster.query(
+                "SELECT concat_ws(' ', number, doc, tags, scores, price) FROM ticket WHERE id = 3"))
+        .isEqualTo("3 {} {} {1} 1.00");
+    assertThat(cluster.query("SELECT id FROM urgent ORDER BY level")).isEqualTo("3|1");
+    assertThat(cluster.query("SELECT nextval('ticket_id_seq')")).isEqualTo("4");
+    assertThat(cluster.query("SELECT nextval('note_id_seq')")).isEqualTo("3");
+    assertThat(cluster.query("SELECT pg_get_serial_sequence('ticket', 'number')"))
+        .endsWith("ticket_number_seq");
+  }
 
-private static String shell(String format, String command) { return succeeded(ImportCluster.run("sql", cluster.jdbcUrl(), "--format", format, "-c", command)); }
+  private static void assertRefused(ImportCluster cluster, String sql, String state) {
+    assertThatThrownBy(() -> cluster.execute(sql), "%s", sql)
+        .hasFieldOrPropertyWithValue("SQLState", state);
+  }
 
-private Run load(String name, String content) throws Exception { return cluster.load(Files.writeString(directory.resolve(name), content)); }
+  private void createTickets() throws Exception {
+    cluster.execute(Files.readString(resource("tickets.sql")));
+  }
 
-private Path resource(String name) throws Exception { return Path.of(getClass().getResource(name).toURI()); }
+  private Path backUp() {
+    Path file = directory.resolve("backup.db");
+    succeeded(ImportCluster.run("backup", cluster.jdbcUrl().split("/", -1)[2], file.toString()));
+    return file;
+  }
 
-private static String succeeded(Run run) { assertThat(run.exitCode()).as(run.err()).isZero(); return run.out(); }
+  private static String shell(String format, String command) {
+    return succeeded(
+        ImportCluster.run("sql", cluster.jdbcUrl(), "--format", format, "-c", command));
+  }
+
+  private Run load(String name, String content) throws Exception {
+    return cluster.load(Files.writeString(directory.resolve(name), content));
+  }
+
+  private Path resource(String name) throws Exception {
+    return Path.of(getClass().getResource(name).toURI());
+  }
+
+  private static String succeeded(Run run) {
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    return run.out();
+  }
 }

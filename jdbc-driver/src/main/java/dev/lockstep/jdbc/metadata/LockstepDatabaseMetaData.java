@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PseudoColumnUsage;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -235,7 +236,9 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
 
   /** Returns the value of DECIMAL_DIGITS, which is null for types without a scale. */
   private Long digits(DeclaredType type) {
-    return type.isNumber() || (type.hasSeconds() && source.isStandardMode())
+    return type.isNumber()
+            || (type.jdbcType() == Types.ARRAY && type.scale() > 0)
+            || (type.hasSeconds() && source.isStandardMode())
         ? (Long) (long) type.scale()
         : null;
   }

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.catalog;
 
-import java.util.regex.Pattern;
 import dev.lockstep.sql.syntax.Expression;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -8,23 +7,26 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** PostgreSQL's rules for naming a constraint, index or sequence: {@code table_columns_label}. */
 public final class GeneratedNames {
   /** How the provisional name of a table begins during an import. No generated name may keep it. */
   public static final String IMPORT_PREFIX = "lockstep_import_";
 
-/** Follows the import's id in the name of a table whose definition it has translated. */
-public static final String TRANSLATED = "t";
+  /** Follows the import's id in the name of a table whose definition it has translated. */
+  public static final String TRANSLATED = "t";
 
-private static final Pattern COPIED = Pattern.compile(IMPORT_PREFIX + "[0-9a-f]++_");
+  private static final Pattern COPIED = Pattern.compile(IMPORT_PREFIX + "[0-9a-f]++_");
 
   private static final int BYTES_MAX = 63;
 
   private GeneratedNames() {}
 
-/** Whether an import copies this table from SQLite, where a JSONB column may hold anything. */
-public static boolean isCopiedTable(String name) { return COPIED.matcher(name).lookingAt(); }
+  /** Whether an import copies this table from SQLite, where a JSONB column may hold anything. */
+  public static boolean isCopiedTable(String name) {
+    return COPIED.matcher(name).lookingAt();
+  }
 
   /**
    * Joins the parts of a name, and shortens the longer one until the name fits.

@@ -25,7 +25,7 @@ public final class UserTypes {
   /** Reads the types from the definitions of their views. */
   UserTypes(List<String> views) {
     for (String view : views) {
-      
+
       try {
         add(ParsedStatement.of(definitionIn(view), Dialect.EXTENDED));
       } catch (StatementException e) {
@@ -49,17 +49,19 @@ public final class UserTypes {
   }
 
   /** Whether a view's stored definition is that of a type. */
-public static boolean isView(String sql) {
-return sql.startsWith("CREATE VIEW \"" + VIEW_PREFIX) && sql.contains("\" AS SELECT 'CREATE ") && sql.endsWith("' AS definition");
-}
+  public static boolean isView(String sql) {
+    return sql.startsWith("CREATE VIEW \"" + VIEW_PREFIX)
+        && sql.contains("\" AS SELECT 'CREATE ")
+        && sql.endsWith("' AS definition");
+  }
 
-/** Returns the CREATE statement that a type's view stores. */
-public static String definitionIn(String view) {
-Words words = Words.of(view);
-return words.unquoted(words.size() - 3);
-}
+  /** Returns the CREATE statement that a type's view stores. */
+  public static String definitionIn(String view) {
+    Words words = Words.of(view);
+    return words.unquoted(words.size() - 3);
+  }
 
-public boolean isEmpty() {
+  public boolean isEmpty() {
     return enums.isEmpty() && domains.isEmpty();
   }
 

@@ -54,7 +54,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     /** A query with the clause {@code WAIT n SECONDS}, in any unit. */
     WAIT,
     /** The statement reads columns' declarations, as {@code PRAGMA table_info} does. */
-TABLE_INFO, FOREIGN_KEYS,
+    TABLE_INFO,
+    FOREIGN_KEYS,
     NAMED_LOCK,
     LAST_INSERT_ROWID,
     CHANGES,
@@ -142,7 +143,9 @@ TABLE_INFO, FOREIGN_KEYS,
         noteCall(previous.equals("(") ? sessionFunction(beforePrevious) : null);
       } else if (verb == Verb.PRAGMA && text.equals("FOREIGN_KEYS")) {
         traits.add(Trait.FOREIGN_KEYS);
-      } else if (text.endsWith("TABLE_INFO") || text.endsWith("TABLE_XINFO")) { traits.add(Trait.TABLE_INFO); } else if (depth == 0 && token.type() == SqlToken.Type.WORD) {
+      } else if (text.endsWith("TABLE_INFO") || text.endsWith("TABLE_XINFO")) {
+        traits.add(Trait.TABLE_INFO);
+      } else if (depth == 0 && token.type() == SqlToken.Type.WORD) {
         takeKeyword(text);
       }
       beforePrevious = previous;

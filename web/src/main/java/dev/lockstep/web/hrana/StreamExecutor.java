@@ -1,14 +1,14 @@
 package dev.lockstep.web.hrana;
 
-import dev.lockstep.sql.runtime.value.StoredTypeName;
-import java.util.Arrays;
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -179,7 +179,10 @@ final class StreamExecutor {
         if (count++ < rowsMax) {
           Object[] row = result.row();
           HranaValues.checkRow(row);
-          formatter.accept(row); if (text.has(StatementText.Trait.TABLE_INFO)) { showTypeNames(row); }
+          formatter.accept(row);
+          if (text.has(StatementText.Trait.TABLE_INFO)) {
+            showTypeNames(row);
+          }
           sink.row(row);
         }
       }
@@ -190,9 +193,11 @@ final class StreamExecutor {
   }
 
   /** Replaces stored type names with the user's, since HTTP has no other metadata of tables. */
-private static void showTypeNames(Object[] row) { Arrays.setAll(row, i -> row[i] instanceof String text ? StoredTypeName.shown(text) : row[i]); }
+  private static void showTypeNames(Object[] row) {
+    Arrays.setAll(row, i -> row[i] instanceof String text ? StoredTypeName.shown(text) : row[i]);
+  }
 
-/**
+  /**
    * Returns the error for a successful write whose result could not be delivered. Clients assume
    * that a failed statement had no effect, so an open transaction is rolled back; in autocommit
    * mode, the error states that the write was applied.

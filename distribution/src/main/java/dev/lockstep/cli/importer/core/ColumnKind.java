@@ -1,9 +1,9 @@
 package dev.lockstep.cli.importer.core;
 
-import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.BytesType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.CustomType;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -41,8 +41,10 @@ public enum ColumnKind {
    */
   public static ColumnKind of(String declaredType) {
     CustomType custom = ColumnType.of(declaredType).custom();
-if (custom != null) { return custom instanceof BytesType ? BLOB : TEXT; }
-String type = StoredTypeName.shown(declaredType).toUpperCase(Locale.ROOT).strip();
+    if (custom != null) {
+      return custom instanceof BytesType ? BLOB : TEXT;
+    }
+    String type = StoredTypeName.shown(declaredType).toUpperCase(Locale.ROOT).strip();
     String word = type.split("[ (]", 2)[0];
     if (Stream.of("CHAR", "CLOB", "TEXT", "POINT", "INTERVAL").anyMatch(type::contains)) {
       return TEXT;

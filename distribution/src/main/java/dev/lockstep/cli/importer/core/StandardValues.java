@@ -1,10 +1,10 @@
 package dev.lockstep.cli.importer.core;
 
-import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.sql.Connection;
@@ -98,7 +98,11 @@ public final class StandardValues {
       return stored;
     } catch (InvalidValueException e) {
       report.lost(
-          "values of " + column + " do not fit " + StoredTypeName.shown(type.sql()) + ", and become NULL",
+          "values of "
+              + column
+              + " do not fit "
+              + StoredTypeName.shown(type.sql())
+              + ", and become NULL",
           Coercion.literal(value));
       return null;
     }

@@ -1,9 +1,9 @@
 package dev.lockstep.cli.importer.csv;
 
-import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ExactNumber;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

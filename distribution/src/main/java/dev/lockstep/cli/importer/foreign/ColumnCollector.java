@@ -29,8 +29,7 @@ final class ColumnCollector {
     if (type.name().matches("(?i)(?:big|small)serial|serial[248]?")) {
       addIdentity(List.of(), List.of());
     }
-    DumpTypes.setPostgres(
-        type, column, context, session.schema());
+    DumpTypes.setPostgres(type, column, context, session.schema());
     for (Constraint constraint : constraints) {
       if (!apply(constraint.rule(), sql)) {
         new ConstraintCollector(context.report(), table, sql).add(constraint, column);
@@ -41,7 +40,8 @@ final class ColumnCollector {
   /** Applies a rule that is an attribute of the column. Returns false for other rules. */
   private boolean apply(Constraint.Rule rule, String sql) throws ImportException {
     if (rule instanceof Constraint.Nullable nullable) {
-      column.isNotNull |= !nullable.allowed(); column.isRequiredByDomain &= nullable.allowed();
+      column.isNotNull |= !nullable.allowed();
+      column.isRequiredByDomain &= nullable.allowed();
     } else if (rule instanceof Constraint.Default given) {
       setDefault(DumpExpression.of(given.value(), sql));
     } else if (rule instanceof Constraint.Generated generated) {
@@ -105,6 +105,7 @@ final class ColumnCollector {
       column.sequence = new DumpSequence(name);
       context.schema().add(column.sequence);
     }
-    column.sequence.isOwned = true; column.sequence.apply(options, clauses, context.report());
+    column.sequence.isOwned = true;
+    column.sequence.apply(options, clauses, context.report());
   }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.importer.foreign;
 
-import java.sql.SQLException;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportSql;
@@ -16,6 +15,7 @@ import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.Unparsed;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -46,7 +46,8 @@ final class DefinitionCollector {
   }
 
   /** Reads a CREATE or an ALTER SEQUENCE. Returns false if the caller must report the statement. */
-  boolean read(String text) throws ImportException { String sql = context.withPlainOperators(text);
+  boolean read(String text) throws ImportException {
+    String sql = context.withPlainOperators(text);
     StatementTree tree = parse(sql);
     if (tree instanceof Definition.CreateTable table) {
       createTable(table, sql);
@@ -73,22 +74,26 @@ final class DefinitionCollector {
   }
 
   /** Reads an enum or a domain. Returns false if the caller must report the statement. */
-boolean readType(String text, TypeWriter types) throws ImportException, SQLException {
-String sql = context.withPlainOperators(text);
-StatementTree tree = parse(sql);
-if (tree instanceof Definition.CreateDomain domain) {
-createDomain(domain, sql, types);
-} else if (tree instanceof Definition.CreateEnum create) {
-DumpColumn type = new DumpColumn(create.name().name());
-type.setLabels(create.labels().stream().map(ImportSql::literal).collect(Collectors.joining(", ")));
-types.keepEnum(session.qualified(create.name()), type);
-schema.types.put(session.qualified(create.name()), type);
-} else { return false; }
-return true;
-}
+  boolean readType(String text, TypeWriter types) throws ImportException, SQLException {
+    String sql = context.withPlainOperators(text);
+    StatementTree tree = parse(sql);
+    if (tree instanceof Definition.CreateDomain domain) {
+      createDomain(domain, sql, types);
+    } else if (tree instanceof Definition.CreateEnum create) {
+      DumpColumn type = new DumpColumn(create.name().name());
+      type.setLabels(
+          create.labels().stream().map(ImportSql::literal).collect(Collectors.joining(", ")));
+      types.keepEnum(session.qualified(create.name()), type);
+      schema.types.put(session.qualified(create.name()), type);
+    } else {
+      return false;
+    }
+    return true;
+  }
 
-/** Reads a domain as a column named VALUE, which is the name that its checks use. */
-  private void createDomain(Definition.CreateDomain create, String sql, TypeWriter types) throws SQLException, ImportException {
+  /** Reads a domain as a column named VALUE, which is the name that its checks use. */
+  private void createDomain(Definition.CreateDomain create, String sql, TypeWriter types)
+      throws SQLException, ImportException {
     DumpTable holder = new DumpTable(session.qualified(create.name()));
     DumpColumn domain = new DumpColumn("VALUE");
     new ColumnCollector(context, session, holder, domain)
@@ -100,7 +105,8 @@ return true;
         report.leftOut(constraint.description() + " of " + holder.name);
       }
     }
-    types.keepDomain(holder, domain); schema.types.put(holder.name, domain);
+    types.keepDomain(holder, domain);
+    schema.types.put(holder.name, domain);
   }
 
   private void createTable(Definition.CreateTable create, String sql) throws ImportException {

@@ -53,9 +53,11 @@ final class DefinitionProbe implements AutoCloseable {
   }
 
   /** Whether the target accepts a definition that never reaches plain SQLite. */
-boolean targetAccepts(String sql) throws SQLException { return succeeds(target, List.of(sql)); }
+  boolean targetAccepts(String sql) throws SQLException {
+    return succeeds(target, List.of(sql));
+  }
 
-private static String create(DumpTable table, String extra) {
+  private static String create(DumpTable table, String extra) {
     return table.columns().stream()
         .map(column -> ImportSql.quoted(column.name) + " " + column.type.staged())
         .collect(Collectors.joining(", ", "CREATE TABLE " + TABLE + " (", extra + ")"));

@@ -1,11 +1,11 @@
 package dev.lockstep.cli.importer.foreign;
 
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.runtime.value.CitextType;
-import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.CustomType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -29,8 +29,8 @@ final class DumpColumn {
   boolean isNotNull;
   boolean isUnsigned;
 
-/** Whether only the column's domain says NOT NULL. */
-boolean isRequiredByDomain;
+  /** Whether only the column's domain says NOT NULL. */
+  boolean isRequiredByDomain;
 
   /** The labels of an enum as a list of SQL literals; empty for other types. */
   String labels = "";
@@ -87,7 +87,8 @@ boolean isRequiredByDomain;
     type = from.type;
     collation = from.collation;
     isNotNull = from.isNotNull;
-    isRequiredByDomain = from.isRequiredByDomain; labels = from.labels;
+    isRequiredByDomain = from.isRequiredByDomain;
+    labels = from.labels;
     domainChecks.addAll(from.domainChecks);
     defaultValue = from.defaultValue;
     defaultLiteral = from.defaultLiteral;
@@ -102,16 +103,26 @@ boolean isRequiredByDomain;
     labels = literals;
   }
 
-  /** Widens the type if it cannot hold a literal. MySQL's TINYINT(1) allows more than 0 and 1, and PostgreSQL's arrays may have several dimensions. */
+  /**
+   * Widens the type if it cannot hold a literal. MySQL's TINYINT(1) allows more than 0 and 1, and
+   * PostgreSQL's arrays may have several dimensions.
+   */
   void widenFor(DumpToken literal) {
     if (type.kind() == ColumnKind.BOOLEAN && NO_BOOLEAN.matcher(literal.text()).matches()) {
       type = DumpType.of("INTEGER");
-    } else if (type.isCustom() && type.kind() == ColumnKind.TEXT && literal.type() == DumpToken.Type.STRING) {
-CustomType custom = type.standardType().custom();
-try { custom.convert(literal.text()); } catch (InvalidValueException e) {
-collation = custom instanceof CitextType ? "NOCASE" : collation;
-String name = type.domain().isEmpty() ? SqlNames.lower(custom.name()) : "domain " + type.domain();
-type = DumpType.TEXT.withCaveat(name + " became TEXT, without its rules, to keep all values");
-}}
+    } else if (type.isCustom()
+        && type.kind() == ColumnKind.TEXT
+        && literal.type() == DumpToken.Type.STRING) {
+      CustomType custom = type.standardType().custom();
+      try {
+        custom.convert(literal.text());
+      } catch (InvalidValueException e) {
+        collation = custom instanceof CitextType ? "NOCASE" : collation;
+        String name =
+            type.domain().isEmpty() ? SqlNames.lower(custom.name()) : "domain " + type.domain();
+        type =
+            DumpType.TEXT.withCaveat(name + " became TEXT, without its rules, to keep all values");
+      }
+    }
   }
 }

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.importer.foreign;
 
-import java.util.regex.Pattern;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.cli.importer.dialect.DumpDialect;
+import java.util.regex.Pattern;
 
 /** The state shared by all classes that translate one dump. */
 record DumpContext(
@@ -13,17 +13,21 @@ record DumpContext(
     DumpSchema schema,
     LargeObjects largeObjects,
     ImportReport report) {
-/** Matches a string, a quoted name, or a comparison that pg_dump qualifies, as for citext. */
-private static final Pattern OPERATOR = Pattern.compile("('[^']*+'|\"[^\"]*+\")|OPERATOR ?\\(\\w+\\.(=|<>|[<>]=?|!?~~?\\*?)\\)");
+  /** Matches a string, a quoted name, or a comparison that pg_dump qualifies, as for citext. */
+  private static final Pattern OPERATOR =
+      Pattern.compile("('[^']*+'|\"[^\"]*+\")|OPERATOR ?\\(\\w+\\.(=|<>|[<>]=?|!?~~?\\*?)\\)");
 
-/** Returns a definition with {@code =} for {@code OPERATOR(public.=)}, and so on. */
-String withPlainOperators(String sql) { return keepsTypes() ? OPERATOR.matcher(sql).replaceAll("$1$2") : sql; }
-
+  /** Returns a definition with {@code =} for {@code OPERATOR(public.=)}, and so on. */
+  String withPlainOperators(String sql) {
+    return keepsTypes() ? OPERATOR.matcher(sql).replaceAll("$1$2") : sql;
+  }
 
   /** Whether the target has the dump's types and operators, and so needs no substitutes. */
-boolean keepsTypes() { return target.isStandardMode() && !isMySql(); }
+  boolean keepsTypes() {
+    return target.isStandardMode() && !isMySql();
+  }
 
-boolean isMySql() {
+  boolean isMySql() {
     return dialect == DumpDialect.mysql;
   }
 

@@ -29,8 +29,8 @@ final class DumpSequence extends DumpRelation {
    */
   boolean isDeclared;
 
-/** Whether the sequence belongs to the only column that uses it. */
-boolean isOwned;
+  /** Whether the sequence belongs to the only column that uses it. */
+  boolean isOwned;
 
   /** The table whose AUTOINCREMENT key replaces the sequence, or null. */
   DumpTable identityOf;
@@ -58,7 +58,10 @@ boolean isOwned;
   /** Applies the options of CREATE SEQUENCE, ALTER SEQUENCE or an identity column. */
   void apply(List<SequenceOption> options, List<Clause> clauses, ImportReport report)
       throws ImportException {
-    isOwned |= clauses.stream().anyMatch(clause -> clause instanceof Clause.OwnedBy owner && owner.column() != null); boolean isLimited = false;
+    isOwned |=
+        clauses.stream()
+            .anyMatch(clause -> clause instanceof Clause.OwnedBy owner && owner.column() != null);
+    boolean isLimited = false;
     for (SequenceOption option : options) {
       switch (option.kind()) {
         case START -> setValue(number(option), false);

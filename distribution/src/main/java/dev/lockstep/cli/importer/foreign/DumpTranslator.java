@@ -30,7 +30,9 @@ final class DumpTranslator implements StatementSource {
   private final DumpSplitter in;
   private final DumpContext context;
   private final Map<DumpTable, TableWriter> tables;
-  private final TypeWriter types; private final boolean forStaging; private final DumpSession session;
+  private final TypeWriter types;
+  private final boolean forStaging;
+  private final DumpSession session;
   private final ValueTranslator literals;
   private final Queue<String> pending = new ArrayDeque<>();
 
@@ -45,7 +47,14 @@ final class DumpTranslator implements StatementSource {
    * @param in the dump's statements; closed when this translator is closed
    * @param forStaging whether the statements are for plain SQLite instead of the target
    */
-  DumpTranslator(DumpSplitter in, DumpContext context, Map<DumpTable, TableWriter> tables, TypeWriter types, boolean forStaging) { this.types = types; this.forStaging = forStaging;
+  DumpTranslator(
+      DumpSplitter in,
+      DumpContext context,
+      Map<DumpTable, TableWriter> tables,
+      TypeWriter types,
+      boolean forStaging) {
+    this.types = types;
+    this.forStaging = forStaging;
     this.in = in;
     this.context = context;
     this.tables = tables;
@@ -84,8 +93,8 @@ final class DumpTranslator implements StatementSource {
         pending.addAll(tables.get(table).startIdentity());
       }
     } else if (statement.skip("CREATE", "TYPE") || statement.skip("CREATE", "DOMAIN")) {
-pending.addAll(types.statements(name(statement), forStaging));
-} else if (statement.isAt("INSERT", "REPLACE")) {
+      pending.addAll(types.statements(name(statement), forStaging));
+    } else if (statement.isAt("INSERT", "REPLACE")) {
       insert(statement);
     } else if (statement.skip("COPY")) {
       beginCopy(statement);
@@ -192,7 +201,8 @@ pending.addAll(types.statements(name(statement), forStaging));
     isAtEnd = true;
     tables.values().forEach(table -> pending.addAll(table.createIndexes()));
     context.schema().sequences().forEach(sequence -> pending.addAll(sequence.statements()));
-    context.report().setLine(0); tables.values().forEach(TableWriter::reportCaveats);
+    context.report().setLine(0);
+    tables.values().forEach(TableWriter::reportCaveats);
     context.largeObjects().reportUnused(context.report());
   }
 

@@ -1,9 +1,9 @@
 package dev.lockstep.cli.importer.foreign;
 
-import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.text.SqlNames;
 
 /**
@@ -19,7 +19,8 @@ record DumpType(
     ColumnKind kind,
     ColumnType standardType,
     Notation notation,
-    String caveat, String domain) {
+    String caveat,
+    String domain) {
   static final DumpType TEXT = of("TEXT");
   static final DumpType ENUM =
       TEXT.withCaveat("enum became TEXT with a CHECK, and is sorted alphabetically");
@@ -53,19 +54,34 @@ record DumpType(
         declaration,
         isBinary ? ColumnKind.BLOB : ColumnKind.of(declaration),
         ColumnType.of(declaration),
-        Notation.PLAIN, "", ""); }
+        Notation.PLAIN,
+        "",
+        "");
+  }
 
-/** Returns a type of the standard mode that plain SQLite lacks. */
-static DumpType of(String declaration, CustomType custom) {
-return new DumpType(declaration, ColumnKind.of(custom.storedName()), ColumnType.of(custom), Notation.PLAIN, "", "");
-}
+  /** Returns a type of the standard mode that plain SQLite lacks. */
+  static DumpType of(String declaration, CustomType custom) {
+    return new DumpType(
+        declaration,
+        ColumnKind.of(custom.storedName()),
+        ColumnType.of(custom),
+        Notation.PLAIN,
+        "",
+        "");
+  }
 
-boolean isCustom() { return standardType.custom() != null; }
+  boolean isCustom() {
+    return standardType.custom() != null;
+  }
 
-/** Returns the declaration with which plain SQLite keeps the values as they are. */
-String staged() { return isCustom() ? standardType.sql() : declaration; }
+  /** Returns the declaration with which plain SQLite keeps the values as they are. */
+  String staged() {
+    return isCustom() ? standardType.sql() : declaration;
+  }
 
-DumpType inDomain(String name) { return new DumpType(declaration, kind, standardType, notation, caveat, name); }
+  DumpType inDomain(String name) {
+    return new DumpType(declaration, kind, standardType, notation, caveat, name);
+  }
 
   /**
    * Returns TEXT as the substitute for an unsupported type, with a warning for the import report.

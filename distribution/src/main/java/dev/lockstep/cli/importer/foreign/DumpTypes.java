@@ -1,37 +1,43 @@
 package dev.lockstep.cli.importer.foreign;
 
-import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.runtime.value.CitextType;
-import dev.lockstep.sql.runtime.value.BytesType;
-import dev.lockstep.sql.runtime.value.JsonType;
-import dev.lockstep.sql.runtime.value.CustomType;
-import java.util.Map;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.cli.importer.foreign.DumpType.Notation;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.BytesType;
+import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.CustomType;
+import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.TypeName;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 
 /** Maps the built-in types of PostgreSQL and MySQL to those of Lockstep. */
 final class DumpTypes {
-  private static final Map<String, CustomType> CUSTOM = Map.of("json", JsonType.JSON, "jsonb", JsonType.JSONB, "bytea", BytesType.BYTEA, "citext", CitextType.CITEXT);
+  private static final Map<String, CustomType> CUSTOM =
+      Map.of(
+          "json",
+          JsonType.JSON,
+          "jsonb",
+          JsonType.JSONB,
+          "bytea",
+          BytesType.BYTEA,
+          "citext",
+          CitextType.CITEXT);
 
-private DumpTypes() {}
+  private DumpTypes() {}
 
   /** Returns the type of a cast or typed literal, as the attributes of a nameless column. */
   static DumpColumn ofCast(Expression cast, DumpContext context, String defaultSchema) {
     DumpColumn holder = new DumpColumn("");
     try {
       setPostgres(
-          new SqlParser(cast.name(), Dialect.DUMP).parseType(),
-          holder,
-          context, defaultSchema);
+          new SqlParser(cast.name(), Dialect.DUMP).parseType(), holder, context, defaultSchema);
     } catch (StatementException e) {
       holder.type = DumpType.textInPlaceOf(cast.name());
     }
@@ -52,19 +58,29 @@ private DumpTypes() {}
     String size =
         declared.modifiers().isEmpty() ? "" : "(" + String.join(",", declared.modifiers()) + ")";
     DumpColumn userType =
-        context.schema().types.get(
-            new DumpName(Objects.requireNonNullElse(declared.schema(), defaultSchema), declared.name()));
+        context
+            .schema()
+            .types
+            .get(
+                new DumpName(
+                    Objects.requireNonNullElse(declared.schema(), defaultSchema), declared.name()));
     boolean isCustom = context.keepsTypes() && CUSTOM.containsKey(type);
-DumpType builtIn = isCustom ? DumpType.of(SqlNames.upper(type), CUSTOM.get(type)) : postgres(type, size);
-if (declared.dimensions() > 0) {
-DumpType element = userType == null ? builtIn : userType.type;
-boolean isKept = context.keepsTypes() && !element.isSubstitute() && !(element.standardType().custom() instanceof ArrayType);
-column.type = isKept ? arrayOf(element) : DumpType.textInPlaceOf(type + "[]");
-if (isKept && !element.domain().isEmpty()) { context.report().changed("arrays of domains became arrays of their base types", type); }
-} else if (userType != null) {
-column.inherit(userType);
-} else {
-column.type = builtIn;
+    DumpType builtIn =
+        isCustom ? DumpType.of(SqlNames.upper(type), CUSTOM.get(type)) : postgres(type, size);
+    if (declared.dimensions() > 0) {
+      DumpType element = userType == null ? builtIn : userType.type;
+      boolean isKept =
+          context.keepsTypes()
+              && !element.isSubstitute()
+              && !(element.standardType().custom() instanceof ArrayType);
+      column.type = isKept ? arrayOf(element) : DumpType.textInPlaceOf(type + "[]");
+      if (isKept && !element.domain().isEmpty()) {
+        context.report().changed("arrays of domains became arrays of their base types", type);
+      }
+    } else if (userType != null) {
+      column.inherit(userType);
+    } else {
+      column.type = builtIn;
       column.collation =
           switch (type) {
             case "citext" -> isCustom ? "" : "NOCASE";
@@ -77,11 +93,14 @@ column.type = builtIn;
   }
 
   private static DumpType arrayOf(DumpType element) {
-DumpType kept = element.notation() == Notation.INSTANT ? DumpType.of(element.declaration().replace("TIMESTAMP", "TIMESTAMPTZ")) : element;
-return DumpType.of(kept.declaration() + "[]", ArrayType.of(kept.standardType()));
-}
+    DumpType kept =
+        element.notation() == Notation.INSTANT
+            ? DumpType.of(element.declaration().replace("TIMESTAMP", "TIMESTAMPTZ"))
+            : element;
+    return DumpType.of(kept.declaration() + "[]", ArrayType.of(kept.standardType()));
+  }
 
-private static DumpType postgres(String type, String size) {
+  private static DumpType postgres(String type, String size) {
     return switch (type) {
       case "smallint", "int2", "smallserial", "serial2" -> DumpType.of("SMALLINT");
       case "integer", "int", "int4", "serial", "serial4" -> DumpType.of("INTEGER");

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.importer.foreign;
 
-import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -252,25 +252,33 @@ final class ExpressionTranslator {
     Expression operand = node.operand(0);
     if (operand.form() != Form.STRING) {
       // A cast from or to a type such as CITEXT changes how the same text compares.
-boolean changesType = type.isCustom() || (type.kind() == ColumnKind.TEXT && !type.isSubstitute() && operand.contains(this::isCustomColumn));
-return changesType ? new Term("CAST(" + term(operand).sql + " AS " + type.staged() + ")", type.kind()) : cast(term(operand), type);
+      boolean changesType =
+          type.isCustom()
+              || (type.kind() == ColumnKind.TEXT
+                  && !type.isSubstitute()
+                  && operand.contains(this::isCustomColumn));
+      return changesType
+          ? new Term("CAST(" + term(operand).sql + " AS " + type.staged() + ")", type.kind())
+          : cast(term(operand), type);
     }
     DumpToken literal = new DumpToken(DumpToken.Type.STRING, operand.name(), false);
     String sql = ValueTranslator.constant(literal, type, context);
     // Reject types that are imported as TEXT, such as intervals and ranges: SQLite would compare or
     // add their values as strings.
     keepsMeaning &= sql != null && (type.caveat().isEmpty() || type.equals(DumpType.ENUM));
-// Without its cast, a document or an array would be a text.
-keepsMeaning &= !(type.standardType().custom() instanceof JsonType || type.standardType().custom() instanceof ArrayType);
+    // Without its cast, a document or an array would be a text.
+    keepsMeaning &=
+        !(type.standardType().custom() instanceof JsonType
+            || type.standardType().custom() instanceof ArrayType);
     return new Term(String.valueOf(sql), type.kind());
   }
 
   private boolean isCustomColumn(Expression node) {
-DumpColumn column = node.form() == Form.COLUMN ? table.findColumn(node.name()) : null;
-return column != null && column.type.isCustom();
-}
+    DumpColumn column = node.form() == Form.COLUMN ? table.findColumn(node.name()) : null;
+    return column != null && column.type.isCustom();
+  }
 
-private Term cast(Term operand, DumpType type) {
+  private Term cast(Term operand, DumpType type) {
     ColumnKind from = operand.kind;
     ColumnKind to = type.kind();
     String sql = operand.sql;

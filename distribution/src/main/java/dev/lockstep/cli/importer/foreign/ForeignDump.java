@@ -40,7 +40,8 @@ public final class ForeignDump implements AutoCloseable {
   private final Connection target;
   private final DumpContext context;
   private final LateDefinitions late;
-  private final Map<DumpTable, TableWriter> tables = new LinkedHashMap<>(); private TypeWriter types;
+  private final Map<DumpTable, TableWriter> tables = new LinkedHashMap<>();
+  private TypeWriter types;
 
   /**
    * Prepares to translate a dump.
@@ -69,13 +70,15 @@ public final class ForeignDump implements AutoCloseable {
   public void readSchema(List<String> largeObjectColumns, Import.Progress progress)
       throws IOException, SQLException, ImportException {
     try (DefinitionProbe probe = new DefinitionProbe(target)) {
-types = new TypeWriter(context, probe, target);
-collect(progress); DumpSchema schema = context.schema();
-    Partitions.merge(schema.tables(), context.report());
-    Identities.assign(context);
-    schema.assignTargetNames(context.report());
-    for (String column : largeObjectColumns) {
-      markLargeObjects(column); }
+      types = new TypeWriter(context, probe, target);
+      collect(progress);
+      DumpSchema schema = context.schema();
+      Partitions.merge(schema.tables(), context.report());
+      Identities.assign(context);
+      schema.assignTargetNames(context.report());
+      for (String column : largeObjectColumns) {
+        markLargeObjects(column);
+      }
       for (DumpTable table : schema.tables()) {
         if (table.partitionOf == null) {
           tables.put(table, new TableWriter(context, table, probe, late));
@@ -118,24 +121,31 @@ collect(progress); DumpSchema schema = context.schema();
 
   /** Begins a pass over the translated statements. */
   public StatementSource open() throws IOException, ImportException {
-    return open(false); }
+    return open(false);
+  }
 
-private StatementSource open(boolean forStaging) throws IOException, ImportException {
-return new DumpTranslator(new DumpSplitter(file, charset, context.dialect()), context, tables, types, forStaging);
-}
+  private StatementSource open(boolean forStaging) throws IOException, ImportException {
+    return new DumpTranslator(
+        new DumpSplitter(file, charset, context.dialect()), context, tables, types, forStaging);
+  }
 
-/** Begins a pass whose definitions are for plain SQLite, which lacks PostgreSQL's types. */
-public StatementSource openForStaging() throws IOException, ImportException { return open(true); }
+  /** Begins a pass whose definitions are for plain SQLite, which lacks PostgreSQL's types. */
+  public StatementSource openForStaging() throws IOException, ImportException {
+    return open(true);
+  }
 
-/** Returns the definitions that the target gets in place of the staged ones, by table. */
-public Map<String, String> translatedTables() {
-Map<String, String> definitions = new LinkedHashMap<>();
-tables.forEach((table, writer) -> {
-String definition = writer.createTable(false);
-if (!definition.equals(writer.createTable(true))) { definitions.put(table.targetName, definition); }
-});
-return definitions;
-}
+  /** Returns the definitions that the target gets in place of the staged ones, by table. */
+  public Map<String, String> translatedTables() {
+    Map<String, String> definitions = new LinkedHashMap<>();
+    tables.forEach(
+        (table, writer) -> {
+          String definition = writer.createTable(false);
+          if (!definition.equals(writer.createTable(true))) {
+            definitions.put(table.targetName, definition);
+          }
+        });
+    return definitions;
+  }
 
   /**
    * Creates the {@link LateDefinitions}. Call this once the target has the tables and rows.

@@ -33,7 +33,8 @@ final class Identities {
   private static void assign(
       DumpContext context, DumpTable table, DumpColumn column, boolean isShared) {
     DumpSequence sequence = column.sequence;
-    sequence.isOwned &= !isShared; boolean isKey = table.isWholePrimaryKey(column) && column.type.kind() == ColumnKind.WHOLE;
+    sequence.isOwned &= !isShared;
+    boolean isKey = table.isWholePrimaryKey(column) && column.type.kind() == ColumnKind.WHOLE;
     if (isKey
         && !isShared
         && !sequence.isExisting

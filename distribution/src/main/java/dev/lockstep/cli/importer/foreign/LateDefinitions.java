@@ -1,6 +1,5 @@
 package dev.lockstep.cli.importer.foreign;
 
-import java.util.function.Supplier;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.sql.text.SqlNames;
@@ -13,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The definitions that the target translates itself, after the rows are imported: views, and the
@@ -33,22 +33,28 @@ final class LateDefinitions {
   }
 
   /**
- * Notes an addition to a table.
- *
- * @param statement is asked once the columns' types are final; gives null if it has no translation
- */
-void add(String description, Supplier<String> statement, DumpTable table) {
-additions.add(new Addition(description, statement, table));
+   * Notes an addition to a table.
+   *
+   * @param statement is asked once the columns' types are final; gives null if it has no
+   *     translation
+   */
+  void add(String description, Supplier<String> statement, DumpTable table) {
+    additions.add(new Addition(description, statement, table));
   }
 
   /** Creates what the target accepts, and returns the number of views among it. */
   int create() throws SQLException {
     for (Addition addition : additions) {
       String sql = addition.statement().get();
-if (sql == null) { context.report().leftOut(addition.description()); continue; }
-try {
-// SQLite looks for the functions of a default or check only when it compiles an INSERT.
-execute(List.of(sql, "EXPLAIN INSERT INTO " + addition.table().quotedName() + " DEFAULT VALUES"));
+      if (sql == null) {
+        context.report().leftOut(addition.description());
+        continue;
+      }
+      try {
+        // SQLite looks for the functions of a default or check only when it compiles an INSERT.
+        execute(
+            List.of(
+                sql, "EXPLAIN INSERT INTO " + addition.table().quotedName() + " DEFAULT VALUES"));
       } catch (NotImportable e) {
         context.report().leftOut(addition.description() + ": " + e.getMessage());
       }

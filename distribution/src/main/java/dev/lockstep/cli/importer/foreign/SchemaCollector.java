@@ -1,6 +1,5 @@
 package dev.lockstep.cli.importer.foreign;
 
-import java.sql.SQLException;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.dialect.DumpName;
@@ -8,6 +7,7 @@ import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.text.SqlNames;
 import java.io.IOException;
+import java.sql.SQLException;
 
 /**
  * Collects a dump's DDL into the {@link DumpSchema} during the first pass. Data changes are left to
@@ -31,9 +31,11 @@ final class SchemaCollector {
   private final ImportReport report;
   private final DumpSession session;
   private final DefinitionCollector definitions;
-  private final MySqlTableParser mySql; private final TypeWriter types;
+  private final MySqlTableParser mySql;
+  private final TypeWriter types;
 
-  SchemaCollector(DumpContext context, TypeWriter types) { this.types = types;
+  SchemaCollector(DumpContext context, TypeWriter types) {
+    this.types = types;
     this.context = context;
     this.schema = context.schema();
     this.report = context.report();
@@ -100,11 +102,16 @@ final class SchemaCollector {
     if (in.skip("INDEX")) {
       createIndex(isUnique, in, statement);
     } else if (in.isAt("SEQUENCE", "DOMAIN", "TYPE")) {
-      String sql = "CREATE " + (context.isMySql() ? in.copy().until("ENGINE") : in); if (!(in.isAt("SEQUENCE") ? definitions.read(sql) : definitions.readType(sql, types))) {
+      String sql = "CREATE " + (context.isMySql() ? in.copy().until("ENGINE") : in);
+      if (!(in.isAt("SEQUENCE") ? definitions.read(sql) : definitions.readType(sql, types))) {
         report.leftOut(SqlNames.lower(in.keyword()) + " " + newName(in));
       }
     } else if (!context.isMySql() && in.skip("VIEW")) {
-      schema.addView(newName(in), context.withPlainOperators(statement.toString()), session.schema(), replaces);
+      schema.addView(
+          newName(in),
+          context.withPlainOperators(statement.toString()),
+          session.schema(),
+          replaces);
     } else if (in.skip("COLLATION")) {
       createCollation(newName(in), SqlNames.lower(in.toString()));
     } else if (in.skipAny("ROLE", "USER")) {
@@ -259,7 +266,9 @@ final class SchemaCollector {
         schema.drop(name);
       } else if (kind.equals("VIEW")) {
         schema.dropView(name);
-      } else if (kind.equals("TYPE") || kind.equals("DOMAIN")) { types.drop(name); }
+      } else if (kind.equals("TYPE") || kind.equals("DOMAIN")) {
+        types.drop(name);
+      }
     }
   }
 

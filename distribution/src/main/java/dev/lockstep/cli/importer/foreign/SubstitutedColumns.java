@@ -29,7 +29,8 @@ final class SubstitutedColumns extends TreeWalker<NotImportable> {
       ColumnKind kind = column.type.kind();
       if (column.type.isSubstitute()) {
         add(column.name, column.type.equals(DumpType.ENUM));
-      } else if ((kind == ColumnKind.BLOB && !column.type.isCustom()) || column.collation.equals("NOCASE")) {
+      } else if ((kind == ColumnKind.BLOB && !column.type.isCustom())
+          || column.collation.equals("NOCASE")) {
         add(column.name, true);
       } else if (kind == ColumnKind.TIMESTAMP && !target.isStandardMode()) {
         // In SQLite's mode a timestamp is a text, which never equals that of a date.

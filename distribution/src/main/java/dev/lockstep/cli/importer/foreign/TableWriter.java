@@ -1,10 +1,10 @@
 package dev.lockstep.cli.importer.foreign;
 
-import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -34,8 +34,10 @@ final class TableWriter {
     ConstraintWriter writer = new ConstraintWriter(context, table, probe);
     List<DumpConstraint> all = new ArrayList<>(table.constraints);
     for (DumpColumn column : table.isExisting ? List.<DumpColumn>of() : table.columns()) {
-      clauses.put(column, clauses(column, probe)); keepSequence(column);
-      for (DumpExpression check : column.type.domain().isEmpty() ? column.domainChecks : List.<DumpExpression>of()) {
+      clauses.put(column, clauses(column, probe));
+      keepSequence(column);
+      for (DumpExpression check :
+          column.type.domain().isEmpty() ? column.domainChecks : List.<DumpExpression>of()) {
         all.add(DumpConstraint.check("", check.forColumn(column.name)));
       }
     }
@@ -59,19 +61,35 @@ final class TableWriter {
    * it.
    */
   private void defer(String description, Supplier<String> statement) {
-    if (context.keepsTypes() && !table.isDropped) { late.add(description, statement, table); } else { context.report().leftOut(description); }
-}
+    if (context.keepsTypes() && !table.isDropped) {
+      late.add(description, statement, table);
+    } else {
+      context.report().leftOut(description);
+    }
+  }
 
-/** Gives the sequence of a serial column the name and owner that it has in the dump. */
-private void keepSequence(DumpColumn column) {
-DumpSequence sequence = column.sequence;
-if (!context.keepsTypes() || sequence == null || sequence.isExisting) { return; }
-String usualName = table.targetName + "_" + column.name + "_seq";
-if (isIdentity(column) && !SqlNames.same(usualName, sequence.targetName)) {
-defer("the name of sequence " + sequence.name, () -> "ALTER SEQUENCE %s RENAME TO %s".formatted(ImportSql.quoted(usualName), sequence.quotedName()));
-} else if (!isIdentity(column) && sequence.isOwned) {
-defer("the owner of sequence " + sequence.name, () -> "ALTER SEQUENCE %s OWNED BY %s.%s".formatted(sequence.quotedName(), table.quotedName(), ImportSql.quoted(column.name)));
-}}
+  /** Gives the sequence of a serial column the name and owner that it has in the dump. */
+  private void keepSequence(DumpColumn column) {
+    DumpSequence sequence = column.sequence;
+    if (!context.keepsTypes() || sequence == null || sequence.isExisting) {
+      return;
+    }
+    String usualName = table.targetName + "_" + column.name + "_seq";
+    if (isIdentity(column) && !SqlNames.same(usualName, sequence.targetName)) {
+      defer(
+          "the name of sequence " + sequence.name,
+          () ->
+              "ALTER SEQUENCE %s RENAME TO %s"
+                  .formatted(ImportSql.quoted(usualName), sequence.quotedName()));
+    } else if (!isIdentity(column) && sequence.isOwned) {
+      defer(
+          "the owner of sequence " + sequence.name,
+          () ->
+              "ALTER SEQUENCE %s OWNED BY %s.%s"
+                  .formatted(
+                      sequence.quotedName(), table.quotedName(), ImportSql.quoted(column.name)));
+    }
+  }
 
   private String defaultForTarget(DumpColumn column) {
     // A literal without a translation is a value that the column cannot hold.
@@ -86,15 +104,19 @@ defer("the owner of sequence " + sequence.name, () -> "ALTER SEQUENCE %s OWNED B
   }
 
   /** Returns a column's type and collation, which its values may change until all are read. */
-private static String typeOf(DumpColumn column, boolean forStaging) {
-DumpType type = column.type;
-String written = type.domain().isEmpty() ? type.declaration() : ImportSql.quoted(type.domain());
-String collation = forStaging && type.standardType().custom() instanceof CitextType ? "NOCASE" : column.collation;
-return (forStaging ? type.staged() : written) + (collation.isEmpty() ? "" : " COLLATE " + collation);
-}
+  private static String typeOf(DumpColumn column, boolean forStaging) {
+    DumpType type = column.type;
+    String written = type.domain().isEmpty() ? type.declaration() : ImportSql.quoted(type.domain());
+    String collation =
+        forStaging && type.standardType().custom() instanceof CitextType
+            ? "NOCASE"
+            : column.collation;
+    return (forStaging ? type.staged() : written)
+        + (collation.isEmpty() ? "" : " COLLATE " + collation);
+  }
 
-/** Returns the definition for the target, or for plain SQLite. */
-String createTable(boolean forStaging) {
+  /** Returns the definition for the target, or for plain SQLite. */
+  String createTable(boolean forStaging) {
     List<String> elements = new ArrayList<>();
     clauses.forEach(
         (column, rest) -> {
@@ -130,14 +152,14 @@ String createTable(boolean forStaging) {
     if (isIdentity(column)) {
       return List.of("PRIMARY KEY AUTOINCREMENT");
     }
-    
+
     String value = valueClause(column, probe);
     boolean lacksValues = column.generatedAs != null && !column.isComputed;
     boolean isRequired =
-        (column.isNotNull && (!column.isRequiredByDomain || column.type.domain().isEmpty())) || table.primaryKey().contains(SqlNames.lower(column.name));
+        (column.isNotNull && (!column.isRequiredByDomain || column.type.domain().isEmpty()))
+            || table.primaryKey().contains(SqlNames.lower(column.name));
     String name = ImportSql.quoted(column.name);
     return Stream.of(
-            
             isRequired && !lacksValues ? "NOT NULL" : "",
             value,
             column.isUnsigned ? "CHECK (" + name + " >= 0)" : "",
@@ -147,9 +169,11 @@ String createTable(boolean forStaging) {
   }
 
   /** Reports the columns whose types are substitutes. Call this after all rows are read. */
-void reportCaveats() { clauses.keySet().forEach(this::reportCaveats); }
+  void reportCaveats() {
+    clauses.keySet().forEach(this::reportCaveats);
+  }
 
-private void reportCaveats(DumpColumn column) {
+  private void reportCaveats(DumpColumn column) {
     if (!column.type.caveat().isEmpty()) {
       context.report().changed(column.type.caveat(), table.nameOf(column));
     }

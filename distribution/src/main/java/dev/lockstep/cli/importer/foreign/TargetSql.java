@@ -73,13 +73,14 @@ class TargetSql extends TreeWalker<NotImportable> {
       case CALL -> call(node);
       case OPERATOR -> {
         if (LIKE_OPERATORS.containsKey(node.name())) {
-        text.replace(
-            node.span(),
-            "(%s %s %s)"
-                .formatted(
-                    current(node.operand(0)),
-                    LIKE_OPERATORS.get(node.name()),
-                    current(node.operand(1)))); }
+          text.replace(
+              node.span(),
+              "(%s %s %s)"
+                  .formatted(
+                      current(node.operand(0)),
+                      LIKE_OPERATORS.get(node.name()),
+                      current(node.operand(1))));
+        }
       }
       case BLOB, PARAMETER, COLLATE -> require(false, node);
       default -> {}
@@ -152,7 +153,8 @@ class TargetSql extends TreeWalker<NotImportable> {
     DumpColumn holder = typeOf(node);
     DumpType type = holder.type;
     require(!type.isSubstitute() && !holder.collation.equals("NOCASE"), node);
-    String value = isString && !type.isCustom()
+    String value =
+        isString && !type.isCustom()
             ? ValueTranslator.constant(
                 new DumpToken(DumpToken.Type.STRING, operand.name(), false), type, context)
             : current(node.operand(0));

@@ -1,12 +1,12 @@
 package dev.lockstep.cli.importer.script;
 
-import java.util.Map;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.cli.importer.foreign.ForeignDump;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * An SQL file that can be read repeatedly.
@@ -19,9 +19,13 @@ record DumpFile(Path path, Charset charset, ForeignDump foreign) {
     return foreign == null ? new DumpReader(path, charset) : foreign.open();
   }
 
-/** Opens the file for plain SQLite, in which an import stages new tables. */
-StatementSource openForStaging() throws IOException, ImportException { return foreign == null ? open() : foreign.openForStaging(); }
+  /** Opens the file for plain SQLite, in which an import stages new tables. */
+  StatementSource openForStaging() throws IOException, ImportException {
+    return foreign == null ? open() : foreign.openForStaging();
+  }
 
-/** Returns the definitions that the target gets in place of the staged ones, by table. */
-Map<String, String> translatedTables() { return foreign == null ? Map.of() : foreign.translatedTables(); }
+  /** Returns the definitions that the target gets in place of the staged ones, by table. */
+  Map<String, String> translatedTables() {
+    return foreign == null ? Map.of() : foreign.translatedTables();
+  }
 }

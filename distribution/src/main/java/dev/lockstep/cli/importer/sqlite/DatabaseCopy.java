@@ -1,6 +1,5 @@
 package dev.lockstep.cli.importer.sqlite;
 
-import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.Counts;
 import dev.lockstep.cli.importer.core.FirstColumn;
@@ -13,6 +12,7 @@ import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.SqliteGrouping;
@@ -73,17 +73,18 @@ public final class DatabaseCopy {
   }
 
   /**
- * Copies everything, and returns a summary for the user.
- *
- * @param translated the definitions that the target gets in place of the source's, by table
- */
-public String into(Connection target, Map<String, String> translated, Import.Progress progress)
+   * Copies everything, and returns a summary for the user.
+   *
+   * @param translated the definitions that the target gets in place of the source's, by table
+   */
+  public String into(Connection target, Map<String, String> translated, Import.Progress progress)
       throws SQLException, ImportException {
     checkMode(target);
     checkSource();
     checkValues(target);
     if (TargetSettings.of(target).isStandardMode()) {
-      adaptToStandardMode(translated); skipKnownTypes(target);
+      adaptToStandardMode(translated);
+      skipKnownTypes(target);
     }
     boolean hasForeignKeys =
         !FirstColumn.of(
@@ -132,17 +133,25 @@ public String into(Connection target, Map<String, String> translated, Import.Pro
     }
   }
 
-  /** Leaves out the types that the target has with the same definition, as after a killed import. */
-private void skipKnownTypes(Connection target) throws SQLException {
-List<String> views = FirstColumn.of(target, "SELECT sql FROM sqlite_schema AS stored_schema WHERE type = 'view'");
-definitions.removeIf(each -> each.isType() && views.contains(each.sql()));
-}
+  /**
+   * Leaves out the types that the target has with the same definition, as after a killed import.
+   */
+  private void skipKnownTypes(Connection target) throws SQLException {
+    List<String> views =
+        FirstColumn.of(
+            target, "SELECT sql FROM sqlite_schema AS stored_schema WHERE type = 'view'");
+    definitions.removeIf(each -> each.isType() && views.contains(each.sql()));
+  }
 
-private void adaptToStandardMode(Map<String, String> translated) throws SQLException {
+  private void adaptToStandardMode(Map<String, String> translated) throws SQLException {
     for (int i = 0; i < definitions.size(); i++) {
       SchemaObject each = definitions.get(i);
       String sql = SqliteGrouping.explicit(each.sql());
-      definitions.set(i, translated.containsKey(each.name()) ? each.translated(translated.get(each.name())) : SchemaObject.of(each.type(), each.name(), each.table(), sql));
+      definitions.set(
+          i,
+          translated.containsKey(each.name())
+              ? each.translated(translated.get(each.name()))
+              : SchemaObject.of(each.type(), each.name(), each.table(), sql));
     }
   }
 
@@ -221,7 +230,9 @@ private void adaptToStandardMode(Map<String, String> translated) throws SQLExcep
                 ? "another import of "
                     + definition.name()
                     + " runs, or was killed within the last minute; nothing was imported"
-                : "the database has a " + (definition.isType() ? definition.label() : definition.name()) + " already; nothing was imported");
+                : "the database has a "
+                    + (definition.isType() ? definition.label() : definition.name())
+                    + " already; nothing was imported");
       }
     }
     target.setAutoCommit(false);
@@ -239,20 +250,24 @@ private void adaptToStandardMode(Map<String, String> translated) throws SQLExcep
       throws SQLException, ImportException {
     try (Statement statement = target.createStatement()) {
       statement.setEscapeProcessing(false);
-      statement.execute(definition.isType() ? UserTypes.definitionIn(definition.sql()) : ExportedFeeds.creation(source, definition.sql()));
+      statement.execute(
+          definition.isType()
+              ? UserTypes.definitionIn(definition.sql())
+              : ExportedFeeds.creation(source, definition.sql()));
     } catch (SQLException e) {
       throw new ImportException(
-          definition.label()
-              + ": "
-              + e.getMessage()
-              + "; nothing was imported",
-          e);
+          definition.label() + ": " + e.getMessage() + "; nothing was imported", e);
     }
   }
 
   private String copy(Connection target, StagedTables staged, Import.Progress progress)
       throws SQLException, ImportException {
-    for (SchemaObject type : definitions) { if (type.isType()) { staged.createType(type); } } long rows = 0;
+    for (SchemaObject type : definitions) {
+      if (type.isType()) {
+        staged.createType(type);
+      }
+    }
+    long rows = 0;
     List<SchemaObject> tables = definitions.stream().filter(SchemaObject::hasRows).toList();
     for (SchemaObject table : tables) {
       staged.create(table);

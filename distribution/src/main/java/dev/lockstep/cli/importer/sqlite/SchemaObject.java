@@ -1,9 +1,9 @@
 package dev.lockstep.cli.importer.sqlite;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -45,14 +45,19 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
     return new SchemaObject(type, name, table, sql, tree);
   }
 
-/** Returns this object with a definition in the standard mode's dialect. */
-SchemaObject translated(String definition) throws SQLException {
-try {
-return new SchemaObject(type, name, table, definition, new SqlParser(definition, Dialect.EXTENDED).parseStatement());
-} catch (StatementException e) {
-throw new SQLException("cannot read the definition of " + label(), e);
-}
-}
+  /** Returns this object with a definition in the standard mode's dialect. */
+  SchemaObject translated(String definition) throws SQLException {
+    try {
+      return new SchemaObject(
+          type,
+          name,
+          table,
+          definition,
+          new SqlParser(definition, Dialect.EXTENDED).parseStatement());
+    } catch (StatementException e) {
+      throw new SQLException("cannot read the definition of " + label(), e);
+    }
+  }
 
   /**
    * Sorts schema objects so that each view follows the tables and views that it references, as the
@@ -60,13 +65,16 @@ throw new SQLException("cannot read the definition of " + label(), e);
    */
   static void sortForCreation(List<SchemaObject> definitions) {
     Map<String, SchemaObject> unplaced = new LinkedHashMap<>();
-    List<SchemaObject> sorted = new ArrayList<>(); int types = 0;
+    List<SchemaObject> sorted = new ArrayList<>();
+    int types = 0;
     for (SchemaObject definition : definitions) {
       if (definition.isType()) {
-// Enums come first, because domains may use them.
-sorted.add(UserTypes.definitionIn(definition.sql).startsWith("CREATE TYPE") ? 0 : types, definition);
-types++;
-} else if (definition.type.equals("view")) {
+        // Enums come first, because domains may use them.
+        sorted.add(
+            UserTypes.definitionIn(definition.sql).startsWith("CREATE TYPE") ? 0 : types,
+            definition);
+        types++;
+      } else if (definition.type.equals("view")) {
         unplaced.put(SqlNames.lower(definition.name), definition);
       } else if (!definition.type.equals("trigger")) {
         sorted.add(definition);
@@ -97,12 +105,16 @@ types++;
   }
 
   /** Whether this is the view that stores an enum or a domain. */
-boolean isType() { return UserTypes.isView(sql); }
+  boolean isType() {
+    return UserTypes.isView(sql);
+  }
 
-/** Returns the object's kind and name, as its user knows them. */
-String label() { return isType() ? "type " + name.substring(UserTypes.VIEW_PREFIX.length()) : type + " " + name; }
+  /** Returns the object's kind and name, as its user knows them. */
+  String label() {
+    return isType() ? "type " + name.substring(UserTypes.VIEW_PREFIX.length()) : type + " " + name;
+  }
 
-boolean isTable() {
+  boolean isTable() {
     return type.equals("table");
   }
 

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.importer.sqlite;
 
-import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.ddl.NotValid;
@@ -30,7 +30,9 @@ final class StagedTables implements AutoCloseable {
   static final String PREFIX = GeneratedNames.IMPORT_PREFIX;
   private static final int ID_CHARS = 16;
   private static final Pattern STAGED =
-      Pattern.compile("(" + PREFIX + "[0-9a-f]{" + ID_CHARS + "})" + GeneratedNames.TRANSLATED + "?_.*", Pattern.DOTALL);
+      Pattern.compile(
+          "(" + PREFIX + "[0-9a-f]{" + ID_CHARS + "})" + GeneratedNames.TRANSLATED + "?_.*",
+          Pattern.DOTALL);
 
   /**
    * Matches SQLite's error about a broken view or trigger, and captures its name. While such an
@@ -67,8 +69,8 @@ final class StagedTables implements AutoCloseable {
   /** The statements that add the NOT VALID checks, which the imported rows may violate. */
   private final List<String> lateChecks = new ArrayList<>();
 
-/** The types that this import has created, the newest first. */
-private final List<String> types = new ArrayList<>();
+  /** The types that this import has created, the newest first. */
+  private final List<String> types = new ArrayList<>();
 
   /**
    * Acquires this import's lock and drops the tables left by killed imports.
@@ -76,9 +78,14 @@ private final List<String> types = new ArrayList<>();
    * @param tables the final names of the tables to import
    * @param translated those of them whose type names have the meaning of the standard mode
    */
-  StagedTables(Connection connection, List<String> tables, Set<String> translated) throws SQLException {
+  StagedTables(Connection connection, List<String> tables, Set<String> translated)
+      throws SQLException {
     this.connection = connection;
-    tables.forEach(table -> names.put(SqlNames.lower(table), id + (translated.contains(table) ? GeneratedNames.TRANSLATED : "") + "_" + table));
+    tables.forEach(
+        table ->
+            names.put(
+                SqlNames.lower(table),
+                id + (translated.contains(table) ? GeneratedNames.TRANSLATED : "") + "_" + table));
     lock(id);
     removeAbandoned();
   }
@@ -116,7 +123,8 @@ private final List<String> types = new ArrayList<>();
 
   /** Creates a table under its temporary name, or an index on such a table. */
   void create(SchemaObject definition) throws SQLException {
-    String sql = definition.with(names); execute(definition.isTable() ? NotValid.withoutChecks(sql) : sql);
+    String sql = definition.with(names);
+    execute(definition.isTable() ? NotValid.withoutChecks(sql) : sql);
     if (definition.isTable()) {
       made.add(definition.name());
       for (String check : NotValid.checks(definition.sql())) {
@@ -126,19 +134,19 @@ private final List<String> types = new ArrayList<>();
   }
 
   /** Creates an enum or a domain. It has its final name at once, because columns store that. */
-void createType(SchemaObject type) throws SQLException {
-execute(UserTypes.definitionIn(type.sql()));
-types.add(0, type.name().substring(UserTypes.VIEW_PREFIX.length()));
-}
+  void createType(SchemaObject type) throws SQLException {
+    execute(UserTypes.definitionIn(type.sql()));
+    types.add(0, type.name().substring(UserTypes.VIEW_PREFIX.length()));
+  }
 
-private void execute(String sql) throws SQLException {
-try (Statement statement = connection.createStatement()) {
-statement.setEscapeProcessing(false);
-statement.execute(sql);
-}
-}
+  private void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      statement.execute(sql);
+    }
+  }
 
-/** The temporary name of a table. */
+  /** The temporary name of a table. */
   String name(String table) {
     return names.get(SqlNames.lower(table));
   }
@@ -236,7 +244,10 @@ statement.execute(sql);
     boolean interrupted = Thread.interrupted();
     try {
       drop(made.stream().map(this::name).toList());
-      made.clear(); for (String type : types) { execute("DROP TYPE " + ImportSql.quoted(type)); }
+      made.clear();
+      for (String type : types) {
+        execute("DROP TYPE " + ImportSql.quoted(type));
+      }
       return new ImportException(failure.getMessage() + "; nothing was imported", failure);
     } catch (SQLException e) {
       return new ImportException(

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.importer.sqlite;
 
-import java.util.Map;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportOptions;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Map;
 
 /** Imports a whole SQLite file into a database in which the file's tables do not exist yet. */
 public final class TableImport implements Import {
@@ -26,7 +26,8 @@ public final class TableImport implements Import {
       // One read transaction gives a snapshot, even while an application writes the file.
       source.setAutoCommit(false);
       ImportReport report = new ImportReport();
-      return new DatabaseCopy(source, file.toString(), options, report).into(connection, Map.of(), progress)
+      return new DatabaseCopy(source, file.toString(), options, report)
+              .into(connection, Map.of(), progress)
           + report.text();
     }
   }

@@ -5,6 +5,7 @@ import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -54,11 +55,32 @@ public final class TypedValues {
       return prepareBoolean(truth, target);
     } else if (isFloatingPoint(value)) {
       return prepareFloatingPoint((Number) value, target);
+    } else if (target.type().custom() instanceof ArrayType array
+        && value instanceof String text
+        && text.startsWith("[")
+        && text.endsWith("]")) {
+      return fromJson((List<?>) Json.parse(text), array);
     }
     boolean needsAllDigits =
         target.type().kind() == ColumnType.Kind.TEXT
             || (target.use() != Use.COMPUTE && target.use() != Use.COMPARE);
     return needsAllDigits ? value : plain(value);
+  }
+
+  /** Reads a JSON array, since clients of the HTTP port have no other arrays. */
+  private static String fromJson(List<?> elements, ArrayType type) throws InvalidValueException {
+    boolean holdsJson = type.element().custom() instanceof JsonType;
+    List<String> items = new ArrayList<>();
+    for (Object element : elements) {
+      if (Json.NULL.equals(element)) {
+        items.add(null);
+      } else if (element instanceof List && !holdsJson) {
+        throw ArrayText.severalDimensions();
+      } else {
+        items.add(element instanceof String text && !holdsJson ? text : Json.text(element));
+      }
+    }
+    return ArrayText.format(items);
   }
 
   private static Object prepareBoolean(boolean truth, ParameterCoercion target)

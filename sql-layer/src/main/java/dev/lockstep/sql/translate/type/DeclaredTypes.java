@@ -1,7 +1,7 @@
 package dev.lockstep.sql.translate.type;
 
-import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.BytesType;
 import dev.lockstep.sql.runtime.value.CitextType;
@@ -90,10 +90,11 @@ public final class DeclaredTypes {
   /** Whether a stored table is run again, as in the import of a backup. */
   private static boolean isStoredForm(ParsedStatement statement) {
     return statement.tree() instanceof Definition.CreateTable table
-        && (GeneratedNames.isCopiedTable(table.head().name().name()) || table.columns().stream()
-            .flatMap(column -> column.constraints().stream())
-            .map(constraint -> constraint.span().in(statement.sql()))
-            .anyMatch(sql -> TypeCheck.isTypeCheck(sql) && !DomainSql.isCheck(sql)));
+        && (GeneratedNames.isCopiedTable(table.head().name().name())
+            || table.columns().stream()
+                .flatMap(column -> column.constraints().stream())
+                .map(constraint -> constraint.span().in(statement.sql()))
+                .anyMatch(sql -> TypeCheck.isTypeCheck(sql) && !DomainSql.isCheck(sql)));
   }
 
   /**

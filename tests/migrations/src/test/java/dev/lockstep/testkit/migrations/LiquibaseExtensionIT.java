@@ -1,8 +1,8 @@
 package dev.lockstep.testkit.migrations;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.LocalCluster;
@@ -215,38 +215,48 @@ final class LiquibaseExtensionIT {
         .contains("The row");
   }
 
-  @Test void generatedChangeLogHasPostgresTypes() throws Exception {
-assumeTrue(TestedMode.selectedOr(TestedMode.STANDARD) == TestedMode.STANDARD);
-String createEnum = "CREATE TYPE mood AS ENUM ('sad', 'ok')";
-String types = "SELECT type FROM pragma_table_info('post') WHERE cid > 0";
-rows(createEnum);
-rows("CREATE DOMAIN title AS TEXT CHECK (VALUE <> '')");
-rows("CREATE TABLE post (id SERIAL PRIMARY KEY, m mood DEFAULT 'ok', d JSONB DEFAULT '{}', j JSON, b BYTEA, c CITEXT, t title, tags TEXT[] DEFAULT '{}', n INTEGER[], v VARCHAR(9)[])");
-rows("CREATE TABLE numbered (id INT PRIMARY KEY, n SERIAL)");
-List<String> before = rows(types);
+  @Test
+  void generatedChangeLogHasPostgresTypes() throws Exception {
+    assumeTrue(TestedMode.selectedOr(TestedMode.STANDARD) == TestedMode.STANDARD);
+    String createEnum = "CREATE TYPE mood AS ENUM ('sad', 'ok')";
+    String types = "SELECT type FROM pragma_table_info('post') WHERE cid > 0";
+    rows(createEnum);
+    rows("CREATE DOMAIN title AS TEXT CHECK (VALUE <> '')");
+    rows(
+        "CREATE TABLE post (id SERIAL PRIMARY KEY, m mood DEFAULT 'ok', d JSONB DEFAULT '{}', j"
+            + " JSON, b BYTEA, c CITEXT, t title, tags TEXT[] DEFAULT '{}', n INTEGER[], v"
+            + " VARCHAR(9)[], p NUMERIC(6,2)[], q NUMERIC[])");
+    rows("CREATE TABLE numbered (id INT PRIMARY KEY, n SERIAL)");
+    List<String> before = rows(types);
 
-assertThat(generateChangeLog()).content().doesNotContainIgnoringCase("lockstep_");
-dropAll();
-assertThat(rows("SELECT name FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'")).isEmpty();
-// Liquibase has no change for types, on PostgreSQL either.
-rows(createEnum);
-try (Liquibase liquibase = open()) { liquibase.update(); }
+    assertThat(generateChangeLog()).content().doesNotContainIgnoringCase("lockstep_");
+    dropAll();
+    assertThat(rows("SELECT name FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'")).isEmpty();
+    // Liquibase has no change for types, on PostgreSQL either.
+    rows(createEnum);
+    try (Liquibase liquibase = open()) {
+      liquibase.update();
+    }
 
-assertThat(rows(types)).isEqualTo(before);
-assertThat(rows("INSERT INTO post DEFAULT VALUES RETURNING concat(id, m, d, tags) AS x")).containsExactly("{x=1ok{}{}}");
-assertThat(rows("INSERT INTO numbered (id) VALUES (7) RETURNING n")).containsExactly("{n=1}");
-}
+    assertThat(rows(types)).isEqualTo(before);
+    assertThat(rows("INSERT INTO post DEFAULT VALUES RETURNING concat(id, m, d, tags) AS x"))
+        .containsExactly("{x=1ok{}{}}");
+    assertThat(rows("INSERT INTO numbered (id) VALUES (7) RETURNING n")).containsExactly("{n=1}");
+  }
 
-private Path generateChangeLog() throws Exception {
-Path file = directory.resolve("changes.yaml");
-Files.deleteIfExists(file);
-try (Liquibase liquibase = open()) {
-new CommandScope("generateChangelog").addArgumentValue("database", liquibase.getDatabase()).addArgumentValue("changelogFile", file.toString()).execute();
-}
-return file;
-}
+  private Path generateChangeLog() throws Exception {
+    Path file = directory.resolve("changes.yaml");
+    Files.deleteIfExists(file);
+    try (Liquibase liquibase = open()) {
+      new CommandScope("generateChangelog")
+          .addArgumentValue("database", liquibase.getDatabase())
+          .addArgumentValue("changelogFile", file.toString())
+          .execute();
+    }
+    return file;
+  }
 
-@Test
+  @Test
   void typeInACheckIsNotTakenForADroppedColumn() throws Exception {
     rows(
         "CREATE TABLE visit (date TEXT, day DATE, CONSTRAINT late CHECK (day > DATE"
