@@ -14,14 +14,14 @@ final class FollowUps {
   private static final Pattern WORD = Pattern.compile("(?U)\\w+");
   private static final Pattern DEFINITION = Pattern.compile("(?i)CREATE|ALTER|DROP|DO");
   private static final Pattern CHANGE = Pattern.compile("(?i)INSERT|UPDATE|DELETE|WITH|MERGE|DO");
-  private static final Pattern ROUTINE =
-      Pattern.compile("(?iU)CREATE[\\w\\s]+?(?:FUNCTION|AGGREGATE)\\s+(?:\\S+\\.)?\"?(\\w+)");
+  private static final Pattern ROUTINE_OR_TYPE =
+      Pattern.compile("(?iU)CREATE[\\w\\s]+?(?:FUNCTION|AGGREGATE|TYPE)\\s+(?:\\S+\\.)?\"?(\\w+)");
 
   /** Finds the name in a message about a missing or duplicate object. */
   private static final Pattern SUBJECT =
       Pattern.compile(
-          "(?U)(?:: |named )\"?(?:\\w+\\.)*(\\w+)|(\\w+)\"? (?:already exists|exists already|does"
-              + " not exist)");
+          "(?U)(?:: |named |to the type )\"?(?:\\w+\\.)*(\\w+)|(\\w+)\"? (?:already exists|exists"
+              + " already|does not exist)");
 
   private static final Set<String> MISSING_OR_DUPLICATE =
       Set.of("42P01", "42703", "42704", "42P07", "42701", "42710");
@@ -29,7 +29,7 @@ final class FollowUps {
   /** The words of the definitions that have failed, in lower case. */
   private final Set<String> names = new HashSet<>();
 
-  private final Set<String> routines = new HashSet<>();
+  private final Set<String> routinesAndTypes = new HashSet<>();
   private boolean rowsDiffer;
 
   boolean isLikely(SQLException error) {
@@ -43,14 +43,14 @@ final class FollowUps {
       return false;
     }
     String name = SqlNames.lower(subject.group(subject.group(1) == null ? 2 : 1));
-    return routines.contains(name)
+    return routinesAndTypes.contains(name)
         || (MISSING_OR_DUPLICATE.contains(state) && names.contains(name));
   }
 
   void noteFailure(String sql) {
-    Matcher routine = ROUTINE.matcher(sql);
-    if (routine.lookingAt()) {
-      routines.add(SqlNames.lower(routine.group(1)));
+    Matcher created = ROUTINE_OR_TYPE.matcher(sql);
+    if (created.lookingAt()) {
+      routinesAndTypes.add(SqlNames.lower(created.group(1)));
     } else if (DEFINITION.matcher(sql).lookingAt()) {
       WORD.matcher(sql).results().forEach(word -> names.add(SqlNames.lower(word.group())));
     }

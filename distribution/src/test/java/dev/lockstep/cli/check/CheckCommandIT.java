@@ -50,6 +50,14 @@ final class CheckCommandIT {
   }
 
   @Test
+  void takesACastToARefusedTypeForAFollowUp() throws IOException {
+    write("V1__a.sql", "CREATE TYPE pair AS (a INT, b INT); SELECT NULL::pair");
+
+    assertThat(check()).isOne();
+    assertThat(output.toString()).contains("1 refused, 1 likely follow-up.");
+  }
+
+  @Test
   void passesWithPlaceholdersAndUtf16() throws IOException {
     Files.writeString(
         folder.resolve("V1__a.sql"), "CREATE TABLE ${Name} (n INT)", StandardCharsets.UTF_16);

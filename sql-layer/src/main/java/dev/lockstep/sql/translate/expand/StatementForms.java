@@ -27,6 +27,8 @@ public final class StatementForms {
     try {
       for (Pass pass :
           List.<Pass>of(
+              ImpliedAliases::new,
+              RowSubqueries::new,
               each -> new RowAddresses(each, catalog),
               each -> new ChangeForms(each, catalog),
               each -> new SetSources(each, catalog),

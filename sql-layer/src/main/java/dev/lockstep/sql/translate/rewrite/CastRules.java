@@ -38,7 +38,7 @@ final class CastRules {
     Object literal = operand.literal();
     if (literal != null) {
       try {
-        Object value = use.convert(literal, type, column);
+        Object value = use.convert(DateLiterals.inIsoForm(literal, type), type, column);
         return isSame(value, literal) ? operand.sql() : Coercion.literal(value);
       } catch (InvalidValueException e) {
         throw TypeErrors.invalid(e);

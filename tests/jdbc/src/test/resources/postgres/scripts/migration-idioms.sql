@@ -1,0 +1,31 @@
+CREATE TABLE parcel (id INT PRIMARY KEY, town TEXT, grams INT, label JSONB)
+INSERT INTO parcel (id, town, grams) VALUES (1, 'Ulm', 20), (2, 'Ulm', 100), (3, 'Bonn', NULL)
+
+-- A result without an alias has the name of its function or column.
+WITH towns AS (SELECT town, count(*), max(grams) FROM parcel GROUP BY town)
+  SELECT town, towns.count, max FROM towns ORDER BY town
+SELECT sum FROM (SELECT sum(count)::int FROM (SELECT count(*) FROM parcel GROUP BY town) a) b
+SELECT town, count(*) FROM parcel GROUP BY town ORDER BY count DESC
+SELECT id FROM parcel WHERE id IN (SELECT id FROM (SELECT id::bigint FROM parcel WHERE grams = 20) p)
+SELECT min FROM (SELECT (SELECT min(id) FROM parcel)) p
+SELECT town FROM parcel JOIN (SELECT id::bigint FROM parcel WHERE id > 2) p USING (id)
+SELECT count FROM (SELECT count(*), 7 AS count_all FROM parcel UNION SELECT 9, 9) p ORDER BY 1
+SELECT unnest FROM (SELECT unnest(ARRAY[4, 5])) p ORDER BY 1
+
+-- The row of a subquery becomes JSON.
+SELECT jsonb_agg((SELECT r FROM (SELECT p.town, p.grams) r) ORDER BY id) FROM parcel p
+SELECT row_to_json((SELECT r FROM (SELECT p.id, p.town) r)) FROM parcel p ORDER BY id
+UPDATE parcel SET (label) = (SELECT jsonb_agg((SELECT r FROM
+  (SELECT DISTINCT p.town, ARRAY(SELECT id FROM parcel WHERE id < p.id ORDER BY id) AS earlier) r))
+  FROM parcel p WHERE p.id = parcel.id GROUP BY p.id)
+SELECT label FROM parcel ORDER BY id
+
+-- Dates have other spellings.
+ALTER TABLE parcel ADD sent TIMESTAMPTZ NOT NULL DEFAULT TIMESTAMP WITH TIME ZONE 'epoch'
+ALTER TABLE parcel ADD due DATE DEFAULT 'epoch'
+ALTER TABLE parcel ADD seen TIMESTAMP
+UPDATE parcel SET sent = '03/04/2021 05:06:07.25+2', due = '2021/3/4' WHERE id = 1
+UPDATE parcel SET seen = '12/31/1999 23:00:00+0' WHERE id = 2
+SELECT sent AT TIME ZONE 'UTC', due, seen, sent > 'epoch' FROM parcel ORDER BY id
+fails 22008: SELECT DATE '31/01/2026'
+refused 22007: SELECT DATE 'infinity'
