@@ -141,9 +141,7 @@ final class FeedFollower {
       try (FeedWatcher watcher = FeedWatcher.start(source, feed, confirmations::feedMoved)) {
         while (current.catchUp()) {
           if (audit) {
-            // The audit (a periodic verification of the replica's file) is complete only now,
-            // because
-            // catchUp() performs its last step: comparing row counts with the cluster.
+            // catchUp() has done the last step of the audit: comparing the row counts.
             auditedNanos = auditClock.getAsLong();
             audit = false;
           }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.feed.Feeds;
+import dev.lockstep.sql.text.Words;
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -18,12 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * A consumer of all feeds. It checks that each {@code old_row} is a row that it has, and that
  * replaying the changes gives the tables.
  */
 final class FeedReplay {
+  private static final Pattern REAL = Pattern.compile("(?<==)-?\\d+\\.\\d+(E-?\\d+)?");
+
   /** The rows of a feed's tables as of a position. */
   private record Copy(long position, Map<String, List<String>> tables) {}
 
@@ -57,22 +63,29 @@ final class FeedReplay {
 
   private void replay(Feed feed, Copy copy, Copy expected) throws SQLException {
     Set<String> unchecked = new HashSet<>(inexact);
+    Set<String> altered = new HashSet<>();
     String sql = "SELECT * FROM " + feed.name() + " WHERE position > " + copy.position();
     try (Statement statement = connection.createStatement();
         ResultSet change = statement.executeQuery(sql + " ORDER BY position")) {
       while (change.next()) {
         String table = change.getString("table_name");
         String operation = change.getString("op");
-        counts.add("replayed " + operation);
+        boolean copied = change.getMetaData().getColumnCount() > 7 && change.getBoolean("copied");
+        counts.add("replayed " + (copied ? "copy" : operation));
         if (operation.equals("truncate")) {
           assertThat(copy.tables().remove(table)).isNotNull();
         } else if (operation.equals("schema")) {
-          if (copy.tables().putIfAbsent(table, new ArrayList<>()) != null) {
-            // The columns may have changed, and the rows are not repeated.
+          List<String> rows = copy.tables().putIfAbsent(table, new ArrayList<>());
+          if (rows != null && haveColumnsOf(change.getString("new_row"), rows)) {
+            altered.add(table);
+            rows.replaceAll(FeedReplay::byValue);
+          } else if (rows != null) {
+            // The rows are not repeated with their new columns.
             unchecked.add(table);
           }
         } else if (!unchecked.contains(table)) {
-          apply(change, copy.tables().get(table));
+          counts.add(altered.contains(table) ? "checked after ALTER" : "checked");
+          apply(change, copy.tables().get(table), spelling(altered.contains(table)));
         }
       }
     }
@@ -83,17 +96,48 @@ final class FeedReplay {
             (table, rows) ->
                 assertThat(rows)
                     .as(table)
-                    .containsExactlyInAnyOrderElementsOf(expected.tables().get(table)));
+                    .containsExactlyInAnyOrderElementsOf(
+                        expected.tables().get(table).stream()
+                            .map(spelling(altered.contains(table)))
+                            .toList()));
   }
 
-  private void apply(ResultSet change, List<String> rows) throws SQLException {
+  private boolean haveColumnsOf(String schema, List<String> rows) throws SQLException {
+    String names =
+        String.join(
+            " ",
+            query(
+                "SELECT value ->> 'name' FROM json_each("
+                    + Words.string(schema)
+                    + ", '$.columns')"));
+    return rows.stream().allMatch(row -> row.replaceAll("=\\S*", "").strip().equals(names));
+  }
+
+  private static UnaryOperator<String> spelling(boolean altered) {
+    return altered ? FeedReplay::byValue : row -> row;
+  }
+
+  /** Spells equal numbers alike, since an ALTER that turns 1 into 1.0 gives no update. */
+  private static String byValue(String row) {
+    return REAL.matcher(row)
+        .replaceAll(
+            real -> {
+              double value = Double.parseDouble(real.group());
+              return value == Math.rint(value)
+                  ? new BigDecimal(value).toPlainString()
+                  : real.group();
+            });
+  }
+
+  private void apply(ResultSet change, List<String> rows, UnaryOperator<String> spelling)
+      throws SQLException {
     if (change.getBytes("old_row") != null) {
-      String old = parse(change.getBytes("old_row"));
+      String old = spelling.apply(parse(change.getBytes("old_row")));
       assertThat(rows).as("old row of " + change.getString("table_name")).contains(old);
       rows.remove(old);
     }
     if (change.getBytes("new_row") != null) {
-      rows.add(parse(change.getBytes("new_row")));
+      rows.add(spelling.apply(parse(change.getBytes("new_row"))));
     }
   }
 

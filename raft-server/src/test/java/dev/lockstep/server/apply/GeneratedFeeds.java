@@ -43,7 +43,7 @@ final class GeneratedFeeds {
   }
 
   private String definition() {
-    return switch (dice.below(8)) {
+    return switch (dice.below(12)) {
       case 0 -> "ALTER TABLE " + table() + " ALTER COLUMN u TYPE " + dice.pick("TEXT", "REAL");
       case 1 ->
           "CREATE TABLE tag2"
@@ -53,6 +53,14 @@ final class GeneratedFeeds {
       case 2 -> "ALTER FEED chosen ON " + table() + ", " + table();
       case 3 -> dice.pick("DROP FEED chosen", "CREATE FEED chosen ON leaf KEEP 1 HOUR");
       case 4 -> "DROP TRIGGER IF EXISTS follow" + dice.below(2);
+      case 5, 6 ->
+          "ALTER TABLE %1$s ALTER COLUMN %2$s TYPE INT USING %3$s - %2$s"
+              .formatted(dice.pick("leaf", "tag"), dice.pick("k", "k", "u"), key());
+      case 7 ->
+          "CREATE TEMP TABLE kept AS SELECT k, p, u FROM tag; DROP TABLE tag; CREATE TABLE tag"
+              + TAG
+              + "; INSERT INTO tag SELECT * FROM kept";
+      case 8 -> "ALTER TABLE " + table() + " ALTER COLUMN u SET DEFAULT " + key();
       default ->
           "CREATE TRIGGER follow%s AFTER %s ON %s BEGIN %s; END"
               .formatted(dice.below(2), dice.pick("INSERT", "UPDATE", "DELETE"), table(), change());

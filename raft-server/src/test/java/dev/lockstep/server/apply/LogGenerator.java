@@ -127,7 +127,7 @@ final class LogGenerator implements AutoCloseable {
       leader.apply(new OpenSession(DATABASE, session, tick()).encode());
     }
     if (feeds != null) {
-      raiseFormat(Feed.FORMAT);
+      raiseFormat(dice.percent(25) ? Feed.FORMAT : Feed.MIGRATION_FORMAT);
       execute(GeneratedFeeds.SCHEMA, List.of());
     } else if (dice.percent(70)) {
       raiseFormat();

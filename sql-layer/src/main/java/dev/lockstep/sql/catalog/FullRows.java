@@ -48,11 +48,11 @@ public final class FullRows {
     for (int i = table.columns().size() - 1; i > 0; i--) {
       Definition.Column column = table.columns().get(i);
       reached |= SqlNames.same(last, column.name());
-      // A dropped column leaves its mark to the next, and dropping a generated one may rewrite no
-      // row.
-      if (reached
-          && !isMarked(table, column)
-          && table.clause(Kind.GENERATED, column.name()) == null) {
+      if (table.clause(Kind.GENERATED, column.name()) != null) {
+        // Dropping a generated column may rewrite no row, but leaves its mark to the next column.
+        // So not even a tab that the user wrote may stand there.
+        sql.insert(placeOfMark(table, column), isMarked(table, column) ? " " : "");
+      } else if (reached && !isMarked(table, column)) {
         sql.insert(placeOfMark(table, column), MARK);
       }
     }

@@ -38,7 +38,6 @@ public final class PlainFile {
   public static void make(Path file) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = connection.createStatement()) {
-
       statement.execute("PRAGMA foreign_keys = OFF");
       if (SqlMode.isStandard(connection)) {
         PlainFileMode.mark(connection);

@@ -12,7 +12,9 @@ import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFileMode;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
+import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -68,6 +70,11 @@ public final class InitialState {
               "table "
                   + table
                   + " refers to one behind a virtual table; that makes the virtual table fail");
+        }
+        if (!connection.feeds().feeds().isEmpty()) {
+          // A migration may arrive before the leader raises the format. Feeds must follow it.
+          connection.raiseFormat(
+              Math.min(Feed.MIGRATION_FORMAT, options.formatMax()), RandomKey.draw());
         }
         // A snapshot must refer to a log entry, and log indexes start at 1.
         connection.writeApplied(new AppliedState(1, FIRST_TERM, 0, Digest.ZERO));

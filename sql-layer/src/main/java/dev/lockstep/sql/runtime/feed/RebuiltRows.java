@@ -140,7 +140,8 @@ final class RebuiltRows {
   }
 
   private String unpaired(Side side) {
-    return "FROM %1$s WHERE (%2$s) NOT IN (SELECT %2$s %3$s)"
+    // With a key of several columns, NOT IN would scan all pairs for each row that has none.
+    return "FROM %1$s WHERE CASE WHEN (%2$s) IN (SELECT %2$s %3$s) THEN 0 ELSE 1 END"
         .formatted(side.source(), side.order(), pairs());
   }
 

@@ -6,6 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Recognises the rows that a manual rebuild copies back: a transaction renames or drops a table,
@@ -32,7 +34,8 @@ public final class ReplacedTables {
     for (Place truncation : truncations) {
       if (target != null
           && SqlNames.same(truncation.table, target)
-          && isReplacedByEmptyTable(connection, truncation)) {
+          && isReplacedByEmptyTable(connection, truncation)
+          && readsOtherTable(connection, Words.of(sql), target)) {
         copies.add(
             new Place(
                 truncation.feed,
@@ -68,6 +71,29 @@ public final class ReplacedTables {
       }
     }
     return null;
+  }
+
+  /** Whether a statement names a stored source. Rows from constants or functions are new. */
+  private static boolean readsOtherTable(Connection connection, Words words, String target)
+      throws SQLException {
+    Set<String> sources = new TreeSet<>(SqlNames.ORDER);
+    sources.addAll(
+        Feeds.texts(
+            connection, "SELECT name FROM main.sqlite_schema WHERE type IN ('table', 'view')"));
+    sources.remove(target);
+    for (int i = 0; i < words.size(); i++) {
+      if (words.isOneOf(i, "FROM", "JOIN")) {
+        int name = i + 1;
+        while (words.isSymbol(name, '(')) {
+          name++;
+        }
+        name += words.isSymbol(name + 1, '.') ? 2 : 0;
+        if (name < words.size() && sources.contains(words.unquoted(name))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static boolean isReplacedByEmptyTable(Connection connection, Place truncation)

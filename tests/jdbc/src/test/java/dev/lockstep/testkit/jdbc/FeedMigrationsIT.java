@@ -123,6 +123,49 @@ final class FeedMigrationsIT {
   }
 
   @Test
+  void rowsFromConstantsAreNewEvenInAReplacedTable() throws SQLException {
+    String replace = "DROP TABLE t; CREATE TABLE t (id INT); INSERT INTO t ";
+    for (String query :
+        List.of(
+            "SELECT * FROM (VALUES (1)) v",
+            "SELECT n FROM generate_series(1, 1) n",
+            "SELECT 1.1 UNION SELECT 1.1")) {
+      assertThat(changesOf(replace + query)).as(query).endsWith("INSERT {id:1}");
+    }
+    assertThat(
+            changesOf(
+                "CREATE TEMP TABLE kept AS SELECT id FROM t; "
+                    + replace
+                    + "SELECT * FROM pg_temp.kept"))
+        .containsExactly("TRUNCATE", "SCHEMA", "INSERT {id:1} copied");
+  }
+
+  @Test
+  void newDefaultKeepsOldValuesBehindADroppedGeneratedColumn() throws SQLException {
+    assertThat(
+            changesOf(
+                "DROP TABLE t",
+                "CREATE TABLE t (id INT,\tg INT AS (id) VIRTUAL)",
+                "INSERT INTO t (id) VALUES (1)",
+                "ALTER TABLE t ADD w INT DEFAULT 1",
+                "ALTER TABLE t DROP g",
+                "ALTER TABLE t ALTER w SET DEFAULT 2",
+                "DELETE FROM t"))
+        .endsWith("DELETE {id:1,w:1}");
+  }
+
+  @Test
+  void keysOfSeveralColumnsArePairedWithoutRowids() throws SQLException {
+    assertThat(
+            changesOf(
+                "DROP TABLE t",
+                "CREATE TABLE t (id INT, v TEXT, PRIMARY KEY (id, v)) WITHOUT ROWID",
+                "INSERT INTO t VALUES (1, 'a'), (1, 'B')",
+                "ALTER TABLE t ALTER v TYPE TEXT USING upper(v)"))
+        .endsWith("SCHEMA", "UPDATE {id:1,v:a} {id:1,v:A}");
+  }
+
+  @Test
   void feedOfAllTablesLeavesOutItsExceptions() throws SQLException {
     assertThatThrownBy(() -> session.run("ALTER FEED f ON ALL TABLES EXCEPT u"))
         .hasFieldOrPropertyWithValue("SQLState", "42P01");
