@@ -210,10 +210,8 @@ class ImportedValuesIT {
     assertRefused("INSERT INTO customer (email) VALUES ('ANN@example.org')", "UNIQUE");
     assertRefused("UPDATE customer SET mood = 'angry'", isStandardMode() ? "enum mood" : "CHECK");
     assertRefused("UPDATE customer SET state = 'old'", "CHECK");
-    assertRefused(
-        "UPDATE bill SET pieces = -1", isStandardMode() ? "violates check constraint" : "CHECK");
-    assertRefused(
-        "UPDATE bill SET pieces = NULL", isStandardMode() ? "does not allow null" : "NOT NULL");
+    assertRefused("UPDATE bill SET pieces = -1", "CHECK");
+    assertRefused("UPDATE bill SET pieces = NULL", "NOT NULL");
     assertRefused("UPDATE audit_bill SET bill = 1", "FOREIGN KEY");
   }
 
