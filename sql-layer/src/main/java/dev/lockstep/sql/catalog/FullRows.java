@@ -14,11 +14,12 @@ import dev.lockstep.sql.text.SqlNames;
  * changes.
  *
  * <p>SQLite does not record which columns were added. So the stored form of a table marks the
- * others, with a tab after the comma before them. Unlike a comment, the tab means nothing to other
- * tools.
+ * others, with white space after the comma before them. Unlike a comment, that means nothing to
+ * other tools.
  */
 public final class FullRows {
-  private static final String MARK = "\t";
+  /** People do write a single tab there, also in tables that have short rows. */
+  private static final String MARK = "\t \t";
 
   private FullRows() {}
 
@@ -48,15 +49,23 @@ public final class FullRows {
     for (int i = table.columns().size() - 1; i > 0; i--) {
       Definition.Column column = table.columns().get(i);
       reached |= SqlNames.same(last, column.name());
-      if (table.clause(Kind.GENERATED, column.name()) != null) {
-        // Dropping a generated column may rewrite no row, but leaves its mark to the next column.
-        // So not even a tab that the user wrote may stand there.
-        sql.insert(placeOfMark(table, column), isMarked(table, column) ? " " : "");
-      } else if (reached && !isMarked(table, column)) {
+      if (reached
+          && !isMarked(table, column)
+          && table.clause(Kind.GENERATED, column.name()) == null) {
         sql.insert(placeOfMark(table, column), MARK);
       }
     }
     return sql.toString();
+  }
+
+  /**
+   * Whether dropping a column would leave a false mark. A dropped column leaves its mark to the
+   * next one, and dropping a generated column may rewrite no row.
+   */
+  public static boolean leavesFalseMark(TableModel table, String dropped) {
+    return table.clause(Kind.GENERATED, dropped) != null
+        && table.columns().stream()
+            .anyMatch(each -> SqlNames.same(dropped, each.name()) && isMarked(table, each));
   }
 
   /** Returns a table's definition without marks, and any other statement as it is. */
@@ -68,7 +77,8 @@ public final class FullRows {
     StringBuilder plain = new StringBuilder(sql);
     for (int i = table.columns().size() - 1; i > 0; i--) {
       if (isMarked(table, table.columns().get(i))) {
-        plain.deleteCharAt(placeOfMark(table, table.columns().get(i)));
+        int place = placeOfMark(table, table.columns().get(i));
+        plain.delete(place, place + MARK.length());
       }
     }
     return plain.toString();

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.ddl;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
@@ -16,6 +17,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SourceText;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -176,6 +178,8 @@ public final class DefinitionPlanner {
           && action instanceof Alteration.SetNullable set
           && set.rule().equals(new Constraint.Nullable(false, null))) {
         return AddedConstraint.notNull(definition(alter.name()), set.column(), catalog);
+      } else if (standard && action instanceof Alteration.DropColumn drop) {
+        return dropColumn(definition(alter.name()), drop.column(), alterTable);
       }
       return action instanceof Alteration.AddColumn add
           ? AddedColumn.translate(alterTable, table, add.column(), catalog, typing)
@@ -183,5 +187,16 @@ public final class DefinitionPlanner {
     } catch (InvalidStatementException e) {
       throw Refusal.of(e.sqlState(), e.getMessage());
     }
+  }
+
+  private List<String> dropColumn(TableDefinition table, String column, String alterTable)
+      throws InvalidStatementException, SQLException {
+    if (!FullRows.leavesFalseMark(TableModel.of(table.sql()), column)) {
+      return null;
+    }
+    List<String> statements =
+        new ArrayList<>(table.checkedAndReplacedBy(FullRows.unmarked(table.sql()), catalog));
+    statements.add(alterTable);
+    return statements;
   }
 }

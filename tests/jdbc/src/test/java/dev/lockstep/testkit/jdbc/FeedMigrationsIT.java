@@ -145,9 +145,11 @@ final class FeedMigrationsIT {
     assertThat(
             changesOf(
                 "DROP TABLE t",
-                "CREATE TABLE t (id INT,\tg INT AS (id) VIRTUAL)",
+                "CREATE TABLE t (id INT, b INT, g INT AS (id) VIRTUAL,\th INT AS (id) VIRTUAL)",
+                "ALTER TABLE t DROP b",
                 "INSERT INTO t (id) VALUES (1)",
                 "ALTER TABLE t ADD w INT DEFAULT 1",
+                "ALTER TABLE t DROP h",
                 "ALTER TABLE t DROP g",
                 "ALTER TABLE t ALTER w SET DEFAULT 2",
                 "DELETE FROM t"))
