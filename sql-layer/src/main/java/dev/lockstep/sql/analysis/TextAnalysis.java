@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.translate.written.CitextIndexes;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -159,7 +160,7 @@ public final class TextAnalysis implements AutoCloseable {
   /** Removes the spellings that no later stage needs to know, such as dollar quotes. */
   private String normalized(String piece) throws StatementException, SQLException {
     if (schema.isStandard()) {
-      String plain = DefaultSchema.withoutPrefixes(ClientTokens.withStandardQuotes(piece));
+      String plain = DefaultSchema.withoutPrefixes(Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)));
       return DEFINITION.matcher(plain).lookingAt()
           ? Respelling.ofDefinition(plain)
           : SelectInto.asDefinition(plain);
@@ -210,7 +211,7 @@ public final class TextAnalysis implements AutoCloseable {
       throws StatementException, SQLException {
     boolean needsEffect = schema.isCopied() || !isLast;
     if (schema.isStandard() && isDefinition(piece)) {
-      written.define(piece);
+      CitextIndexes.define(piece, written, schema);
     } else {
       add(schema.compile(piece));
     }

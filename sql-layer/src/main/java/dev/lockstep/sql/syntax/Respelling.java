@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import java.util.regex.Pattern;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.Span;
@@ -10,8 +11,7 @@ import java.util.Set;
 
 /**
  * Respells tokens that PostgreSQL accepts where SQLite's grammar cannot: names such as {@code
- * transaction}, and strings that continue on the next line. Only a token that causes a syntax error
- * changes, so no valid statement gets another meaning.
+ * transaction}, and strings that continue on the next line. A name is quoted only if it causes a syntax error.
  */
 public final class Respelling {
   /** Limits the work, as the text is parsed again after each change. */
@@ -28,7 +28,24 @@ public final class Respelling {
               + " NOT ON ONLY OR REFERENCES RENAME RETURNING SELECT SET TABLE THEN TO TRUNCATE"
               + " UPDATE USING VIEW WHEN WHERE");
 
-  private Respelling() {}
+  private static final Pattern STRING_ON_NEW_LINE = Pattern.compile("\\n[ \\t]*+'");
+
+private Respelling() {}
+
+/** Joins the strings that continue on the next line. SQLite would take the rest for an alias. */
+public static String withJoinedStrings(String sql) {
+  if (!STRING_ON_NEW_LINE.matcher(sql).find()) { return sql; }
+  Words words = new Words(sql, ClientTokens.of(sql));
+  StringBuilder joined = new StringBuilder();
+  int copied = 0;
+  for (int i = 1; i < words.size(); i++) {
+    if (isContinuation(words, i)) {
+      joined.append(sql, copied, words.tokens().get(i - 1).end() - 1);
+      copied = words.tokens().get(i).start() + 1;
+    }
+  }
+  return joined.append(sql, copied, sql.length()).toString();
+}
 
   /** Quotes the names in a definition that the parser would accept, but SQLite would not. */
   public static String ofDefinition(String sql) {
@@ -66,11 +83,6 @@ public final class Respelling {
         return words.replace(new Words.Range(index, index + 1), Words.name(words.unquoted(index)));
       }
     }
-    if (isContinuation(words, at)) {
-      return words.replace(
-          new Words.Range(at - 1, at + 1),
-          Words.string(words.unquoted(at - 1) + words.unquoted(at)));
-    }
     return null;
   }
 
@@ -88,12 +100,10 @@ public final class Respelling {
         : BEFORE_NAMES.contains(word(words, index - 1));
   }
 
-  /** In a result column, the second string is an alias, so a third one must stay an error. */
-  private static boolean isContinuation(Words words, int index) {
-    return index >= 2
+  private static boolean isContinuation(Words words, int index) { return index >= 1
         && isString(words, index)
         && isString(words, index - 1)
-        && !isString(words, index - 2)
+        
         && words
             .sql()
             .substring(words.tokens().get(index - 1).end(), words.tokens().get(index).start())
@@ -101,7 +111,7 @@ public final class Respelling {
   }
 
   private static boolean isString(Words words, int index) {
-    return index < words.size() && word(words, index).matches("(?s)'.*'");
+    return index < words.size() && words.is(index, SqlToken.Type.STRING) && words.text(index, index + 1).matches("(?s)'.*'");
   }
 
   private static String word(Words words, int index) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
+import dev.lockstep.sql.runtime.compute.CitextFamily;
 import dev.lockstep.sql.runtime.compute.ArrayFamily;
 import dev.lockstep.sql.runtime.compute.BytesFamily;
 import dev.lockstep.sql.runtime.compute.ConversionFamily;
@@ -24,7 +25,7 @@ public final class FunctionFamilies {
   private static final List<FunctionFamily> ALL =
       List.of(
           ArrayFamily.FUNCTIONS,
-          BytesFamily.FUNCTIONS,
+          BytesFamily.FUNCTIONS, CitextFamily.FUNCTIONS,
           ConversionFamily.FUNCTIONS,
           DateFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,

@@ -4,9 +4,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 
 /**
- * Texts that compare without regard to case. Columns have the collation NOCASE, which every SQLite
- * knows, but which folds only A to Z. Other capitals are therefore not stored, so keys, joins and
- * groups are exact.
+ * Texts that compare without regard to case. They are stored as written, and queries compare their lower case. Columns also have the collation NOCASE, which folds only A to Z, for foreign keys and other programs. A collation of our own would make the file unreadable for those programs.
  */
 public enum CitextType implements CustomType {
   CITEXT;
@@ -18,14 +16,7 @@ public enum CitextType implements CustomType {
 
   @Override
   public Object convert(Object value) throws InvalidValueException {
-    String text = text(value);
-    if (!SqlNames.same(text, LetterCase.LOWER.apply(text))) {
-      throw new InvalidValueException(
-          SqlState.NOT_SUPPORTED.code(),
-          "CITEXT stores no capitals but A to Z; store lower(value), or use TEXT with an index on"
-              + " lower(column)");
-    }
-    return text;
+    return text(value);
   }
 
   @Override

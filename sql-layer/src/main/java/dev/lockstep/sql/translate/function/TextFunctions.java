@@ -315,7 +315,7 @@ final class TextFunctions {
   }
 
   private static String expandSubstring(Call call) throws StatementException {
-    if (call.argument(1).isPattern() && call.separators().equals("FROM")) {
+    if (call.argument(1).literal() != null && call.separators().equals("FROM")) {
       return call.callOf("lockstep_regexp_extract");
     } else if (call.argument(1).isPattern()
         && call.separators().equals("FROM FOR")

@@ -129,9 +129,7 @@ final class ArrayRules extends TypeRules {
     // Equal arrays of the other types have the same text, so that an index can find them.
     boolean byKey =
         isOrdering(operator)
-            || type.ignoresCase()
-            || type.holdsJsonb()
-            || type.element().kind() == ColumnType.Kind.DECIMAL;
+            || EqualityKeys.hasSeveralSpellings(type);
     List<Operand> compared = new ArrayList<>();
     for (Operand operand : operands) {
       Operand array = operand.with(common.array(operand), OperandType.of(type));

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binds the expressions of CITEXT, each of which has the collation NOCASE. See {@link CitextType}.
+ * Binds the expressions of CITEXT, which compare by their lower case. See {@link CitextType}.
  */
 final class CitextRules extends TypeRules {
   CitextRules(RewriteContext context, CustomRules all) {
@@ -24,25 +24,12 @@ final class CitextRules extends TypeRules {
     return type instanceof CitextType;
   }
 
-  /** Gives a computed CITEXT its collation, which SQLite passes on only from a bare column. */
-  static Operand collated(Operand result) {
-    if (result.type().custom() != CitextType.CITEXT) {
-      return result;
-    }
-    return switch (result.node().form()) {
-      case CALL, CAST, SIMPLE_CASE, SEARCHED_CASE, SUBQUERY -> ignoringCase(result);
-      default -> result;
-    };
-  }
-
-  private static Operand ignoringCase(Operand value) {
-    return value.marked("(" + value.sql() + ") COLLATE NOCASE", value.type());
-  }
+  
 
   @Override
   Operand apply(Expression node, List<Operand> operands, NameScope scope)
       throws StatementException {
-    if (node.form() != Form.LIKE || !owns(operands.get(0).type().custom())) {
+    if (node.form() == Form.CALL && operands.stream().anyMatch(EqualityKeys::isCitext)) { return call(node, operands); } else if (node.form() != Form.LIKE || !owns(operands.get(0).type().custom())) {
       return null;
     }
     List<Operand> folded = new ArrayList<>();
@@ -53,6 +40,30 @@ final class CitextRules extends TypeRules {
     }
     return LikeRules.like(node, folded);
   }
+
+private Operand call(Expression node, List<Operand> arguments) throws StatementException {
+  return switch (node.name()) {
+    case "lower" -> EqualityKeys.lowerCase(new Operand(node, arguments.get(0).sql(), OperandType.TEXT));
+    case "min", "max", "lockstep_least", "lockstep_greatest" -> hasText(arguments) ? null : extreme(node, arguments);
+    case "replace", "instr" -> {
+      if (arguments.size() > 1 && !hasText(arguments)) { SignatureRules.refuseCitextSearch(arguments); }
+      yield null;
+    }
+    default -> null;
+  };
+}
+
+private Operand extreme(Expression node, List<Operand> arguments) throws StatementException {
+  OperandType type = comparisons().unify(arguments);
+  for (Operand argument : arguments) {
+    context.put(argument.with("lockstep_citext_keyed(" + context.text.current(argument.node().span()) + ")", type));
+  }
+  Operand keyed = context.keep(node, type);
+  return keyed.marked("lockstep_citext_unkeyed(" + keyed.sql() + ")", type);
+}
+
+@Override
+String sortKey(Operand operand) { return EqualityKeys.lowerCase(operand).sql(); }
 
   @Override
   Operand convert(Operand operand, ColumnType target, Use use, String column)
@@ -80,13 +91,9 @@ final class CitextRules extends TypeRules {
       throws StatementException {
     if (hasText(operands)) {
       return asTexts(operands);
-    }
-    List<Operand> converted = new ArrayList<>(super.compare(operator, operands, type));
-    if (!owns(operands.get(0).type().custom())) {
-      // SQLite prefers the collation of the left side.
-      converted.set(0, ignoringCase(converted.get(0)));
-    }
-    return converted;
+    } else if (operands.stream().filter(each -> !each.is(Kind.NULL)).count() == 1) { return operands; }
+    // The conversion gives literals and parameters their lower case.
+return super.compare("=", operands, type).stream().map(each -> each.adapts() || each.is(Kind.NULL) ? each : EqualityKeys.lowerCase(each)).toList();
   }
 
   /** Whether an operand has the type TEXT, to which PostgreSQL then converts a CITEXT. */

@@ -36,6 +36,9 @@ final class ExpressionRewriter {
   /** The JSON paths whose index is a computed integer, as in {@code list -> n}. */
   private final Set<Span> computedIndexes = new HashSet<>();
 
+/** The subqueries inside markers that give an instant. */
+private final Set<Span> instantQueries = new HashSet<>();
+
   ExpressionRewriter(RewriteContext context, SelectRewriter queries, Catalog catalog) {
     this.context = context;
     this.queries = queries;
@@ -79,7 +82,7 @@ final class ExpressionRewriter {
     } else if (marked != null) {
       checkRewritten(node, scope);
       boolean isInstant =
-          marked.is(Kind.TIMESTAMP) && TimeZoneRules.isInstant(node, context, scope);
+          marked.is(Kind.TIMESTAMP) && TimeZoneRules.isInstant(node, context, scope, instantQueries);
       return context.keep(node, isInstant ? marked.with(OperandType.Trait.ZONED, true) : marked);
     } else if (node.form() == Form.COMPARISON) {
       return comparison(node, scope);
@@ -94,11 +97,11 @@ final class ExpressionRewriter {
             passesOverflowOn(node) ? rewrite(operand, scope) : rewriteChecked(operand, scope));
       }
     }
-    rewriteAll(node.clauses(), scope);
+    if (JsonArrows.seesBlanks(node)) { operands = customs.json.arrows.spaced(operands); }
+rewriteAll(node.clauses(), scope);
     BooleanRules.checkOperands(node, operands);
     return context.put(
-        CitextRules.collated(
-            ParameterRules.follow(context, node, operands, apply(node, operands, scope))));
+        ParameterRules.follow(context, node, operands, apply(node, operands, scope)));
   }
 
   /**
@@ -213,8 +216,7 @@ final class ExpressionRewriter {
       return;
     }
     scope.noteUse(node);
-    if (node.query() != null) {
-      queries.query(node.query(), scope);
+    if (node.query() != null) { if (queries.query(node.query(), scope).type(0).hasZone()) { instantQueries.add(node.span()); }
     } else if (node.form() == Form.COLUMN || node.form() == Form.PARAMETER) {
       rewrite(node, scope);
     } else if (node.form() == Form.CAST && node.name().startsWith(Calculation.UNITS_TYPE)) {
@@ -343,7 +345,8 @@ final class ExpressionRewriter {
   }
 
   private Operand window(Expression node, List<Operand> keys) throws StatementException {
-    if (node.name().equals("RANGE") && !keys.isEmpty()) {
+    keys.stream().filter(key -> !key.is(Form.SORT_KEY)).forEach(key -> EqualityKeys.put(context, key));
+if (node.name().equals("RANGE") && !keys.isEmpty()) {
       Operand key = keys.get(keys.size() - 1);
       if (DateTimeRules.isTemporal(key) || (key.is(Kind.DECIMAL) && key.type().scale() != 0)) {
         throw Refusal.unsupported(

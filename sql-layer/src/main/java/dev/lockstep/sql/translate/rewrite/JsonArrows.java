@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import java.util.Objects;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
@@ -22,7 +23,9 @@ final class JsonArrows {
   private static final Pattern ODD_KEY =
       Pattern.compile("(?s)|\\[.*|\\$[^.\\[].*|(?!\\$).*[\"\\\\].*");
 
-  private final RewriteContext context;
+  private static final Pattern SEARCH = Pattern.compile("length|instr|lockstep_regexp_\\w+|!?~\\*?|SIMILAR TO");
+
+private final RewriteContext context;
 
   /** SQLite's own SQL for documents. A further arrow uses it, as the indexes of 0.2.0 do. */
   private final Map<Span, String> sqliteForms = new HashMap<>();
@@ -63,7 +66,11 @@ final class JsonArrows {
     return texts.stream().map(this::spaced).toList();
   }
 
-  /** Adds the blanks in a comparison with the literal text of an object or array. */
+  /** Whether a node measures or searches a text. Indexes rarely hold such a call. */
+static boolean seesBlanks(Expression node) {
+return node.form() == Form.CALL && SEARCH.matcher(Objects.toString(OperatorRules.nameOf(node), node.name())).matches(); }
+
+/** Adds the blanks in a comparison with the literal text of an object or array. */
   List<Operand> compared(List<Operand> sides) {
     boolean needsBlanks =
         !spacedForms.isEmpty()

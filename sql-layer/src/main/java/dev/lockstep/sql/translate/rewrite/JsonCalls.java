@@ -1,5 +1,7 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.Coercion;
@@ -79,6 +81,7 @@ final class JsonCalls {
     String name = node.name();
     if (signature(name) != null) {
       converted(name, arguments).forEach(context::put);
+if (node.detail() instanceof Detail.Call call && call.distinct() && arguments.size() == 1) { sortDistinct(node, arguments.get(0)); }
       return result(node, name, context.text.current(node.span()));
     } else if ((name.equals("jsonb_set") || name.equals("jsonb_insert"))
         && hasPostgresPath(arguments)) {
@@ -103,7 +106,16 @@ final class JsonCalls {
     return null;
   }
 
-  /** SQLite has functions of the same names, whose paths begin with a dollar sign. */
+  /** PostgreSQL finds an aggregate's distinct values by sorting them, and queries rely on that. */
+private void sortDistinct(Expression call, Operand value) throws StatementException {
+  if (value.isRepeatable() && call.clauses().stream().noneMatch(each -> each.form() == Form.SORT_KEY)) {
+    Span span = value.node().span();
+    String key = Objects.toString(rules.casts().customs.sortKey(value), value.sql());
+    context.text.replace(span, context.text.current(span) + " ORDER BY " + key + " NULLS LAST");
+  }
+}
+
+/** SQLite has functions of the same names, whose paths begin with a dollar sign. */
   private static boolean hasPostgresPath(List<Operand> arguments) {
     return arguments.size() == 4
         || (arguments.size() == 3

@@ -11,7 +11,7 @@ import java.util.List;
  * Sorts a query by values whose type has a {@linkplain TypeRules#sortKey sort key}. A key is an
  * expression, and in an expression SQLite knows no positions, and prefers columns to aliases.
  */
-record ResultOrder(CustomRules customs, Relation result, boolean isCompound) {
+record ResultOrder(CustomRules customs, Relation result, boolean isCompound, boolean isWrapped) {
   /**
    * Rewrites one value of ORDER BY.
    *
@@ -29,7 +29,7 @@ record ResultOrder(CustomRules customs, Relation result, boolean isCompound) {
       return;
     }
     Operand value = values.get(index);
-    if (isCompound) {
+    if (isWrapped) { customs.sortBy(named); } else if (isCompound) {
       throw refusal(column);
     } else if (value.node() != null && value.isRepeatable()) {
       customs.sortBy(sorted.with(value.sql(), column.type()));

@@ -25,12 +25,7 @@ record SignatureRules(RewriteContext context, CastRules casts) {
   /** Converts the arguments to the types that the function table gives. */
   Operand call(Expression node, List<Operand> arguments, OperandType result)
       throws StatementException {
-    if (isCitext(arguments.get(0))
-        && OF_CITEXT.matcher(node.name()).matches()
-        && mayHaveLetters(arguments.get(1))) {
-      throw TypeErrors.mismatch(
-          arguments.get(0), "this function's argument; cast it to TEXT, which respects case");
-    }
+    if (OF_CITEXT.matcher(node.name()).matches()) { refuseCitextSearch(arguments); }
     List<ResultType> types = FunctionTable.find(node.name()).parameterTypes();
     List<String> values = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i++) {
@@ -39,7 +34,11 @@ record SignatureRules(RewriteContext context, CastRules casts) {
     return callOf(node, node.name(), result, values.toArray(String[]::new));
   }
 
-  private static boolean mayHaveLetters(Operand pattern) {
+  static void refuseCitextSearch(List<Operand> arguments) throws StatementException {
+if (isCitext(arguments.get(0)) && mayHaveLetters(arguments.get(1))) {
+throw TypeErrors.mismatch(arguments.get(0), "this function's argument; cast it to TEXT, which respects case"); } }
+
+private static boolean mayHaveLetters(Operand pattern) {
     return !(pattern.literal() instanceof String text)
         || text.replaceAll("\\\\[dswDSW\\\\]", "").codePoints().anyMatch(CharacterClass.ALPHA);
   }

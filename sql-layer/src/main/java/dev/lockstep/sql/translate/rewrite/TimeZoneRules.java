@@ -1,5 +1,7 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import java.util.Set;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.compute.CalendarInterval;
@@ -75,12 +77,12 @@ record TimeZoneRules(RewriteContext context, CastRules casts) {
    * Whether lowered SQL gives an instant. The marker around date arithmetic does not tell, so its
    * operands must.
    */
-  static boolean isInstant(Expression node, RewriteContext context, NameScope scope)
+  static boolean isInstant(Expression node, RewriteContext context, NameScope scope, Set<Span> instantQueries)
       throws StatementException {
     Operand clock = ClockRules.read(node, context);
     if (clock != null) {
       return clock.type().hasZone();
-    } else if (node.form() == Form.COLUMN) {
+    } else if (node.form() == Form.SUBQUERY) { return instantQueries.contains(node.span()); } else if (node.form() == Form.COLUMN) {
       Relation.Column column = scope.resolve(node.qualifier(), node.name());
       return column != null && column.type().hasZone();
     } else if (TypeMarker.isMarker(node)) {
@@ -88,10 +90,10 @@ record TimeZoneRules(RewriteContext context, CastRules casts) {
       return type.hasZone()
           || (type.is(Kind.TIMESTAMP)
               && node.operand(0).isCallOf("lockstep_datetime")
-              && isInstant(node.operand(0), context, scope));
+              && isInstant(node.operand(0), context, scope, instantQueries));
     }
     for (Expression operand : node.operands()) {
-      if (operand.form() != Form.CONDITION && isInstant(operand, context, scope)) {
+      if (operand.form() != Form.CONDITION && isInstant(operand, context, scope, instantQueries)) {
         return true;
       }
     }
