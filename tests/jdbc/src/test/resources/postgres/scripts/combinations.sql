@@ -20,3 +20,5 @@ SELECT substring('a2c' FROM '2'), 'a'
 refused 0AL01: SELECT DISTINCT ON (id) id, unnest(a) FROM t ORDER BY id
 refused 42601: SELECT DISTINCT ON (m) id FROM t ORDER BY id
 warns: UPDATE t SET m = 'ok' FROM v WHERE false RETURNING *
+SELECT to_jsonb(q) FROM t LEFT JOIN (SELECT id, z FROM t) q ON q.id = t.id + 1 ORDER BY t.id
+SELECT k, j -> k, j ->> k FROM (SELECT '{"$ref":1,"[0]":2,"a\"b":3,"":4,"$.x":5,"a\\":6}'::jsonb j) q, jsonb_object_keys(j) k ORDER BY k

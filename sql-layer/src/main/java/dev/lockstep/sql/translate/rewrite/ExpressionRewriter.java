@@ -304,11 +304,11 @@ rewriteAll(node.clauses(), scope);
             + ", and PostgreSQL after; add parentheses");
   }
 
-  private Operand jsonElement(Expression node, Operand document, Operand path, NameScope scope) {
+  private Operand jsonElement(Expression node, Operand document, Operand path, NameScope scope) throws StatementException {
     if (path.is(Kind.INTEGER) && path.literal() == null && !context.isStored) {
       computedIndexes.add(node.span());
     }
-    Operand element = customs.json.arrows.apply(node, document, path);
+    Operand element = customs.json.arrows.apply(node, document, path, scope);
     return scope.computesResults ? customs.json.arrows.spaced(element) : element;
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import dev.lockstep.sql.error.StatementException;
 import java.util.Objects;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.JsonType;
@@ -82,7 +83,7 @@ return node.form() == Form.CALL && SEARCH.matcher(Objects.toString(OperatorRules
     return needsBlanks ? spaced(sides) : sides;
   }
 
-  Operand apply(Expression node, Operand document, Operand key) {
+  Operand apply(Expression node, Operand document, Operand key, NameScope scope) throws StatementException {
     boolean keepsJson = node.name().equals("->");
     boolean isJsonb = document.type().matches(JsonRules.JSONB);
     if (isJsonb && key.literal() instanceof String name && ODD_KEY.matcher(name).matches()) {
@@ -90,7 +91,9 @@ return node.form() == Form.CALL && SEARCH.matcher(Objects.toString(OperatorRules
       Operand member = context.keep(node, JsonRules.JSONB).marked(sql, JsonRules.JSONB);
       return keepsJson ? member : unquoted(member);
     }
-    String json = context.put(asInSqlite(document)).sql() + " -> " + key.sql();
+    // A key from a column is quoted, since it may look like a path.
+Operand path = isJsonb && key.is(OperandType.Kind.TEXT) && isColumn(key, scope) ? context.put(key.marked("'$.' || nullif(json_quote(" + key.sql() + "), 'null')", OperandType.TEXT)) : key;
+String json = context.put(asInSqlite(document)).sql() + " -> " + path.sql();
     Operand element =
         context.keep(
             node,
@@ -116,7 +119,10 @@ return node.form() == Form.CALL && SEARCH.matcher(Objects.toString(OperatorRules
     return text(element, json);
   }
 
-  /** Makes {@code ->>} give a text. SQLite would give numbers for JSON's numbers and booleans. */
+  private static boolean isColumn(Operand key, NameScope scope) throws StatementException {
+return key.column() != null || (key.is(Form.SEARCHED_CASE) && LateralRows.elementReadBy(key.node().ungrouped(), scope) != null); }
+
+/** Makes {@code ->>} give a text. SQLite would give numbers for JSON's numbers and booleans. */
   private static Operand text(Operand element, String json) {
     return element.marked(
         element.isRepeatable()

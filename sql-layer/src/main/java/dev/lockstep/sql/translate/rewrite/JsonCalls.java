@@ -208,12 +208,9 @@ private void sortDistinct(Expression call, Operand value) throws StatementExcept
         separator = ",";
       }
     }
-    // A key is NULL only where an outer join has found no row.
-    String sql =
-        table.primaryKey().isEmpty()
-            ? members.toString()
-            : "iif(%s IS NULL, NULL, %s)"
-                .formatted(qualifier + Words.name(table.primaryKey().get(0)), members);
+    // A row of NULLs is taken for the one that an outer join has not found.
+String isMissing = table.columns().stream().filter(column -> !column.hidden()).map(column -> qualifier + Words.name(column.name()) + " IS NULL").collect(Collectors.joining(" AND "));
+String sql = table.optional() || !table.primaryKey().isEmpty() ? "iif(%s, NULL, %s)".formatted(isMissing, members) : members.toString();
     return new Operand(argument, sql, JsonRules.JSON);
   }
 

@@ -9,13 +9,16 @@ import java.util.stream.IntStream;
  *
  * @param complete false if the columns are not known, as for a system table
  * @param primaryKey the names of the key columns of a table; otherwise empty
+ * @param optional whether an outer join may find no row
  */
-record Relation(List<Column> columns, boolean complete, List<String> primaryKey) {
+record Relation(List<Column> columns, boolean complete, List<String> primaryKey, boolean optional) {
   static final Relation UNKNOWN = new Relation(List.of(), false);
 
   Relation(List<Column> columns, boolean complete) {
     this(columns, complete, List.of());
   }
+
+Relation(List<Column> columns, boolean complete, List<String> primaryKey) { this(columns, complete, primaryKey, false); }
 
   /**
    * A column of a table, view or query.
@@ -67,7 +70,7 @@ record Relation(List<Column> columns, boolean complete, List<String> primaryKey)
   /** Returns a copy in which every column is nullable, as on the optional side of an outer join. */
   Relation nullable() {
     return new Relation(
-        columns.stream().map(column -> column.withNotNull(false)).toList(), complete, primaryKey);
+        columns.stream().map(column -> column.withNotNull(false)).toList(), complete, primaryKey, true);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.steps;
 
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableEditor;
@@ -94,7 +95,7 @@ record LikeClause(
     List<String> steps =
         new ArrayList<>(List.of(table.source().replace(span, String.join(", ", elements))));
     for (StoredDefinition index : schema.ofType("index")) {
-      if (includes("INDEXES") && SqlNames.same(source, index.table())) {
+      if (includes("INDEXES") && SqlNames.same(source, index.table()) && !GeneratedNames.isCitextIndex(index.name())) {
         steps.add(index(schema.text(index)));
       }
     }

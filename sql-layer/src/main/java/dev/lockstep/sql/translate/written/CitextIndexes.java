@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.written;
 
+import dev.lockstep.sql.catalog.GeneratedNames;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.regex.Pattern;
@@ -24,7 +25,7 @@ import dev.lockstep.sql.runtime.value.CitextType;
 
 /** Keeps a companion beside each key and index that has a CITEXT column. The companion indexes the lower case, so it serves comparisons, and keeps 'É' and 'é' from both entering a key. Its name ends in a hash of its definition. */
 public final class CitextIndexes {
-  private static final Pattern NAME = Pattern.compile("(?s).*_citext_[0-9a-f]{8}");
+  
 
   private CitextIndexes() {}
 
@@ -34,7 +35,7 @@ public final class CitextIndexes {
       written.define(sql);
       return;
     }
-    if (SqlParser.tryParse(sql) instanceof Definition.CreateIndex index && NAME.matcher(index.head().name().name()).matches()) {
+    if (SqlParser.tryParse(sql) instanceof Definition.CreateIndex index && GeneratedNames.isCitextIndex(index.head().name().name())) {
       // A dump lists the companions, which their table has already brought.
       written.define("DROP INDEX IF EXISTS " + Words.name(index.head().name().name()));
     }
@@ -65,7 +66,7 @@ public final class CitextIndexes {
   }
 
   private static boolean isCompanion(StoredDefinition object) {
-    return object.type().equals("index") && NAME.matcher(object.name()).matches();
+    return object.type().equals("index") && GeneratedNames.isCitextIndex(object.name());
   }
 
   private static void addCompanions(TableModel table, List<StoredDefinition> objects, Map<String, String> companions) {
@@ -84,7 +85,8 @@ public final class CitextIndexes {
           && index.key().sortKeys().stream().anyMatch(key -> isOneOf(key, citexts))) {
         String kind = index.unique() ? "UNIQUE INDEX" : "INDEX";
         String keys = lowerCaseKeys(sql, index, citexts);
-        String name = "%s_citext_%08x".formatted(table.name(), (kind + keys).hashCode());
+        String columns = index.key().sortKeys().stream().filter(key -> isOneOf(key, citexts)).map(key -> key.operand(0).bare().name()).collect(Collectors.joining("_"));
+String name = GeneratedNames.citextIndex(table.name(), columns, kind + keys);
         companions.put(name, "CREATE %s %s ON %s %s".formatted(kind, Words.name(name), Words.name(table.name()), keys));
       }
     }
