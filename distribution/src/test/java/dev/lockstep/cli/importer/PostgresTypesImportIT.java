@@ -81,12 +81,9 @@ CREATE VIEW v AS SELECT grid[1] AS g FROM t;
 """));
 
     assertThat(report)
-        .contains(
-            "integer[] became TEXT",
-            "citext became TEXT",
-            "base types: digit",
-            "view v: it computes with grid");
-    assertThat(cluster.query("SELECT concat_ws(' ', grid, name, seen) FROM t WHERE name = 'ÉMILE'"))
+        .contains("integer[] became TEXT", "base types: digit", "view v: it computes with grid")
+        .doesNotContain("citext became");
+    assertThat(cluster.query("SELECT concat_ws(' ', grid, name, seen) FROM t WHERE name = 'éMILE'"))
         .isEqualTo("{{1},{2}} Émile {\"2026-01-01 10:00:00\"}");
     assertRefused(cluster, "UPDATE t SET d = 10", "23514");
     assertRefused(cluster, "UPDATE t SET d = -1", "23514");

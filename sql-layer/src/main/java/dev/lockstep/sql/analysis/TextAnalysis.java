@@ -1,6 +1,5 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.translate.written.CitextIndexes;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -18,6 +17,7 @@ import dev.lockstep.sql.translate.expand.SelectInto;
 import dev.lockstep.sql.translate.hint.Hints;
 import dev.lockstep.sql.translate.hint.MissingFeatures;
 import dev.lockstep.sql.translate.temporary.TemporarySchema;
+import dev.lockstep.sql.translate.written.CitextIndexes;
 import dev.lockstep.sql.translate.written.SchemaQuery;
 import dev.lockstep.sql.translate.written.WrittenSchema;
 import java.sql.Connection;
@@ -160,7 +160,9 @@ public final class TextAnalysis implements AutoCloseable {
   /** Removes the spellings that no later stage needs to know, such as dollar quotes. */
   private String normalized(String piece) throws StatementException, SQLException {
     if (schema.isStandard()) {
-      String plain = DefaultSchema.withoutPrefixes(Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)));
+      String plain =
+          DefaultSchema.withoutPrefixes(
+              Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)));
       return DEFINITION.matcher(plain).lookingAt()
           ? Respelling.ofDefinition(plain)
           : SelectInto.asDefinition(plain);

@@ -97,8 +97,12 @@ public final class GeneratedNames {
     return name.getBytes(StandardCharsets.UTF_8).length;
   }
 
-/** Names the index on the lower case that accompanies a key or index with CITEXT columns. */
-public static String citextIndex(String table, String columns, String definition) { return "%s_%s_citext_%08x".formatted(table, columns, definition.hashCode()); }
+  /** Names the index on the lower case that accompanies a key or index with CITEXT columns. */
+  public static String citextIndex(String table, String columns, String definition) {
+    return "%s_%s_citext_%08x".formatted(table, columns, definition.hashCode());
+  }
 
-public static boolean isCitextIndex(String name) { return name.matches("(?s).*_citext_[0-9a-f]{8}"); }
+  public static boolean isCitextIndex(String name) {
+    return name.matches("(?s).*_citext_[0-9a-f]{8}");
+  }
 }

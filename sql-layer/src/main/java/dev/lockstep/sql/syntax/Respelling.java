@@ -1,6 +1,5 @@
 package dev.lockstep.sql.syntax;
 
-import java.util.regex.Pattern;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.Span;
@@ -8,10 +7,12 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Respells tokens that PostgreSQL accepts where SQLite's grammar cannot: names such as {@code
- * transaction}, and strings that continue on the next line. A name is quoted only if it causes a syntax error.
+ * transaction}, and strings that continue on the next line. A name is quoted only if it causes a
+ * syntax error.
  */
 public final class Respelling {
   /** Limits the work, as the text is parsed again after each change. */
@@ -30,22 +31,24 @@ public final class Respelling {
 
   private static final Pattern STRING_ON_NEW_LINE = Pattern.compile("\\n[ \\t]*+'");
 
-private Respelling() {}
+  private Respelling() {}
 
-/** Joins the strings that continue on the next line. SQLite would take the rest for an alias. */
-public static String withJoinedStrings(String sql) {
-  if (!STRING_ON_NEW_LINE.matcher(sql).find()) { return sql; }
-  Words words = new Words(sql, ClientTokens.of(sql));
-  StringBuilder joined = new StringBuilder();
-  int copied = 0;
-  for (int i = 1; i < words.size(); i++) {
-    if (isContinuation(words, i)) {
-      joined.append(sql, copied, words.tokens().get(i - 1).end() - 1);
-      copied = words.tokens().get(i).start() + 1;
+  /** Joins the strings that continue on the next line. SQLite would take the rest for an alias. */
+  public static String withJoinedStrings(String sql) {
+    if (!STRING_ON_NEW_LINE.matcher(sql).find()) {
+      return sql;
     }
+    Words words = new Words(sql, ClientTokens.of(sql));
+    StringBuilder joined = new StringBuilder();
+    int copied = 0;
+    for (int i = 1; i < words.size(); i++) {
+      if (isContinuation(words, i)) {
+        joined.append(sql, copied, words.tokens().get(i - 1).end() - 1);
+        copied = words.tokens().get(i).start() + 1;
+      }
+    }
+    return joined.append(sql, copied, sql.length()).toString();
   }
-  return joined.append(sql, copied, sql.length()).toString();
-}
 
   /** Quotes the names in a definition that the parser would accept, but SQLite would not. */
   public static String ofDefinition(String sql) {
@@ -100,10 +103,10 @@ public static String withJoinedStrings(String sql) {
         : BEFORE_NAMES.contains(word(words, index - 1));
   }
 
-  private static boolean isContinuation(Words words, int index) { return index >= 1
+  private static boolean isContinuation(Words words, int index) {
+    return index >= 1
         && isString(words, index)
         && isString(words, index - 1)
-        
         && words
             .sql()
             .substring(words.tokens().get(index - 1).end(), words.tokens().get(index).start())
@@ -111,7 +114,9 @@ public static String withJoinedStrings(String sql) {
   }
 
   private static boolean isString(Words words, int index) {
-    return index < words.size() && words.is(index, SqlToken.Type.STRING) && words.text(index, index + 1).matches("(?s)'.*'");
+    return index < words.size()
+        && words.is(index, SqlToken.Type.STRING)
+        && words.text(index, index + 1).matches("(?s)'.*'");
   }
 
   private static String word(Words words, int index) {

@@ -2,7 +2,6 @@ package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.dialect.DumpToken;
-import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.text.SqlNames;
@@ -117,7 +116,6 @@ final class DumpColumn {
       try {
         custom.convert(literal.text());
       } catch (InvalidValueException e) {
-        collation = custom instanceof CitextType ? "NOCASE" : collation;
         String name =
             type.domain().isEmpty() ? SqlNames.lower(custom.name()) : "domain " + type.domain();
         type =

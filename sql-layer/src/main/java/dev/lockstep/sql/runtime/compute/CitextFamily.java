@@ -1,16 +1,17 @@
 package dev.lockstep.sql.runtime.compute;
 
-import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.LetterCase;
+import dev.lockstep.sql.text.SqlNames;
 
 /** The functions that CITEXT needs where comparing its lower case is not enough. */
 public final class CitextFamily {
-  public static final FunctionFamily FUNCTIONS = new FunctionFamily()
-      .strict("lockstep_citext_keyed", 1, a -> keyed(FunctionFamily.text(a[0])))
-      .strict("lockstep_citext_unkeyed", 1, a -> unkeyed(FunctionFamily.text(a[0])))
-      .strict("lockstep_citext_nocase", 1, a -> checkedForNocase(FunctionFamily.text(a[0])));
+  public static final FunctionFamily FUNCTIONS =
+      new FunctionFamily()
+          .strict("lockstep_citext_keyed", 1, a -> keyed(FunctionFamily.text(a[0])))
+          .strict("lockstep_citext_unkeyed", 1, a -> unkeyed(FunctionFamily.text(a[0])))
+          .strict("lockstep_citext_nocase", 1, a -> checkedForNocase(FunctionFamily.text(a[0])));
 
   private CitextFamily() {}
 
@@ -26,8 +27,10 @@ public final class CitextFamily {
 
   private static String checkedForNocase(String text) throws InvalidValueException {
     if (!SqlNames.same(text, LetterCase.LOWER.apply(text))) {
-      throw new InvalidValueException(SqlState.NOT_SUPPORTED.code(),
-          "this query cannot find the duplicates of a CITEXT with capitals beyond A to Z; select lower(column)");
+      throw new InvalidValueException(
+          SqlState.NOT_SUPPORTED.code(),
+          "this query cannot find the duplicates of a CITEXT with capitals beyond A to Z; select"
+              + " lower(column)");
     }
     return text;
   }

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.runtime.compute.CitextFamily;
 import dev.lockstep.sql.runtime.compute.ArrayFamily;
 import dev.lockstep.sql.runtime.compute.BytesFamily;
+import dev.lockstep.sql.runtime.compute.CitextFamily;
 import dev.lockstep.sql.runtime.compute.ConversionFamily;
 import dev.lockstep.sql.runtime.compute.DateFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
@@ -25,7 +25,8 @@ public final class FunctionFamilies {
   private static final List<FunctionFamily> ALL =
       List.of(
           ArrayFamily.FUNCTIONS,
-          BytesFamily.FUNCTIONS, CitextFamily.FUNCTIONS,
+          BytesFamily.FUNCTIONS,
+          CitextFamily.FUNCTIONS,
           ConversionFamily.FUNCTIONS,
           DateFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,

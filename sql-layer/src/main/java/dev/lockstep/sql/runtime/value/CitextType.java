@@ -1,10 +1,9 @@
 package dev.lockstep.sql.runtime.value;
 
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.text.SqlNames;
-
 /**
- * Texts that compare without regard to case. They are stored as written, and queries compare their lower case. Columns also have the collation NOCASE, which folds only A to Z, for foreign keys and other programs. A collation of our own would make the file unreadable for those programs.
+ * Texts that compare without regard to case. They are stored as written, and queries compare their
+ * lower case. Columns also have the collation NOCASE, which folds only A to Z, for foreign keys and
+ * other programs. A collation of our own would make the file unreadable for those programs.
  */
 public enum CitextType implements CustomType {
   CITEXT;

@@ -68,8 +68,10 @@ final class QueryForms extends FormExpander {
     if (select.qualify() != null) {
       throw Refusal.unsupported("DISTINCT ON cannot be combined with QUALIFY; use a subquery");
     }
-    if (!orderBy.isEmpty()) { requireAmongKeys(resolved(orderBy.get(0).operand(0), select), select); }
-StringJoiner keys = new StringJoiner(", ");
+    if (!orderBy.isEmpty()) {
+      requireAmongKeys(resolved(orderBy.get(0).operand(0), select), select);
+    }
+    StringJoiner keys = new StringJoiner(", ");
     for (Expression key : select.distinctOn()) {
       keys.add(sql(resolved(key, select)));
     }
@@ -81,16 +83,23 @@ StringJoiner keys = new StringJoiner(", ");
     return "row_number() OVER (PARTITION BY " + keys + order + ") = 1";
   }
 
-  /** Checks the first sort key. Only columns are compared, since expressions have many spellings. */
-private static void requireAmongKeys(Expression sorted, Select select) throws StatementException {
-  for (Expression written : select.distinctOn()) {
-    Expression key = resolved(written, select);
-    if (key.form() != Form.COLUMN || sorted.form() != Form.COLUMN || SqlNames.same(key.name(), sorted.name())) { return; }
+  /**
+   * Checks the first sort key. Only columns are compared, since expressions have many spellings.
+   */
+  private static void requireAmongKeys(Expression sorted, Select select) throws StatementException {
+    for (Expression written : select.distinctOn()) {
+      Expression key = resolved(written, select);
+      if (key.form() != Form.COLUMN
+          || sorted.form() != Form.COLUMN
+          || SqlNames.same(key.name(), sorted.name())) {
+        return;
+      }
+    }
+    throw Refusal.of(Refusal.SYNTAX, "ORDER BY must begin with the expressions of DISTINCT ON")
+        .at(sorted.span());
   }
-  throw Refusal.of(Refusal.SYNTAX, "ORDER BY must begin with the expressions of DISTINCT ON").at(sorted.span());
-}
 
-/** Returns the result that a key names by position or label, or else the key itself. */
+  /** Returns the result that a key names by position or label, or else the key itself. */
   static Expression resolved(Expression written, Select select) throws StatementException {
     Expression key = written.ungrouped();
     int position = 0;

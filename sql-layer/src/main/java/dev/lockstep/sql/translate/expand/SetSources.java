@@ -83,7 +83,7 @@ final class SetSources extends FormExpander {
     select.outputs().forEach(output -> addCalls(output.expression(), calls));
     if (!calls.isEmpty()) {
       requireSetAmongDistinctKeys(select);
-select.groupBy().forEach(key -> addCalls(key, calls));
+      select.groupBy().forEach(key -> addCalls(key, calls));
       select.distinctOn().forEach(key -> addCalls(key, calls));
       moveToFrom(select, calls);
     } else if (!select.isValues()) {
@@ -111,13 +111,19 @@ select.groupBy().forEach(key -> addCalls(key, calls));
   }
 
   /** PostgreSQL may compute any other set after DISTINCT ON, and then keeps all its rows. */
-private static void requireSetAmongDistinctKeys(Select select) throws StatementException {
-  boolean isSafe = select.distinctOn().isEmpty();
-  for (Expression key : select.distinctOn()) { isSafe |= QueryForms.resolved(key, select).contains(SetSources::isCall); }
-  if (!isSafe) { throw Refusal.unsupported("a function that returns rows cannot follow DISTINCT ON; call it in FROM or in an outer query"); }
-}
+  private static void requireSetAmongDistinctKeys(Select select) throws StatementException {
+    boolean isSafe = select.distinctOn().isEmpty();
+    for (Expression key : select.distinctOn()) {
+      isSafe |= QueryForms.resolved(key, select).contains(SetSources::isCall);
+    }
+    if (!isSafe) {
+      throw Refusal.unsupported(
+          "a function that returns rows cannot follow DISTINCT ON; call it in FROM or in an outer"
+              + " query");
+    }
+  }
 
-private String inFrom(Join join, QueryTree.Named call) throws StatementException {
+  private String inFrom(Join join, QueryTree.Named call) throws StatementException {
     SetFunction function = SetFunctions.find(call.name());
     if (function == null) {
       throw Refusal.unsupported(call.name() + " takes no WITH ORDINALITY; use row_number()")

@@ -127,9 +127,7 @@ final class ArrayRules extends TypeRules {
     ArrayOperands common = ArrayOperands.of(this, operator, operands, List.of(), Use.COMPARE);
     ArrayType type = common.type();
     // Equal arrays of the other types have the same text, so that an index can find them.
-    boolean byKey =
-        isOrdering(operator)
-            || EqualityKeys.hasSeveralSpellings(type);
+    boolean byKey = isOrdering(operator) || EqualityKeys.hasSeveralSpellings(type);
     List<Operand> compared = new ArrayList<>();
     for (Operand operand : operands) {
       Operand array = operand.with(common.array(operand), OperandType.of(type));

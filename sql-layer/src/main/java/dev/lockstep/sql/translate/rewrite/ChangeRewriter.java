@@ -79,7 +79,9 @@ final class ChangeRewriter {
     // SQLite finds the unique index only if the expressions are identical.
     Destination destination = context.destination;
     context.destination = Destination.TABLE;
-    expressions.rewriteAll(upsert.index(), scope).stream().filter(EqualityKeys::isCitext).forEach(key -> EqualityKeys.put(context, key));
+    expressions.rewriteAll(upsert.index(), scope).stream()
+        .filter(EqualityKeys::isCitext)
+        .forEach(key -> EqualityKeys.put(context, key));
     context.destination = destination;
     scope.addQualified("excluded", columns);
     set(upsert.assignments(), scope);

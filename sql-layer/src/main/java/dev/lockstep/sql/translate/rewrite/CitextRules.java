@@ -11,9 +11,7 @@ import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Binds the expressions of CITEXT, which compare by their lower case. See {@link CitextType}.
- */
+/** Binds the expressions of CITEXT, which compare by their lower case. See {@link CitextType}. */
 final class CitextRules extends TypeRules {
   CitextRules(RewriteContext context, CustomRules all) {
     super(context, all);
@@ -24,12 +22,12 @@ final class CitextRules extends TypeRules {
     return type instanceof CitextType;
   }
 
-  
-
   @Override
   Operand apply(Expression node, List<Operand> operands, NameScope scope)
       throws StatementException {
-    if (node.form() == Form.CALL && operands.stream().anyMatch(EqualityKeys::isCitext)) { return call(node, operands); } else if (node.form() != Form.LIKE || !owns(operands.get(0).type().custom())) {
+    if (node.form() == Form.CALL && operands.stream().anyMatch(EqualityKeys::isCitext)) {
+      return call(node, operands);
+    } else if (node.form() != Form.LIKE || !owns(operands.get(0).type().custom())) {
       return null;
     }
     List<Operand> folded = new ArrayList<>();
@@ -41,29 +39,37 @@ final class CitextRules extends TypeRules {
     return LikeRules.like(node, folded);
   }
 
-private Operand call(Expression node, List<Operand> arguments) throws StatementException {
-  return switch (node.name()) {
-    case "lower" -> EqualityKeys.lowerCase(new Operand(node, arguments.get(0).sql(), OperandType.TEXT));
-    case "min", "max", "lockstep_least", "lockstep_greatest" -> hasText(arguments) ? null : extreme(node, arguments);
-    case "replace", "instr" -> {
-      if (arguments.size() > 1 && !hasText(arguments)) { SignatureRules.refuseCitextSearch(arguments); }
-      yield null;
-    }
-    default -> null;
-  };
-}
-
-private Operand extreme(Expression node, List<Operand> arguments) throws StatementException {
-  OperandType type = comparisons().unify(arguments);
-  for (Operand argument : arguments) {
-    context.put(argument.with("lockstep_citext_keyed(" + context.text.current(argument.node().span()) + ")", type));
+  private Operand call(Expression node, List<Operand> arguments) throws StatementException {
+    return switch (node.name()) {
+      case "lower" ->
+          EqualityKeys.lowerCase(new Operand(node, arguments.get(0).sql(), OperandType.TEXT));
+      case "min", "max", "lockstep_least", "lockstep_greatest" ->
+          hasText(arguments) ? null : extreme(node, arguments);
+      case "replace", "instr" -> {
+        if (arguments.size() > 1 && !hasText(arguments)) {
+          SignatureRules.refuseCitextSearch(arguments);
+        }
+        yield null;
+      }
+      default -> null;
+    };
   }
-  Operand keyed = context.keep(node, type);
-  return keyed.marked("lockstep_citext_unkeyed(" + keyed.sql() + ")", type);
-}
 
-@Override
-String sortKey(Operand operand) { return EqualityKeys.lowerCase(operand).sql(); }
+  private Operand extreme(Expression node, List<Operand> arguments) throws StatementException {
+    OperandType type = comparisons().unify(arguments);
+    for (Operand argument : arguments) {
+      context.put(
+          argument.with(
+              "lockstep_citext_keyed(" + context.text.current(argument.node().span()) + ")", type));
+    }
+    Operand keyed = context.keep(node, type);
+    return keyed.marked("lockstep_citext_unkeyed(" + keyed.sql() + ")", type);
+  }
+
+  @Override
+  String sortKey(Operand operand) {
+    return EqualityKeys.lowerCase(operand).sql();
+  }
 
   @Override
   Operand convert(Operand operand, ColumnType target, Use use, String column)
@@ -91,9 +97,13 @@ String sortKey(Operand operand) { return EqualityKeys.lowerCase(operand).sql(); 
       throws StatementException {
     if (hasText(operands)) {
       return asTexts(operands);
-    } else if (operands.stream().filter(each -> !each.is(Kind.NULL)).count() == 1) { return operands; }
+    } else if (operands.stream().filter(each -> !each.is(Kind.NULL)).count() == 1) {
+      return operands;
+    }
     // The conversion gives literals and parameters their lower case.
-return super.compare("=", operands, type).stream().map(each -> each.adapts() || each.is(Kind.NULL) ? each : EqualityKeys.lowerCase(each)).toList();
+    return super.compare("=", operands, type).stream()
+        .map(each -> each.adapts() || each.is(Kind.NULL) ? each : EqualityKeys.lowerCase(each))
+        .toList();
   }
 
   /** Whether an operand has the type TEXT, to which PostgreSQL then converts a CITEXT. */

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.translate.rewrite;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import dev.lockstep.sql.translate.type.DeclaredTypes;
@@ -54,13 +54,20 @@ final class CustomRules {
   /** Rewrites a node, or returns null if the ordinary rules apply. */
   Operand apply(Expression node, List<Operand> operands, NameScope scope)
       throws StatementException, SQLException {
-    if (node.detail() instanceof Detail.Call call && call.distinct() && operands.size() == 1 && operands.get(0).is(Kind.CUSTOM)) {
-Operand value = operands.get(0);
-operands = List.of(node.isCallOf("count") ? EqualityKeys.put(context, value) : context.put(EqualityKeys.guarded(value)));
-} else if (node.isCallOf("nullif") && operands.size() == 2 && needsKeys(operands)) {
-return nullIf(node, operands);
-}
-for (TypeRules rules : families) {
+    if (node.detail() instanceof Detail.Call call
+        && call.distinct()
+        && operands.size() == 1
+        && operands.get(0).is(Kind.CUSTOM)) {
+      Operand value = operands.get(0);
+      operands =
+          List.of(
+              node.isCallOf("count")
+                  ? EqualityKeys.put(context, value)
+                  : context.put(EqualityKeys.guarded(value)));
+    } else if (node.isCallOf("nullif") && operands.size() == 2 && needsKeys(operands)) {
+      return nullIf(node, operands);
+    }
+    for (TypeRules rules : families) {
       Operand result = rules.apply(node, operands, scope);
       if (result != null) {
         return result;
@@ -74,24 +81,31 @@ for (TypeRules rules : families) {
   }
 
   /** Whether two values may be equal in different spellings. Only letters and digits have them. */
-private static boolean needsKeys(List<Operand> sides) {
-  Operand value = sides.get(0);
-  Operand other = sides.get(1);
-  String sql = other.constant() == null ? other.sql() : other.constant();
-  return EqualityKeys.of(value) != null && !CitextRules.hasText(sides)
-     && !sql.matches(value.type().matches(JsonRules.JSONB) ? "'[^'\\d]*+'" : "'[{}\\[\\]]*+'");
-}
-
-private Operand nullIf(Expression node, List<Operand> sides) throws StatementException {
-  Operand value = sides.get(0);
-  if (!value.isRepeatable()) {
-    throw Refusal.unsupported("nullif() of this " + value.type().description() + " is not supported; use CASE");
+  private static boolean needsKeys(List<Operand> sides) {
+    Operand value = sides.get(0);
+    Operand other = sides.get(1);
+    String sql = other.constant() == null ? other.sql() : other.constant();
+    return EqualityKeys.of(value) != null
+        && !CitextRules.hasText(sides)
+        && !sql.matches(value.type().matches(JsonRules.JSONB) ? "'[^'\\d]*+'" : "'[{}\\[\\]]*+'");
   }
-  List<Operand> keys = of(value.type()).compare("=", sides, value.type());
-  return context.keep(node, value.type()).marked("iif((%s) = (%s), NULL, %s)".formatted(keys.get(0).sql(), keys.get(1).sql(), value.sql()), value.type());
-}
 
-private Operand cast(Expression node, Operand operand) throws StatementException, SQLException {
+  private Operand nullIf(Expression node, List<Operand> sides) throws StatementException {
+    Operand value = sides.get(0);
+    if (!value.isRepeatable()) {
+      throw Refusal.unsupported(
+          "nullif() of this " + value.type().description() + " is not supported; use CASE");
+    }
+    List<Operand> keys = of(value.type()).compare("=", sides, value.type());
+    return context
+        .keep(node, value.type())
+        .marked(
+            "iif((%s) = (%s), NULL, %s)"
+                .formatted(keys.get(0).sql(), keys.get(1).sql(), value.sql()),
+            value.type());
+  }
+
+  private Operand cast(Expression node, Operand operand) throws StatementException, SQLException {
     ColumnType target = DeclaredTypes.resolve(node.name(), catalog);
     // A stored definition that has a user's name in a cast is older than that type.
     if (target.custom() == null || (context.isStored && !StoredTypeName.isStored(node.name()))) {

@@ -36,8 +36,8 @@ final class ExpressionRewriter {
   /** The JSON paths whose index is a computed integer, as in {@code list -> n}. */
   private final Set<Span> computedIndexes = new HashSet<>();
 
-/** The subqueries inside markers that give an instant. */
-private final Set<Span> instantQueries = new HashSet<>();
+  /** The subqueries inside markers that give an instant. */
+  private final Set<Span> instantQueries = new HashSet<>();
 
   ExpressionRewriter(RewriteContext context, SelectRewriter queries, Catalog catalog) {
     this.context = context;
@@ -82,7 +82,8 @@ private final Set<Span> instantQueries = new HashSet<>();
     } else if (marked != null) {
       checkRewritten(node, scope);
       boolean isInstant =
-          marked.is(Kind.TIMESTAMP) && TimeZoneRules.isInstant(node, context, scope, instantQueries);
+          marked.is(Kind.TIMESTAMP)
+              && TimeZoneRules.isInstant(node, context, scope, instantQueries);
       return context.keep(node, isInstant ? marked.with(OperandType.Trait.ZONED, true) : marked);
     } else if (node.form() == Form.COMPARISON) {
       return comparison(node, scope);
@@ -97,8 +98,10 @@ private final Set<Span> instantQueries = new HashSet<>();
             passesOverflowOn(node) ? rewrite(operand, scope) : rewriteChecked(operand, scope));
       }
     }
-    if (JsonArrows.seesBlanks(node)) { operands = customs.json.arrows.spaced(operands); }
-rewriteAll(node.clauses(), scope);
+    if (JsonArrows.seesBlanks(node)) {
+      operands = customs.json.arrows.spaced(operands);
+    }
+    rewriteAll(node.clauses(), scope);
     BooleanRules.checkOperands(node, operands);
     return context.put(
         ParameterRules.follow(context, node, operands, apply(node, operands, scope)));
@@ -216,7 +219,10 @@ rewriteAll(node.clauses(), scope);
       return;
     }
     scope.noteUse(node);
-    if (node.query() != null) { if (queries.query(node.query(), scope).type(0).hasZone()) { instantQueries.add(node.span()); }
+    if (node.query() != null) {
+      if (queries.query(node.query(), scope).type(0).hasZone()) {
+        instantQueries.add(node.span());
+      }
     } else if (node.form() == Form.COLUMN || node.form() == Form.PARAMETER) {
       rewrite(node, scope);
     } else if (node.form() == Form.CAST && node.name().startsWith(Calculation.UNITS_TYPE)) {
@@ -304,7 +310,8 @@ rewriteAll(node.clauses(), scope);
             + ", and PostgreSQL after; add parentheses");
   }
 
-  private Operand jsonElement(Expression node, Operand document, Operand path, NameScope scope) throws StatementException {
+  private Operand jsonElement(Expression node, Operand document, Operand path, NameScope scope)
+      throws StatementException {
     if (path.is(Kind.INTEGER) && path.literal() == null && !context.isStored) {
       computedIndexes.add(node.span());
     }
@@ -345,8 +352,10 @@ rewriteAll(node.clauses(), scope);
   }
 
   private Operand window(Expression node, List<Operand> keys) throws StatementException {
-    keys.stream().filter(key -> !key.is(Form.SORT_KEY)).forEach(key -> EqualityKeys.put(context, key));
-if (node.name().equals("RANGE") && !keys.isEmpty()) {
+    keys.stream()
+        .filter(key -> !key.is(Form.SORT_KEY))
+        .forEach(key -> EqualityKeys.put(context, key));
+    if (node.name().equals("RANGE") && !keys.isEmpty()) {
       Operand key = keys.get(keys.size() - 1);
       if (DateTimeRules.isTemporal(key) || (key.is(Kind.DECIMAL) && key.type().scale() != 0)) {
         throw Refusal.unsupported(

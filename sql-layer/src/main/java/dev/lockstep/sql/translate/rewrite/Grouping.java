@@ -30,7 +30,9 @@ final class Grouping {
     this.select = select;
     this.scope = scope;
     select.groupBy().forEach(key -> keys.add(resolveKey(key.bare()).bare()));
-select.groupBy().stream().filter(EqualityKeys::isKey).forEach(key -> keys.add(resolveKey(key.operand(0).bare()).bare()));
+    select.groupBy().stream()
+        .filter(EqualityKeys::isKey)
+        .forEach(key -> keys.add(resolveKey(key.operand(0).bare()).bare()));
   }
 
   /** Returns whether the select list calls an aggregate function, apart from window functions. */

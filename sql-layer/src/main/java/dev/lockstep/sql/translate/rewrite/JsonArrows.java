@@ -1,7 +1,6 @@
 package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.error.StatementException;
-import java.util.Objects;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
@@ -13,6 +12,7 @@ import dev.lockstep.sql.translate.rewrite.OperandType.Trait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -24,9 +24,10 @@ final class JsonArrows {
   private static final Pattern ODD_KEY =
       Pattern.compile("(?s)|\\[.*|\\$[^.\\[].*|(?!\\$).*[\"\\\\].*");
 
-  private static final Pattern SEARCH = Pattern.compile("length|instr|lockstep_regexp_\\w+|!?~\\*?|SIMILAR TO");
+  private static final Pattern SEARCH =
+      Pattern.compile("length|instr|lockstep_regexp_\\w+|!?~\\*?|SIMILAR TO");
 
-private final RewriteContext context;
+  private final RewriteContext context;
 
   /** SQLite's own SQL for documents. A further arrow uses it, as the indexes of 0.2.0 do. */
   private final Map<Span, String> sqliteForms = new HashMap<>();
@@ -68,10 +69,12 @@ private final RewriteContext context;
   }
 
   /** Whether a node measures or searches a text. Indexes rarely hold such a call. */
-static boolean seesBlanks(Expression node) {
-return node.form() == Form.CALL && SEARCH.matcher(Objects.toString(OperatorRules.nameOf(node), node.name())).matches(); }
+  static boolean seesBlanks(Expression node) {
+    return node.form() == Form.CALL
+        && SEARCH.matcher(Objects.toString(OperatorRules.nameOf(node), node.name())).matches();
+  }
 
-/** Adds the blanks in a comparison with the literal text of an object or array. */
+  /** Adds the blanks in a comparison with the literal text of an object or array. */
   List<Operand> compared(List<Operand> sides) {
     boolean needsBlanks =
         !spacedForms.isEmpty()
@@ -83,7 +86,8 @@ return node.form() == Form.CALL && SEARCH.matcher(Objects.toString(OperatorRules
     return needsBlanks ? spaced(sides) : sides;
   }
 
-  Operand apply(Expression node, Operand document, Operand key, NameScope scope) throws StatementException {
+  Operand apply(Expression node, Operand document, Operand key, NameScope scope)
+      throws StatementException {
     boolean keepsJson = node.name().equals("->");
     boolean isJsonb = document.type().matches(JsonRules.JSONB);
     if (isJsonb && key.literal() instanceof String name && ODD_KEY.matcher(name).matches()) {
@@ -92,8 +96,13 @@ return node.form() == Form.CALL && SEARCH.matcher(Objects.toString(OperatorRules
       return keepsJson ? member : unquoted(member);
     }
     // A key from a column is quoted, since it may look like a path.
-Operand path = isJsonb && key.is(OperandType.Kind.TEXT) && isColumn(key, scope) ? context.put(key.marked("'$.' || nullif(json_quote(" + key.sql() + "), 'null')", OperandType.TEXT)) : key;
-String json = context.put(asInSqlite(document)).sql() + " -> " + path.sql();
+    Operand path =
+        isJsonb && key.is(OperandType.Kind.TEXT) && isColumn(key, scope)
+            ? context.put(
+                key.marked(
+                    "'$.' || nullif(json_quote(" + key.sql() + "), 'null')", OperandType.TEXT))
+            : key;
+    String json = context.put(asInSqlite(document)).sql() + " -> " + path.sql();
     Operand element =
         context.keep(
             node,
@@ -120,9 +129,12 @@ String json = context.put(asInSqlite(document)).sql() + " -> " + path.sql();
   }
 
   private static boolean isColumn(Operand key, NameScope scope) throws StatementException {
-return key.column() != null || (key.is(Form.SEARCHED_CASE) && LateralRows.elementReadBy(key.node().ungrouped(), scope) != null); }
+    return key.column() != null
+        || (key.is(Form.SEARCHED_CASE)
+            && LateralRows.elementReadBy(key.node().ungrouped(), scope) != null);
+  }
 
-/** Makes {@code ->>} give a text. SQLite would give numbers for JSON's numbers and booleans. */
+  /** Makes {@code ->>} give a text. SQLite would give numbers for JSON's numbers and booleans. */
   private static Operand text(Operand element, String json) {
     return element.marked(
         element.isRepeatable()

@@ -1,14 +1,14 @@
 package dev.lockstep.sql.translate.rewrite;
 
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
+import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import java.util.ArrayList;
@@ -81,7 +81,9 @@ final class JsonCalls {
     String name = node.name();
     if (signature(name) != null) {
       converted(name, arguments).forEach(context::put);
-if (node.detail() instanceof Detail.Call call && call.distinct() && arguments.size() == 1) { sortDistinct(node, arguments.get(0)); }
+      if (node.detail() instanceof Detail.Call call && call.distinct() && arguments.size() == 1) {
+        sortDistinct(node, arguments.get(0));
+      }
       return result(node, name, context.text.current(node.span()));
     } else if ((name.equals("jsonb_set") || name.equals("jsonb_insert"))
         && hasPostgresPath(arguments)) {
@@ -107,15 +109,16 @@ if (node.detail() instanceof Detail.Call call && call.distinct() && arguments.si
   }
 
   /** PostgreSQL finds an aggregate's distinct values by sorting them, and queries rely on that. */
-private void sortDistinct(Expression call, Operand value) throws StatementException {
-  if (value.isRepeatable() && call.clauses().stream().noneMatch(each -> each.form() == Form.SORT_KEY)) {
-    Span span = value.node().span();
-    String key = Objects.toString(rules.casts().customs.sortKey(value), value.sql());
-    context.text.replace(span, context.text.current(span) + " ORDER BY " + key + " NULLS LAST");
+  private void sortDistinct(Expression call, Operand value) throws StatementException {
+    if (value.isRepeatable()
+        && call.clauses().stream().noneMatch(each -> each.form() == Form.SORT_KEY)) {
+      Span span = value.node().span();
+      String key = Objects.toString(rules.casts().customs.sortKey(value), value.sql());
+      context.text.replace(span, context.text.current(span) + " ORDER BY " + key + " NULLS LAST");
+    }
   }
-}
 
-/** SQLite has functions of the same names, whose paths begin with a dollar sign. */
+  /** SQLite has functions of the same names, whose paths begin with a dollar sign. */
   private static boolean hasPostgresPath(List<Operand> arguments) {
     return arguments.size() == 4
         || (arguments.size() == 3
@@ -209,8 +212,15 @@ private void sortDistinct(Expression call, Operand value) throws StatementExcept
       }
     }
     // A row of NULLs is taken for the one that an outer join has not found.
-String isMissing = table.columns().stream().filter(column -> !column.hidden()).map(column -> qualifier + Words.name(column.name()) + " IS NULL").collect(Collectors.joining(" AND "));
-String sql = table.optional() || !table.primaryKey().isEmpty() ? "iif(%s, NULL, %s)".formatted(isMissing, members) : members.toString();
+    String isMissing =
+        table.columns().stream()
+            .filter(column -> !column.hidden())
+            .map(column -> qualifier + Words.name(column.name()) + " IS NULL")
+            .collect(Collectors.joining(" AND "));
+    String sql =
+        table.optional() || !table.primaryKey().isEmpty()
+            ? "iif(%s, NULL, %s)".formatted(isMissing, members)
+            : members.toString();
     return new Operand(argument, sql, JsonRules.JSON);
   }
 

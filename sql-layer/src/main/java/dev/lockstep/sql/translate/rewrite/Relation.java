@@ -18,7 +18,9 @@ record Relation(List<Column> columns, boolean complete, List<String> primaryKey,
     this(columns, complete, List.of());
   }
 
-Relation(List<Column> columns, boolean complete, List<String> primaryKey) { this(columns, complete, primaryKey, false); }
+  Relation(List<Column> columns, boolean complete, List<String> primaryKey) {
+    this(columns, complete, primaryKey, false);
+  }
 
   /**
    * A column of a table, view or query.
@@ -70,7 +72,10 @@ Relation(List<Column> columns, boolean complete, List<String> primaryKey) { this
   /** Returns a copy in which every column is nullable, as on the optional side of an outer join. */
   Relation nullable() {
     return new Relation(
-        columns.stream().map(column -> column.withNotNull(false)).toList(), complete, primaryKey, true);
+        columns.stream().map(column -> column.withNotNull(false)).toList(),
+        complete,
+        primaryKey,
+        true);
   }
 
   /**

@@ -29,7 +29,9 @@ record ResultOrder(CustomRules customs, Relation result, boolean isCompound, boo
       return;
     }
     Operand value = values.get(index);
-    if (isWrapped) { customs.sortBy(named); } else if (isCompound) {
+    if (isWrapped) {
+      customs.sortBy(named);
+    } else if (isCompound) {
       throw refusal(column);
     } else if (value.node() != null && value.isRepeatable()) {
       customs.sortBy(sorted.with(value.sql(), column.type()));

@@ -89,40 +89,53 @@ final class SelectRewriter {
     }
     Relation result = union(selects);
     CompoundRows compound = new CompoundRows(query, result, outer);
-boolean isWrapped = compound.isWrapped();
-ResultOrder order = new ResultOrder(expressions.customs, result, scopes.size() > 1, isWrapped);
-for (Expression key : query.orderBy()) { sortBy(key, order, selects.get(0).values(), scopes); }
+    boolean isWrapped = compound.isWrapped();
+    ResultOrder order = new ResultOrder(expressions.customs, result, scopes.size() > 1, isWrapped);
+    for (Expression key : query.orderBy()) {
+      sortBy(key, order, selects.get(0).values(), scopes);
+    }
     for (int i = 0; i < scopes.size(); i++) {
       Grouping.check(
           query.selects().get(i), scopes.size() == 1 ? query.orderBy() : List.of(), scopes.get(i));
     }
     expressions.rewriteAll(query.limits(), common);
     List<Duplicates> grouped = guardDuplicates(compound, scopes);
-if (!query.selects().get(0).isValues()) { keepLabels(query.selects().get(0).outputs()); }
-grouped.forEach(Duplicates::group);
-if (isWrapped) { compound.wrap(context); }
-return new ResolvedQuery(result, scopes.get(0)); }
-
-/** Guards the SELECTs that cannot be merged by keys, and returns those that GROUP BY can merge. */
-private List<Duplicates> guardDuplicates(CompoundRows rows, List<NameScope> scopes) {
-  List<Duplicates> grouped = new ArrayList<>();
-  boolean mergesByValue = rows.mergesByValue();
-  for (int i = 0; i < scopes.size(); i++) {
-    Select select = rows.query().selects().get(i);
-    if (select.distinct() || mergesByValue) {
-      Duplicates duplicates = new Duplicates(context, select, scopes.get(i), rows.result());
-      if (mergesByValue || (duplicates.needsKeys() && !duplicates.canGroup())) { duplicates.guard(); }
-      else if (duplicates.needsKeys()) { grouped.add(duplicates); }
+    if (!query.selects().get(0).isValues()) {
+      keepLabels(query.selects().get(0).outputs());
     }
+    grouped.forEach(Duplicates::group);
+    if (isWrapped) {
+      compound.wrap(context);
+    }
+    return new ResolvedQuery(result, scopes.get(0));
   }
-  return grouped;
-}
+
+  /**
+   * Guards the SELECTs that cannot be merged by keys, and returns those that GROUP BY can merge.
+   */
+  private List<Duplicates> guardDuplicates(CompoundRows rows, List<NameScope> scopes) {
+    List<Duplicates> grouped = new ArrayList<>();
+    boolean mergesByValue = rows.mergesByValue();
+    for (int i = 0; i < scopes.size(); i++) {
+      Select select = rows.query().selects().get(i);
+      if (select.distinct() || mergesByValue) {
+        Duplicates duplicates = new Duplicates(context, select, scopes.get(i), rows.result());
+        if (mergesByValue || (duplicates.needsKeys() && !duplicates.canGroup())) {
+          duplicates.guard();
+        } else if (duplicates.needsKeys()) {
+          grouped.add(duplicates);
+        }
+      }
+    }
+    return grouped;
+  }
 
   /**
    * Rewrites one ORDER BY key. The key may be an expression, or the position or alias of a result
    * column.
    */
-  private void sortBy(Expression key, ResultOrder order, List<Operand> values, List<NameScope> scopes)
+  private void sortBy(
+      Expression key, ResultOrder order, List<Operand> values, List<NameScope> scopes)
       throws StatementException, SQLException {
     NameScope scope = scopeOfKey(key, scopes);
     Operand sorted = expressions.rewriteChecked(key.operand(0), scope);
@@ -130,7 +143,7 @@ private List<Duplicates> guardDuplicates(CompoundRows rows, List<NameScope> scop
       TypeErrors.refuseInterval(sorted.type());
     }
     order.sortBy(sorted, values, scope);
-Relation result = order.result();
+    Relation result = order.result();
     Expression value = key.operand(0).bare();
     boolean notNull;
     if (sorted.literal() instanceof Long position) {
@@ -195,11 +208,16 @@ Relation result = order.result();
     scope.setAliases(results.relation());
     expressions.rewriteAll(conditions, scope);
     for (Expression clause : select.clauses()) {
-Operand value = expressions.rewriteChecked(clause, scope);
-if (!select.groupBy().contains(clause)) { continue; }
-if (value.literal() instanceof Long position) { new Duplicates(context, select, scope, results.relation()).groupByPosition(value, position); }
-else { EqualityKeys.put(context, value); }
-}
+      Operand value = expressions.rewriteChecked(clause, scope);
+      if (!select.groupBy().contains(clause)) {
+        continue;
+      }
+      if (value.literal() instanceof Long position) {
+        new Duplicates(context, select, scope, results.relation()).groupByPosition(value, position);
+      } else {
+        EqualityKeys.put(context, value);
+      }
+    }
     return results;
   }
 
@@ -279,9 +297,12 @@ else { EqualityKeys.put(context, value); }
       Column one = scope.relation(null).column(name);
       Column other = right.column(name);
       if (one != null && other != null) {
-        if (EqualityKeys.isCitext(one.operand(name)) && EqualityKeys.isCitext(other.operand(name))) {
-throw Refusal.unsupported("USING and NATURAL cannot join the CITEXT " + name + "; write ON"); }
-PaddingRules.checkJoinColumns(one.operand(name), other.operand(name));
+        if (EqualityKeys.isCitext(one.operand(name))
+            && EqualityKeys.isCitext(other.operand(name))) {
+          throw Refusal.unsupported(
+              "USING and NATURAL cannot join the CITEXT " + name + "; write ON");
+        }
+        PaddingRules.checkJoinColumns(one.operand(name), other.operand(name));
         scope.retype(
             one, expressions.comparisons.unify(List.of(one.operand(name), other.operand(name))));
         merged.add(name);

@@ -25,7 +25,9 @@ record SignatureRules(RewriteContext context, CastRules casts) {
   /** Converts the arguments to the types that the function table gives. */
   Operand call(Expression node, List<Operand> arguments, OperandType result)
       throws StatementException {
-    if (OF_CITEXT.matcher(node.name()).matches()) { refuseCitextSearch(arguments); }
+    if (OF_CITEXT.matcher(node.name()).matches()) {
+      refuseCitextSearch(arguments);
+    }
     List<ResultType> types = FunctionTable.find(node.name()).parameterTypes();
     List<String> values = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i++) {
@@ -35,10 +37,13 @@ record SignatureRules(RewriteContext context, CastRules casts) {
   }
 
   static void refuseCitextSearch(List<Operand> arguments) throws StatementException {
-if (isCitext(arguments.get(0)) && mayHaveLetters(arguments.get(1))) {
-throw TypeErrors.mismatch(arguments.get(0), "this function's argument; cast it to TEXT, which respects case"); } }
+    if (isCitext(arguments.get(0)) && mayHaveLetters(arguments.get(1))) {
+      throw TypeErrors.mismatch(
+          arguments.get(0), "this function's argument; cast it to TEXT, which respects case");
+    }
+  }
 
-private static boolean mayHaveLetters(Operand pattern) {
+  private static boolean mayHaveLetters(Operand pattern) {
     return !(pattern.literal() instanceof String text)
         || text.replaceAll("\\\\[dswDSW\\\\]", "").codePoints().anyMatch(CharacterClass.ALPHA);
   }

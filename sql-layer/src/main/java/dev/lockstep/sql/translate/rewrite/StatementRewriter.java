@@ -111,15 +111,24 @@ public final class StatementRewriter {
         context.parameterChecks(),
         result.complete() ? List.copyOf(types) : List.of(),
         Set.copyOf(context.tables),
-        warnings(tree, rewritten)); }
+        warnings(tree, rewritten));
+  }
 
-private static List<String> warnings(StatementTree tree, String rewritten) {
-if (tree instanceof Definition.CreateView view && callsNodeFunctions(rewritten)) {
-return List.of("the view " + view.head().name().name() + " needs functions of Lockstep, so other programs that open the file, such as" + " sqlite3, cannot read it");
-} else if (tree instanceof StatementTree.Update update && !update.from().isEmpty() && update.returning().stream().anyMatch(each -> each.expression().form() == Expression.Form.STAR)) {
-return List.of("RETURNING * gives only the columns of " + update.target().table());
-}
-return List.of(); }
+  private static List<String> warnings(StatementTree tree, String rewritten) {
+    if (tree instanceof Definition.CreateView view && callsNodeFunctions(rewritten)) {
+      return List.of(
+          "the view "
+              + view.head().name().name()
+              + " needs functions of Lockstep, so other programs that open the file, such as"
+              + " sqlite3, cannot read it");
+    } else if (tree instanceof StatementTree.Update update
+        && !update.from().isEmpty()
+        && update.returning().stream()
+            .anyMatch(each -> each.expression().form() == Expression.Form.STAR)) {
+      return List.of("RETURNING * gives only the columns of " + update.target().table());
+    }
+    return List.of();
+  }
 
   /** Rewrites the condition of a CHECK constraint. */
   public RewrittenExpression rewriteCheck(String condition, CatalogTable table)
@@ -186,7 +195,11 @@ return List.of(); }
       context.destination = Destination.TABLE;
       scope.add(index.table().name(), queries.table(index.table().name()), List.of());
       // For a CITEXT column, CitextIndexes adds a second index.
-queries.expressions.rewriteAll(index.key().expressions(), scope).stream().filter(key -> EqualityKeys.isCitext(key) && key.node().bare().form() != Expression.Form.COLUMN).forEach(key -> EqualityKeys.put(context, key));
+      queries.expressions.rewriteAll(index.key().expressions(), scope).stream()
+          .filter(
+              key ->
+                  EqualityKeys.isCitext(key) && key.node().bare().form() != Expression.Form.COLUMN)
+          .forEach(key -> EqualityKeys.put(context, key));
     } else if (tree instanceof Definition.CreateTrigger trigger) {
       context.destination = Destination.TRIGGER;
       scope.addQualified("new", queries.table(trigger.table().name()));

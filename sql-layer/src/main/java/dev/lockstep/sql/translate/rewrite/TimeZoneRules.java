@@ -1,7 +1,5 @@
 package dev.lockstep.sql.translate.rewrite;
 
-import java.util.Set;
-import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.compute.CalendarInterval;
@@ -11,7 +9,9 @@ import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
+import java.util.Set;
 
 /**
  * Lowers AT TIME ZONE, which turns an instant into a local timestamp, and a local timestamp into an
@@ -77,12 +77,15 @@ record TimeZoneRules(RewriteContext context, CastRules casts) {
    * Whether lowered SQL gives an instant. The marker around date arithmetic does not tell, so its
    * operands must.
    */
-  static boolean isInstant(Expression node, RewriteContext context, NameScope scope, Set<Span> instantQueries)
+  static boolean isInstant(
+      Expression node, RewriteContext context, NameScope scope, Set<Span> instantQueries)
       throws StatementException {
     Operand clock = ClockRules.read(node, context);
     if (clock != null) {
       return clock.type().hasZone();
-    } else if (node.form() == Form.SUBQUERY) { return instantQueries.contains(node.span()); } else if (node.form() == Form.COLUMN) {
+    } else if (node.form() == Form.SUBQUERY) {
+      return instantQueries.contains(node.span());
+    } else if (node.form() == Form.COLUMN) {
       Relation.Column column = scope.resolve(node.qualifier(), node.name());
       return column != null && column.type().hasZone();
     } else if (TypeMarker.isMarker(node)) {

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.translate.steps;
 
-import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
@@ -95,7 +95,9 @@ record LikeClause(
     List<String> steps =
         new ArrayList<>(List.of(table.source().replace(span, String.join(", ", elements))));
     for (StoredDefinition index : schema.ofType("index")) {
-      if (includes("INDEXES") && SqlNames.same(source, index.table()) && !GeneratedNames.isCitextIndex(index.name())) {
+      if (includes("INDEXES")
+          && SqlNames.same(source, index.table())
+          && !GeneratedNames.isCitextIndex(index.name())) {
         steps.add(index(schema.text(index)));
       }
     }

@@ -83,9 +83,10 @@ final class JsonAndBytesIT {
     assertThat(sql.run("SELECT jsonb_build_array(?, ?, ?::boolean)", "1", 1, true))
         .containsExactly("[\"1\", 1, true]");
     assertThat(plan("SELECT * FROM bound WHERE c = 'x'")).contains("SEARCH");
-sql.run("INSERT INTO bound (c) VALUES (?)", "Élodie");
-sql.assertRefused("23505", "INSERT INTO bound (c) VALUES (?)", "élodie");
-assertThat(sql.run("SELECT c FROM bound WHERE c = ?::citext", "éLODIE")).containsExactly("Élodie");
+    sql.run("INSERT INTO bound (c) VALUES (?)", "Élodie");
+    sql.assertRefused("23505", "INSERT INTO bound (c) VALUES (?)", "élodie");
+    assertThat(sql.run("SELECT c FROM bound WHERE c = ?::citext", "éLODIE"))
+        .containsExactly("Élodie");
     sql.assertRefused("54000", "UPDATE bound SET d = ?", "[".repeat(100_000));
   }
 
