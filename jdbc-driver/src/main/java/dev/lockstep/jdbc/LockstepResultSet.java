@@ -205,10 +205,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   @Override
   public Object getObject(int column) throws SQLException {
     Object value = Conversions.toObject(cell(column), moments);
-    // An array column that 0.2.0 has created may hold any value.
-    if (cell.type().jdbcType() == Types.ARRAY
-        && value instanceof String text
-        && text.startsWith("{")) {
+    if (cell.type().jdbcType() == Types.ARRAY) {
       return array(column);
     }
     if (value instanceof Boolean truth && facts.givesBooleansAsNumbers(column - 1)) {

@@ -21,8 +21,7 @@ import org.hibernate.type.descriptor.jdbc.JdbcTypeConstructor;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
- * The JDBC type of Java arrays and lists in the standard SQL mode. It writes SQL arrays. It also
- * reads the serialized objects that Hibernate stores in SQLite's mode, and stored with 0.2.0.
+ * The JDBC type of Java arrays and lists in the standard SQL mode. It writes SQL arrays, except to binary columns. Those keep the serialized objects that Hibernate stores in SQLite's mode, and stored with 0.2.0.
  */
 final class SqlArrays extends ArrayJdbcType {
   private static final long serialVersionUID = 1;
@@ -44,8 +43,21 @@ final class SqlArrays extends ArrayJdbcType {
         }
       };
 
+  // The kinds of columns that have this type. Set while the session factory starts.
+  private volatile boolean hasBinaryColumn;
+  private volatile boolean hasArrayColumn;
+
   private SqlArrays(JdbcType element) {
     super(element);
+  }
+
+  void noteColumn(boolean isBinary) {
+    if (isBinary) { hasBinaryColumn = true; } else { hasArrayColumn = true; }
+  }
+
+  /** Asks the database only if this type has columns of both kinds. */
+  private boolean serializes(PreparedStatement statement, int index) throws SQLException {
+    return hasBinaryColumn && (!hasArrayColumn || statement.getParameterMetaData().getParameterType(index) != SqlTypes.ARRAY);
   }
 
   @Override
@@ -56,7 +68,8 @@ final class SqlArrays extends ArrayJdbcType {
       @Override
       protected void doBind(PreparedStatement statement, X value, int index, WrapperOptions options)
           throws SQLException {
-        statement.setObject(index, type.unwrap(value, arrayClass(type, options), options));
+        Class<?> bound = serializes(statement, index) ? byte[].class : arrayClass(type, options);
+statement.setObject(index, type.unwrap(value, bound, options));
       }
 
       @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.hibernate;
 
+import org.hibernate.type.descriptor.jdbc.JdbcType;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -24,10 +25,10 @@ import org.hibernate.type.SqlTypes;
  * Decides at startup whether {@link Uuids} binds UUID parameters as strings or as bytes. The
  * standard SQL mode normally uses strings. Bytes are used if any entity stores a UUID in a binary
  * column, because a string would match no row there. Hibernate creates such columns while a
- * database is in SQLite mode.
+ * database is in SQLite mode. {@link SqlArrays} learns its binary columns in the same pass.
  */
 public final class UuidColumns implements Integrator {
-  private static final Pattern BINARY = Pattern.compile("(?i)BLOB|BINARY|BYTEA");
+  private static final Pattern BINARY = Pattern.compile("(?i)^(?!.*(ARRAY|\\[)).*(BLOB|BINARY|BYTEA)");
   private static final String DECLARED_TYPE =
       "SELECT type FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE";
 
@@ -50,9 +51,7 @@ public final class UuidColumns implements Integrator {
     try {
       Connection connection = connections.obtainConnection();
       try {
-        if (!hasBinaryColumn(metadata, connection)) {
-          uuids.bindText();
-        }
+chooseBindings(uuids, metadata, connection);
       } finally {
         connections.releaseConnection(connection);
       }
@@ -61,23 +60,25 @@ public final class UuidColumns implements Integrator {
     }
   }
 
-  private static boolean hasBinaryColumn(Metadata metadata, Connection connection)
+  private static void chooseBindings(Uuids uuids, Metadata metadata, Connection connection)
       throws SQLException {
     // Use autocommit, so that no transaction stays open. Hibernate's built-in pool would pass an
     // open transaction on to the connection's next user.
     boolean autoCommit = connection.getAutoCommit();
     connection.setAutoCommit(true);
     try (PreparedStatement query = connection.prepareStatement(DECLARED_TYPE)) {
-      for (Table table : metadata.collectTableMappings()) {
-        for (Column column : table.getColumns()) {
-          if (column.getValue() instanceof BasicValue value
-              && value.resolve().getJdbcType() instanceof Uuids
-              && isBinary(query, table, column, metadata)) {
-            return true;
-          }
-        }
-      }
-      return false;
+boolean hasBinaryUuid = false;
+for (Table table : metadata.collectTableMappings()) {
+  for (Column column : table.getColumns()) {
+    JdbcType type = column.getValue() instanceof BasicValue value ? value.resolve().getJdbcType() : null;
+    if (type instanceof SqlArrays arrays) {
+      arrays.noteColumn(isBinary(query, table, column, metadata));
+    } else if (type instanceof Uuids && !hasBinaryUuid) {
+      hasBinaryUuid = isBinary(query, table, column, metadata);
+    }
+  }
+}
+if (!hasBinaryUuid) { uuids.bindText(); }
     } finally {
       connection.setAutoCommit(autoCommit);
     }

@@ -17,7 +17,6 @@ public final class StandardTypes {
 
   private static final int SECOND_SCALE_DEFAULT = 6;
 
-  private static final Pattern ARRAY = Pattern.compile("(?i)([^\\[]+?)(?: ARRAY| ?\\[\\d*])");
 
   /** A name such as {@code decision} or {@code point}, which only resembles that of a number. */
   private static final Pattern WORD = Pattern.compile("[A-Z_]{5,}");
@@ -52,10 +51,6 @@ public final class StandardTypes {
 
   /** Parses a declaration, including the names that SQLite's mode takes for other types. */
   public static DeclaredType asDeclared(String declaration) {
-    Matcher array = ARRAY.matcher(declaration);
-    if (array.matches()) {
-      return DeclaredType.of(array.group(1)).asArray();
-    }
     DeclaredType type = DeclaredType.of(declaration);
     String name = type.name().toUpperCase(Locale.ROOT);
     if (type.isNumber() && !DeclaredType.names().contains(name) && WORD.matcher(name).matches()) {

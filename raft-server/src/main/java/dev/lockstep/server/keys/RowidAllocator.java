@@ -1,5 +1,6 @@
 package dev.lockstep.server.keys;
 
+import com.google.common.collect.Range;
 import com.google.common.cache.CacheBuilder;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.lock.ContentionPolicy;
@@ -69,6 +70,10 @@ public final class RowidAllocator {
   }
 
   private final Map<String, Counter> counters = new ConcurrentHashMap<>();
+
+  /** For each table, the span of the keys that {@code nextval()} has returned on this node. */
+  private final Map<String, Range<Long>> answered = new HashMap<>();
+
   private final LongSupplier nanoTime;
 
   /**
@@ -168,6 +173,15 @@ public final class RowidAllocator {
     if (counter != null) {
       counter.pending = Math.max(0, counter.pending - count);
     }
+  }
+
+  /** Notes a key for {@code nextval()}, which a transaction that is yet to resume may hold too. */
+  public synchronized void noteAnswered(String table, long key) {
+    answered.merge(table, Range.singleton(key), Range::span);
+  }
+
+  synchronized boolean mayBeAnswered(String table, long first, long last) {
+    return answered.containsKey(table) && answered.get(table).isConnected(Range.closed(first, last));
   }
 
   /** Whether an open transaction may have drawn this key. */

@@ -38,7 +38,7 @@ public final class Descriptions {
       ResultColumn typed = described.types().columns().get(i);
       columns.add(
           new DescribedColumn(
-              new Column(info.label(), info.table(), StoredTypeName.shown(info.declaredType())),
+              new Column(info.label(), info.table(), StoredTypeName.forDriver(info.declaredType())),
               info(typed.type(), typed.nullability()),
               typed.rowid()));
     }
@@ -51,13 +51,13 @@ public final class Descriptions {
       boolean isAmount = clause.amount().parameter() == parameters.size() + 1;
       ValueType type = isAmount ? ValueType.BIGINT : ValueType.TEXT;
       parameters.add(
-          new ValueInfo(StoredTypeName.shown(type.declaration()), WireNullability.UNKNOWN));
+          new ValueInfo(StoredTypeName.forDriver(type.declaration()), WireNullability.UNKNOWN));
     }
     return new Described(described.statement().writes(), parameters, columns);
   }
 
   private static ValueInfo info(ValueType type, Nullability nullability) {
-    String text = StoredTypeName.shown(type.declaration());
+    String text = StoredTypeName.forDriver(type.declaration());
     boolean tooLong = text.getBytes(StandardCharsets.UTF_8).length > Limits.TYPE_BYTES_MAX;
     return new ValueInfo(
         tooLong ? ValueType.ANY.declaration() : text,

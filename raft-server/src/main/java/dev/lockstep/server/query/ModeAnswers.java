@@ -117,7 +117,7 @@ public final class ModeAnswers {
             new Column(
                 columns.get(i).label(),
                 columns.get(i).table(),
-                StoredTypeName.shown(analyzed.get(i).declaredType())));
+                StoredTypeName.forDriver(analyzed.get(i).declaredType())));
       }
     }
     return new StatementResult(

@@ -137,6 +137,7 @@ public final class SequenceAllocator {
     String table = query.sequence();
     synchronized (drawing) {
       long floor = keys.draw(table, 1);
+if (floor > 0) { keys.noteAnswered(table, floor); }
       var unused =
           write(
               database.log().status().term(),
@@ -145,6 +146,7 @@ public final class SequenceAllocator {
               result -> {
                 keys.settle(table, Long.signum(floor));
                 List<NumberRange> key = rangesOf(List.of(Map.entry(table, 1L)), result);
+key.forEach(range -> keys.noteAnswered(table, range.first()));
                 if (key.isEmpty()) {
                   failed.accept(
                       result instanceof CommandResult.Failed error

@@ -1,5 +1,6 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.NumberRange;
@@ -91,6 +92,10 @@ final class StepRunner {
       // reproduce it. The schema may have changed in between, so plan the statement again.
       plan = planner.plan(execute, transaction);
     }
+    if (provisional.numbers().mayLackReminders() && readsCurrentValue(plan)) {
+      transaction.rollback();
+      return Failures.transactionLost("could not serialize access: the transaction had to be resumed, and currval() may have missed a number");
+    }
     ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
       return new ServerMessage.Executed(
@@ -148,6 +153,10 @@ final class StepRunner {
             receipt, null, Failures.failure((CommandResult.Failed) result.result()));
   }
 
+  private static boolean readsCurrentValue(Plan plan) {
+    return plan.statements().stream().anyMatch(each -> each.call().sql().contains(CurrentValueFunctions.GET));
+  }
+
   /** Runs a step that another node has answered, and returns whether the result is the same. */
   boolean replaysIdentically(Execute execute, ScriptStep step, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
@@ -172,6 +181,9 @@ final class StepRunner {
       KeyedStep keyed = given == 0 ? null : planner.keyed(plan, commands, given);
       firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), provisional);
+      if (keyed != null && keyed.mayRepeatNumber(database.transactions().keys())) {
+        return false;
+      }
     } catch (RefusedException e) {
       // The replayed request was rejected. The replay is still valid if the original request failed
       // with the same error.

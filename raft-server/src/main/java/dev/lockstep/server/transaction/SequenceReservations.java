@@ -69,6 +69,8 @@ public final class SequenceReservations {
    */
   private boolean strict;
 
+  private boolean mayLackReminders;
+
   SequenceReservations(ExecutedSteps steps, WriterSession session, LongWork longWork) {
     this.steps = steps;
     this.session = session;
@@ -131,6 +133,16 @@ public final class SequenceReservations {
   public void noteAnswered(String sequence, long number) {
     reminders.remove(sequence);
     reminders.put(sequence, CurrentValues.reminder(sequence, number, steps.nextStatement()));
+  }
+
+  /** Notes that steps which may have taken numbers were replayed, but not the answers between them. */
+  public void noteReplayed() {
+    mayLackReminders = true;
+  }
+
+  /** Whether {@code currval()} could give a number that is not the transaction's latest. */
+  public boolean mayLackReminders() {
+    return mayLackReminders;
   }
 
   public Collection<NumberRange> reminders() {

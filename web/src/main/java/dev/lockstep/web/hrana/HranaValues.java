@@ -1,5 +1,6 @@
 package dev.lockstep.web.hrana;
 
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -107,7 +108,7 @@ public final class HranaValues {
       json.writeStartObject();
       json.writeStringField("name", column.name());
       json.writeStringField(
-          "decltype", column.declaredType().isEmpty() ? null : column.declaredType());
+          "decltype", column.declaredType().isEmpty() ? null : StoredTypeName.shown(column.declaredType()));
       json.writeEndObject();
     }
     json.writeEndArray();

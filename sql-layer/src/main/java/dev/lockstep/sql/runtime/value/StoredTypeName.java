@@ -47,6 +47,13 @@ public final class StoredTypeName {
     return type.custom() == null ? argument(name) : type.name();
   }
 
+  /**
+   * Like {@link #shown}, but an array keeps its stored name. By that the driver tells it from an older column such as {@code TEXT[]}, which programs read as a text.
+   */
+  public static String forDriver(String declaration) {
+    return declaration.startsWith("LOCKSTEP_TEXT_ARRAY") ? declaration : shown(declaration);
+  }
+
   /** Returns null if the declaration is no stored name. */
   static ColumnType parse(String declaration) {
     Matcher name = match(declaration);

@@ -146,6 +146,43 @@ final class SerialSequencesIT {
     assertThatThrownBy(() -> run(autocommit, CURRENT)).hasMessageContaining("own transaction");
   }
 
+  @Test
+  void currvalIsNeverStaleAfterFailover() throws Exception {
+    run(transaction, "INSERT INTO child (n) VALUES (nextval('s'))");
+    run(transaction, "SELECT nextval('s')");
+    failOver();
+
+    assertMustRetry("SELECT currval('s')");
+  }
+
+  @Test
+  void transactionDoesNotResumeWithKeyThatNextvalHasReturned() throws Exception {
+    assertThat(run(transaction, INSERT)).containsExactly(1L);
+    failOver();
+    assertThat(run(autocommit, NEXT)).containsExactly(1L);
+
+    assertMustRetry(INSERT);
+  }
+
+  @Test
+  void currvalIsRefusedIfTriggerTakesKeys() throws SQLException {
+    run(autocommit, "CREATE TRIGGER adopt AFTER INSERT ON child BEGIN INSERT INTO parent (n) VALUES (1); END");
+    run(transaction, INSERT);
+
+    assertThatThrownBy(() -> run(transaction, CURRENT)).hasMessageContaining("a trigger");
+  }
+
+  private static void failOver() throws Exception {
+    String leader = nodes.awaitLeader(Duration.ofMinutes(2));
+    nodes.kill(leader);
+    nodes.awaitLeader(Duration.ofMinutes(2));
+    nodes.start(leader);
+  }
+
+  private void assertMustRetry(String sql) {
+    assertThatThrownBy(() -> run(transaction, sql)).isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));
+  }
+
   private static Connection connect(boolean autoCommit) throws SQLException {
     Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
     connection.setAutoCommit(autoCommit);

@@ -144,7 +144,7 @@ class HibernatePostgresTypesIT {
   }
 
   @Test
-  void serializedArraysStayReadableAndTheirColumnsWritable() {
+  void binaryColumnsKeepSerializedArrays() {
     // A dialect that has not seen the database serializes arrays, as that of 0.2.0 did.
     Map<String, Object> serializing = Map.of("hibernate.dialect", new LockstepDialect());
     try (SessionFactory old = sessions(Sample.class, "create-drop", serializing);
@@ -155,6 +155,23 @@ class HibernatePostgresTypesIT {
       sessions.inTransaction(session -> session.persist(second));
       assertFinds(sessions, "from sample where id = 1", new Sample());
       assertFinds(sessions, "from sample where id = 2", second);
+assertFinds(old, "from sample where id = 2", second);
+    }
+  }
+
+  @Entity(name = "mixed")
+  static class Mixed {
+    @Id long id;
+    String[] serialized = {"a"};
+    String[] plain = {"b"};
+  }
+
+  @Test
+  void entityMayHaveBothFormsOfArrays() throws SQLException {
+    run("CREATE TABLE mixed (id BIGINT PRIMARY KEY, plain TEXT[], serialized BLOB CHECK (hex(serialized) LIKE 'ACED%'))");
+    try (SessionFactory sessions = sessions(Mixed.class, "none", Map.of())) {
+      sessions.inTransaction(session -> session.persist(new Mixed()));
+      assertFinds(sessions, "from mixed", new Mixed());
     }
   }
 
