@@ -33,7 +33,7 @@ final class LocalQuery {
    * For example, a copied row may have a different rowid.
    */
   private static final Set<String> REMOTE_NAMES =
-      Set.of("rowid", "_rowid_", "oid", "dual", "information_schema");
+      Set.of("rowid", "_rowid_", "oid", "ctid", "dual", "information_schema");
 
   /**
    * Functions that force a query to run on a node, because they return the current time or random
@@ -74,7 +74,7 @@ final class LocalQuery {
                     new Column(
                         column.label(),
                         column.table(),
-                        StoredTypeName.shown(column.declaredType())))
+                        StoredTypeName.forDriver(column.declaredType())))
             .toList();
     this.warning = String.join("; ", statement.mode().warnings());
   }

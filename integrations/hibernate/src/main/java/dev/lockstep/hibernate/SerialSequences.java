@@ -13,7 +13,8 @@ import org.hibernate.mapping.Table;
  */
 final class SerialSequences {
   private static final String FIND =
-      "SELECT 1 FROM pragma_table_list t, pragma_table_info(t.name) c WHERE t.type = 'table'"
+      "SELECT 1 FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table'"
+          + " AND lower(t.sql) REGEXP 'serial|identity|auto_?increment' AND c.type = 'INTEGER'"
           + " AND c.pk = 1 AND lower(t.name || '_' || c.name || '_seq') = lower(?1)"
           + " AND NOT EXISTS (SELECT 1 FROM pragma_table_info(?1))";
 

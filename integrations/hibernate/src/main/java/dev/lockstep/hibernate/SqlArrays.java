@@ -21,7 +21,9 @@ import org.hibernate.type.descriptor.jdbc.JdbcTypeConstructor;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
- * The JDBC type of Java arrays and lists in the standard SQL mode. It writes SQL arrays, except to binary columns. Those keep the serialized objects that Hibernate stores in SQLite's mode, and stored with 0.2.0.
+ * The JDBC type of Java arrays and lists in the standard SQL mode. It writes SQL arrays, except to
+ * binary columns. Those keep the serialized objects that Hibernate stores in SQLite's mode, and
+ * stored with 0.2.0.
  */
 final class SqlArrays extends ArrayJdbcType {
   private static final long serialVersionUID = 1;
@@ -52,12 +54,18 @@ final class SqlArrays extends ArrayJdbcType {
   }
 
   void noteColumn(boolean isBinary) {
-    if (isBinary) { hasBinaryColumn = true; } else { hasArrayColumn = true; }
+    if (isBinary) {
+      hasBinaryColumn = true;
+    } else {
+      hasArrayColumn = true;
+    }
   }
 
   /** Asks the database only if this type has columns of both kinds. */
   private boolean serializes(PreparedStatement statement, int index) throws SQLException {
-    return hasBinaryColumn && (!hasArrayColumn || statement.getParameterMetaData().getParameterType(index) != SqlTypes.ARRAY);
+    return hasBinaryColumn
+        && (!hasArrayColumn
+            || statement.getParameterMetaData().getParameterType(index) != SqlTypes.ARRAY);
   }
 
   @Override
@@ -69,7 +77,7 @@ final class SqlArrays extends ArrayJdbcType {
       protected void doBind(PreparedStatement statement, X value, int index, WrapperOptions options)
           throws SQLException {
         Class<?> bound = serializes(statement, index) ? byte[].class : arrayClass(type, options);
-statement.setObject(index, type.unwrap(value, bound, options));
+        statement.setObject(index, type.unwrap(value, bound, options));
       }
 
       @Override

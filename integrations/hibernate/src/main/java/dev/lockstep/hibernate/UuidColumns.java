@@ -1,6 +1,5 @@
 package dev.lockstep.hibernate;
 
-import org.hibernate.type.descriptor.jdbc.JdbcType;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -20,6 +19,7 @@ import org.hibernate.mapping.ForeignKey;
 import org.hibernate.mapping.Table;
 import org.hibernate.service.spi.SessionFactoryServiceRegistry;
 import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
 
 /**
  * Decides at startup whether {@link Uuids} binds UUID parameters as strings or as bytes. The
@@ -28,7 +28,8 @@ import org.hibernate.type.SqlTypes;
  * database is in SQLite mode. {@link SqlArrays} learns its binary columns in the same pass.
  */
 public final class UuidColumns implements Integrator {
-  private static final Pattern BINARY = Pattern.compile("(?i)^(?!.*(ARRAY|\\[)).*(BLOB|BINARY|BYTEA)");
+  private static final Pattern BINARY =
+      Pattern.compile("(?i)^(?!.*(ARRAY|\\[)).*(BLOB|BINARY|BYTEA)");
   private static final String DECLARED_TYPE =
       "SELECT type FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE";
 
@@ -51,7 +52,7 @@ public final class UuidColumns implements Integrator {
     try {
       Connection connection = connections.obtainConnection();
       try {
-chooseBindings(uuids, metadata, connection);
+        chooseBindings(uuids, metadata, connection);
       } finally {
         connections.releaseConnection(connection);
       }
@@ -67,18 +68,21 @@ chooseBindings(uuids, metadata, connection);
     boolean autoCommit = connection.getAutoCommit();
     connection.setAutoCommit(true);
     try (PreparedStatement query = connection.prepareStatement(DECLARED_TYPE)) {
-boolean hasBinaryUuid = false;
-for (Table table : metadata.collectTableMappings()) {
-  for (Column column : table.getColumns()) {
-    JdbcType type = column.getValue() instanceof BasicValue value ? value.resolve().getJdbcType() : null;
-    if (type instanceof SqlArrays arrays) {
-      arrays.noteColumn(isBinary(query, table, column, metadata));
-    } else if (type instanceof Uuids && !hasBinaryUuid) {
-      hasBinaryUuid = isBinary(query, table, column, metadata);
-    }
-  }
-}
-if (!hasBinaryUuid) { uuids.bindText(); }
+      boolean hasBinaryUuid = false;
+      for (Table table : metadata.collectTableMappings()) {
+        for (Column column : table.getColumns()) {
+          JdbcType type =
+              column.getValue() instanceof BasicValue value ? value.resolve().getJdbcType() : null;
+          if (type instanceof SqlArrays arrays) {
+            arrays.noteColumn(isBinary(query, table, column, metadata));
+          } else if (type instanceof Uuids && !hasBinaryUuid) {
+            hasBinaryUuid = isBinary(query, table, column, metadata);
+          }
+        }
+      }
+      if (!hasBinaryUuid) {
+        uuids.bindText();
+      }
     } finally {
       connection.setAutoCommit(autoCommit);
     }

@@ -2,7 +2,6 @@ package dev.lockstep.jdbc.metadata;
 
 import java.sql.Types;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,7 +15,6 @@ public final class StandardTypes {
   static final int SECOND_SCALE_MAX = 9;
 
   private static final int SECOND_SCALE_DEFAULT = 6;
-
 
   /** A name such as {@code decision} or {@code point}, which only resembles that of a number. */
   private static final Pattern WORD = Pattern.compile("[A-Z_]{5,}");

@@ -62,7 +62,8 @@ record TypeInfo(String name, String parameters, String prefix) {
   }
 
   private Object[] row(boolean standardMode) {
-    DeclaredType type = name.equals("TEXT[]") ? DeclaredType.of("TEXT").asArray() : StandardTypes.asDeclared(name);
+    DeclaredType type =
+        name.equals("TEXT[]") ? DeclaredType.of("TEXT").asArray() : StandardTypes.asDeclared(name);
     boolean decimal = parameters != null && parameters.endsWith("scale");
     boolean roundsSeconds = standardMode && type.hasSeconds();
     // SQLite's mode puts no limit on a declared scale.

@@ -1,7 +1,7 @@
 package dev.lockstep.server.keys;
 
-import com.google.common.collect.Range;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Range;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.sql.text.SqlTokens;
@@ -181,7 +181,8 @@ public final class RowidAllocator {
   }
 
   synchronized boolean mayBeAnswered(String table, long first, long last) {
-    return answered.containsKey(table) && answered.get(table).isConnected(Range.closed(first, last));
+    return answered.containsKey(table)
+        && answered.get(table).isConnected(Range.closed(first, last));
   }
 
   /** Whether an open transaction may have drawn this key. */

@@ -137,7 +137,9 @@ public final class SequenceAllocator {
     String table = query.sequence();
     synchronized (drawing) {
       long floor = keys.draw(table, 1);
-if (floor > 0) { keys.noteAnswered(table, floor); }
+      if (floor > 0) {
+        keys.noteAnswered(table, floor);
+      }
       var unused =
           write(
               database.log().status().term(),
@@ -146,7 +148,7 @@ if (floor > 0) { keys.noteAnswered(table, floor); }
               result -> {
                 keys.settle(table, Long.signum(floor));
                 List<NumberRange> key = rangesOf(List.of(Map.entry(table, 1L)), result);
-key.forEach(range -> keys.noteAnswered(table, range.first()));
+                key.forEach(range -> keys.noteAnswered(table, range.first()));
                 if (key.isEmpty()) {
                   failed.accept(
                       result instanceof CommandResult.Failed error

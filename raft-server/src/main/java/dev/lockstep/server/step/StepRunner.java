@@ -1,6 +1,5 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.NumberRange;
@@ -29,6 +28,7 @@ import dev.lockstep.server.transaction.RowChoice;
 import dev.lockstep.server.transaction.RowLockedException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
+import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.statement.NodeValues;
 import dev.lockstep.sql.statement.RowLock;
@@ -94,7 +94,9 @@ final class StepRunner {
     }
     if (provisional.numbers().mayLackReminders() && readsCurrentValue(plan)) {
       transaction.rollback();
-      return Failures.transactionLost("could not serialize access: the transaction had to be resumed, and currval() may have missed a number");
+      return Failures.transactionLost(
+          "could not serialize access: the transaction had to be resumed, and currval() may have"
+              + " missed a number");
     }
     ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
@@ -154,7 +156,8 @@ final class StepRunner {
   }
 
   private static boolean readsCurrentValue(Plan plan) {
-    return plan.statements().stream().anyMatch(each -> each.call().sql().contains(CurrentValueFunctions.GET));
+    return plan.statements().stream()
+        .anyMatch(each -> each.call().sql().contains(CurrentValueFunctions.GET));
   }
 
   /** Runs a step that another node has answered, and returns whether the result is the same. */

@@ -223,7 +223,8 @@ public final class Steps {
               return Failures.transactionLost(CHANGED);
             }
           }
-          if (provisional.hasWritten() || resume.steps().stream().anyMatch(step -> !step.numbers().isEmpty())) {
+          if (provisional.hasWritten()
+              || resume.steps().stream().anyMatch(step -> !step.numbers().isEmpty())) {
             provisional.numbers().noteReplayed();
           }
           return database.done();

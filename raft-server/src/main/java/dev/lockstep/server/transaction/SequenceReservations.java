@@ -135,7 +135,9 @@ public final class SequenceReservations {
     reminders.put(sequence, CurrentValues.reminder(sequence, number, steps.nextStatement()));
   }
 
-  /** Notes that steps which may have taken numbers were replayed, but not the answers between them. */
+  /**
+   * Notes that steps which may have taken numbers were replayed, but not the answers between them.
+   */
   public void noteReplayed() {
     mayLackReminders = true;
   }

@@ -45,7 +45,11 @@ public final class Catalog {
    * @param parentColumns empty if the key refers to the parent's primary key without naming it
    */
   public record Reference(
-      String child, List<String> columns, List<String> parentColumns, String onDelete, String onUpdate) {}
+      String child,
+      List<String> columns,
+      List<String> parentColumns,
+      String onDelete,
+      String onUpdate) {}
 
   private final Connection connection;
   private final Map<String, CatalogTable> tables = new HashMap<>();
@@ -70,7 +74,9 @@ public final class Catalog {
 
   /** Returns the definitions of the triggers of all tables and views. */
   public List<String> triggerTexts() throws SQLException {
-    return rows("SELECT sql FROM main.sqlite_schema WHERE type = ?", "trigger").stream().map(row -> row.get(0)).toList();
+    return rows("SELECT sql FROM main.sqlite_schema WHERE type = ?", "trigger").stream()
+        .map(row -> row.get(0))
+        .toList();
   }
 
   public UserTypes types() {
@@ -220,12 +226,14 @@ public final class Catalog {
     for (List<String> row :
         rows(
             "SELECT f.seq, t.name, f.on_delete, f.`from`, f.`to`, f.on_update"
- + " FROM pragma_table_list AS t,"
+                + " FROM pragma_table_list AS t,"
                 + " pragma_foreign_key_list(t.name, 'main') AS f WHERE t.schema = 'main'"
                 + " AND f.`table` = ? COLLATE NOCASE ORDER BY t.name, f.id, f.seq",
             table)) {
       if (row.get(0).equals("0")) {
-        references.add(new Reference(row.get(1), new ArrayList<>(), new ArrayList<>(), row.get(2), row.get(5)));
+        references.add(
+            new Reference(
+                row.get(1), new ArrayList<>(), new ArrayList<>(), row.get(2), row.get(5)));
       }
       Reference reference = references.get(references.size() - 1);
       reference.columns().add(row.get(3));

@@ -1,11 +1,11 @@
 package dev.lockstep.web.hrana;
 
-import dev.lockstep.sql.runtime.value.StoredTypeName;
 import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.lockstep.jdbc.RawResult;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonObject;
 import java.io.IOException;
@@ -108,7 +108,8 @@ public final class HranaValues {
       json.writeStartObject();
       json.writeStringField("name", column.name());
       json.writeStringField(
-          "decltype", column.declaredType().isEmpty() ? null : StoredTypeName.shown(column.declaredType()));
+          "decltype",
+          column.declaredType().isEmpty() ? null : StoredTypeName.shown(column.declaredType()));
       json.writeEndObject();
     }
     json.writeEndArray();

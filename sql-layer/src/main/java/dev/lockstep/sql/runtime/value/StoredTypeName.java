@@ -48,7 +48,8 @@ public final class StoredTypeName {
   }
 
   /**
-   * Like {@link #shown}, but an array keeps its stored name. By that the driver tells it from an older column such as {@code TEXT[]}, which programs read as a text.
+   * Like {@link #shown}, but an array keeps its stored name. By that the driver tells it from an
+   * older column such as {@code TEXT[]}, which programs read as a text.
    */
   public static String forDriver(String declaration) {
     return declaration.startsWith("LOCKSTEP_TEXT_ARRAY") ? declaration : shown(declaration);

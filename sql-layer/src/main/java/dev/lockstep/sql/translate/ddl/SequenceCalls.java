@@ -1,6 +1,5 @@
 package dev.lockstep.sql.translate.ddl;
 
-import java.util.stream.IntStream;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Sequence;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -222,9 +222,15 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
     requireArguments(call, arguments, arguments);
     List<Sequence> sequences =
         arguments == 0 ? catalog.sequences().all() : Stream.ofNullable(argumentOf(call)).toList();
-    if (arguments == 1 && sequences.stream().anyMatch(Sequence::isCounter) && missesKeysOf(sequences.get(0))) {
-      throw Refusal.unsupported("currval() cannot see the keys that a trigger or its own INSERT takes; first run ALTER SEQUENCE "
-          + sequences.get(0).name() + " OWNED BY NONE").at(call.span());
+    if (arguments == 1
+        && sequences.stream().anyMatch(Sequence::isCounter)
+        && missesKeysOf(sequences.get(0))) {
+      throw Refusal.unsupported(
+              "currval() cannot see the keys that a trigger or its own INSERT takes; first run"
+                  + " ALTER SEQUENCE "
+                  + sequences.get(0).name()
+                  + " OWNED BY NONE")
+          .at(call.span());
     }
     String keys = sequences.stream().map(SequenceCalls::keyOf).collect(Collectors.joining("\n"));
     // After its transaction, the session's last key is still known while it is the table's last.
@@ -245,15 +251,19 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
 
   /** A transaction learns a counter's key only when an INSERT of the client has ended. */
   private boolean missesKeysOf(Sequence counter) throws SQLException {
-    boolean takesKeys = statement.tree().explained() instanceof StatementTree.Insert insert && counter.isOwnedBy(insert.target().table());
+    boolean takesKeys =
+        statement.tree().explained() instanceof StatementTree.Insert insert
+            && counter.isOwnedBy(insert.target().table());
     for (Expression call : calls) {
       takesKeys &= !(call.isCallOf("currval") && isNewKey(call, counter));
     }
-    return takesKeys || catalog.triggerTexts().stream().anyMatch(sql -> insertsFor(Words.of(sql), counter));
+    return takesKeys
+        || catalog.triggerTexts().stream().anyMatch(sql -> insertsFor(Words.of(sql), counter));
   }
 
   private static boolean insertsFor(Words trigger, Sequence counter) {
-    return IntStream.range(1, trigger.size()).anyMatch(i -> trigger.are(i - 1, "INTO") && counter.isOwnedBy(trigger.unquoted(i)));
+    return IntStream.range(1, trigger.size())
+        .anyMatch(i -> trigger.are(i - 1, "INTO") && counter.isOwnedBy(trigger.unquoted(i)));
   }
 
   /** Returns the name under which a transaction remembers its number of a sequence. */

@@ -3,6 +3,7 @@ package dev.lockstep.sql.translate.written;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -20,10 +21,12 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Creates and alters enums. Only RENAME VALUE visits rows. */
 record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
@@ -121,10 +124,37 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
     EnumType both = addValue(type, rank(type, label), newLabel);
     List<TypeStore.Column> columns = columnsOf(type);
     for (TypeStore.Column column : columns) {
-      CatalogTable.Column facts = factsOf(column);
-      if (Words.string(label).equals(facts.defaultText())) {
+      if (Words.string(label).equals(factsOf(column).defaultText())) {
         steps.define(column.alter() + " SET DEFAULT " + Words.string(newLabel));
       }
+    }
+    moveRows(columns, label, newLabel);
+    replace(
+        both,
+        new EnumType(
+            type.name(), both.labels().stream().filter(each -> !each.equals(label)).toList()));
+    requireUnused(type, label);
+  }
+
+  /** For the application, the rows stay the same. So no trigger fires, not even by a cascade. */
+  private void moveRows(List<TypeStore.Column> columns, String label, String newLabel)
+      throws StatementException, SQLException {
+    Set<Catalog.SchemaObject> triggers = new LinkedHashSet<>();
+    List<TypeStore.Column> independent = new ArrayList<>(columns);
+    for (TypeStore.Column column : columns) {
+      triggers.addAll(store.catalog().triggers(column.table()));
+      for (TypeStore.Column follower : followersOf(column)) {
+        independent.removeIf(
+            each ->
+                each.table().equals(follower.table())
+                    && SqlNames.same(each.name(), follower.name()));
+      }
+    }
+    triggers.forEach(trigger -> workspace.addVerbatim(trigger.drop()));
+    // Parents go first. Their cascades miss the children whose key has a NULL in another column.
+    for (TypeStore.Column column :
+        Stream.concat(independent.stream(), columns.stream()).distinct().toList()) {
+      CatalogTable.Column facts = factsOf(column);
       if (!facts.generated()) {
         update(
             column,
@@ -133,11 +163,32 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
             newLabel);
       }
     }
-    replace(
-        both,
-        new EnumType(
-            type.name(), both.labels().stream().filter(each -> !each.equals(label)).toList()));
-    requireUnused(type, label);
+    triggers.forEach(trigger -> workspace.addVerbatim(trigger.sql()));
+  }
+
+  /**
+   * Returns the columns of the foreign keys to a column. Refuses those that an update would clear.
+   */
+  private List<TypeStore.Column> followersOf(TypeStore.Column parent)
+      throws StatementException, SQLException {
+    Catalog catalog = store.catalog();
+    List<TypeStore.Column> followers = new ArrayList<>();
+    for (Catalog.Reference key : catalog.referencesTo(parent.table())) {
+      boolean hasColumn =
+          key.parentColumns().isEmpty()
+              ? TableModel.of(catalog.definition(parent.table()).sql())
+                      .clause(TableModel.Kind.PRIMARY_KEY, parent.name())
+                  != null
+              : key.parentColumns().stream().anyMatch(name -> SqlNames.same(name, parent.name()));
+      if (hasColumn && key.onUpdate().startsWith("SET")) {
+        throw Dependents.refusal(
+            "rename a label",
+            "a foreign key of " + key.child() + " with ON UPDATE " + key.onUpdate());
+      } else if (hasColumn) {
+        key.columns().forEach(name -> followers.add(new TypeStore.Column(key.child(), name)));
+      }
+    }
+    return followers;
   }
 
   private void update(TypeStore.Column column, boolean isArray, String label, String newLabel)
@@ -146,9 +197,6 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
         isArray
             ? "UPDATE %1$s SET %2$s = array_replace(%2$s, %3$s, %4$s) WHERE %3$s = ANY (%2$s)"
             : "UPDATE OR ABORT %1$s SET %2$s = %4$s WHERE %2$s = %3$s";
-    // For the application, the rows stay the same, so its triggers must not fire.
-    List<Catalog.SchemaObject> triggers = store.catalog().triggers(column.table());
-    triggers.forEach(trigger -> workspace.addVerbatim(trigger.drop()));
     workspace.addVerbatim(
         workspace
             .compile(
@@ -159,7 +207,6 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
                     Words.string(newLabel)))
             .get(0)
             .sql());
-    triggers.forEach(trigger -> workspace.addVerbatim(trigger.sql()));
   }
 
   /** Refuses if a definition that can see the enum has the label in a literal. */

@@ -166,7 +166,9 @@ final class SerialSequencesIT {
 
   @Test
   void currvalIsRefusedIfTriggerTakesKeys() throws SQLException {
-    run(autocommit, "CREATE TRIGGER adopt AFTER INSERT ON child BEGIN INSERT INTO parent (n) VALUES (1); END");
+    run(
+        autocommit,
+        "CREATE TRIGGER adopt AFTER INSERT ON child BEGIN INSERT INTO parent (n) VALUES (1); END");
     run(transaction, INSERT);
 
     assertThatThrownBy(() -> run(transaction, CURRENT)).hasMessageContaining("a trigger");
@@ -180,7 +182,9 @@ final class SerialSequencesIT {
   }
 
   private void assertMustRetry(String sql) {
-    assertThatThrownBy(() -> run(transaction, sql)).isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));
+    assertThatThrownBy(() -> run(transaction, sql))
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));
   }
 
   private static Connection connect(boolean autoCommit) throws SQLException {

@@ -155,7 +155,7 @@ class HibernatePostgresTypesIT {
       sessions.inTransaction(session -> session.persist(second));
       assertFinds(sessions, "from sample where id = 1", new Sample());
       assertFinds(sessions, "from sample where id = 2", second);
-assertFinds(old, "from sample where id = 2", second);
+      assertFinds(old, "from sample where id = 2", second);
     }
   }
 
@@ -168,10 +168,30 @@ assertFinds(old, "from sample where id = 2", second);
 
   @Test
   void entityMayHaveBothFormsOfArrays() throws SQLException {
-    run("CREATE TABLE mixed (id BIGINT PRIMARY KEY, plain TEXT[], serialized BLOB CHECK (hex(serialized) LIKE 'ACED%'))");
+    run(
+        "CREATE TABLE mixed (id BIGINT PRIMARY KEY, plain TEXT[], serialized BLOB CHECK"
+            + " (hex(serialized) LIKE 'ACED%'))");
     try (SessionFactory sessions = sessions(Mixed.class, "none", Map.of())) {
       sessions.inTransaction(session -> session.persist(new Mixed()));
       assertFinds(sessions, "from mixed", new Mixed());
+    }
+  }
+
+  @Entity(name = "ticket")
+  static class Ticket {
+    @Id
+    @GeneratedValue(generator = "ticket")
+    @SequenceGenerator(name = "ticket", sequenceName = "ticket_id_seq")
+    Long id;
+  }
+
+  @Test
+  void updateCreatesTheSequenceOfKeyThatIsNoSerial() throws SQLException {
+    run("CREATE TABLE ticket (id BIGINT PRIMARY KEY)");
+    try (SessionFactory sessions = sessions(Ticket.class, "update", Map.of())) {
+      Ticket ticket = new Ticket();
+      sessions.inTransaction(session -> session.persist(ticket));
+      assertFinds(sessions, "from ticket", ticket);
     }
   }
 
