@@ -2,7 +2,6 @@ package dev.lockstep.jdbc.metadata;
 
 import java.sql.Types;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * What declarations mean in the standard SQL mode, which enforces them. Keep this in line with the
@@ -15,9 +14,6 @@ public final class StandardTypes {
   static final int SECOND_SCALE_MAX = 9;
 
   private static final int SECOND_SCALE_DEFAULT = 6;
-
-  /** A name such as {@code decision} or {@code point}, which only resembles that of a number. */
-  private static final Pattern WORD = Pattern.compile("[A-Z_]{5,}");
 
   private StandardTypes() {}
 
@@ -50,11 +46,8 @@ public final class StandardTypes {
   /** Parses a declaration, including the names that SQLite's mode takes for other types. */
   public static DeclaredType asDeclared(String declaration) {
     DeclaredType type = DeclaredType.of(declaration);
-    String name = type.name().toUpperCase(Locale.ROOT);
-    if (type.isNumber() && !DeclaredType.names().contains(name) && WORD.matcher(name).matches()) {
-      return as(Types.VARCHAR, type);
-    }
-    return switch (name) {
+    return switch (type.name().toUpperCase(Locale.ROOT)) {
+      case "INTERVAL", "POINT" -> as(Types.VARCHAR, type);
       case "TIME WITHOUT TIME ZONE" -> as(Types.TIME, type);
       case "TIMESTAMP WITHOUT TIME ZONE" -> as(Types.TIMESTAMP, type);
       case "TIMESTAMP WITH LOCAL TIME ZONE" -> as(Types.TIMESTAMP_WITH_TIMEZONE, type);

@@ -48,11 +48,15 @@ public final class StoredTypeName {
   }
 
   /**
-   * Like {@link #shown}, but an array keeps its stored name. By that the driver tells it from an
-   * older column such as {@code TEXT[]}, which programs read as a text.
+   * Like {@link #shown}, but arrays and enums keep their stored names. The driver could not
+   * otherwise tell them from older columns such as {@code TEXT[]}, or {@code decision} from a
+   * decimal.
    */
   public static String forDriver(String declaration) {
-    return declaration.startsWith("LOCKSTEP_TEXT_ARRAY") ? declaration : shown(declaration);
+    return declaration.startsWith("LOCKSTEP_TEXT_ARRAY")
+            || declaration.startsWith("LOCKSTEP_TEXT_ENUM")
+        ? declaration
+        : shown(declaration);
   }
 
   /** Returns null if the declaration is no stored name. */

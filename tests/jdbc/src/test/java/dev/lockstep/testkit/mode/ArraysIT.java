@@ -149,7 +149,9 @@ final class ArraysIT {
   @Test
   void metadataHasTheWrittenNames() throws SQLException {
     sql.run("CREATE TYPE decision AS ENUM ('yes')");
-    sql.run("CREATE TABLE typed (a INT[], b VARCHAR(3)[], c JSONB, d BYTEA, e CITEXT, f decision)");
+    sql.run(
+        "CREATE TABLE typed (a INT[], b VARCHAR(3)[], c JSONB, d BYTEA, e CITEXT, f decision, g"
+            + " DECFLOAT)");
     List<String> ofTable = new ArrayList<>();
     List<String> ofResult = new ArrayList<>();
     try (ResultSet column =
@@ -170,7 +172,8 @@ final class ArraysIT {
             "JSONB VARCHAR",
             "BYTEA VARBINARY",
             "CITEXT VARCHAR",
-            "decision VARCHAR");
+            "decision VARCHAR",
+            "DECFLOAT DOUBLE");
   }
 
   @Test
