@@ -82,6 +82,9 @@ SELECT nextval('es')
 CREATE TABLE link (a INT, b INT)
 INSERT INTO late (n) VALUES (2); INSERT INTO link VALUES (lastval(), 1); INSERT INTO link SELECT lastval(), currval('late_id_seq')
 SELECT * FROM link ORDER BY b
+BEGIN
 INSERT INTO late (n) VALUES (3)
 SELECT currval(pg_get_serial_sequence('late', 'id'))
+COMMIT
+refused 0AL01: SELECT currval('late_id_seq')
 refused 0AL01: SELECT currval('es')

@@ -233,20 +233,15 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
           .at(call.span());
     }
     String keys = sequences.stream().map(SequenceCalls::keyOf).collect(Collectors.joining("\n"));
-    // After its transaction, the session's last key is still known while it is the table's last.
-    String lastKey =
-        arguments == 1 && sequences.stream().anyMatch(Sequence::isCounter)
-            ? "(SELECT max(seq) FROM %s WHERE name = %s AND seq = last_insert_rowid() AND seq > 0)"
-                .formatted(CounterUpdate.TABLE, Words.string(sequences.get(0).table()))
-            : "NULL";
+
     String unknown =
         TableDefinition.error(
             Refusal.UNSUPPORTED,
             call.name()
                 + "() knows only the numbers that its own transaction has taken; turn autocommit"
                 + " off, or use RETURNING");
-    return "CAST(coalesce(%s(%s, last_insert_rowid()), %s, %s) AS BIGINT)"
-        .formatted(CurrentValueFunctions.GET, Words.string(keys), lastKey, unknown);
+    return "CAST(coalesce(%s(%s, last_insert_rowid()), %s) AS BIGINT)"
+        .formatted(CurrentValueFunctions.GET, Words.string(keys), unknown);
   }
 
   /** A transaction learns a counter's key only when an INSERT of the client has ended. */

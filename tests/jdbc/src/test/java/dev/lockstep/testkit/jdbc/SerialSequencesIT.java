@@ -140,9 +140,10 @@ final class SerialSequencesIT {
   @Test
   void currvalFailsWhenItCannotKnowTheNumber() throws SQLException {
     run(autocommit, INSERT);
-    assertThat(run(autocommit, CURRENT)).containsExactly(1L);
     run(transaction, INSERT);
     transaction.commit();
+    // This key equals the one that the other client has just taken.
+    run(autocommit, "INSERT INTO child (rowid, n) VALUES (2, 0)");
     assertThatThrownBy(() -> run(autocommit, CURRENT)).hasMessageContaining("own transaction");
   }
 

@@ -40,8 +40,10 @@ final class DefinitionRightsIT {
         boss.run("GRANT SELECT, INSERT ON item TO clerk");
       }
       try (TypedSession clerk = TypedSession.open(url + "clerk")) {
+        clerk.run("BEGIN");
         clerk.run("INSERT INTO item (m) VALUES (lower('SAD')::mood)");
         assertThat(clerk.run("SELECT currval('item_id_seq')")).containsExactly("1");
+        clerk.run("COMMIT");
         assertThat(clerk.run("SELECT nextval('item_id_seq')")).containsExactly("2");
         for (String statement : FORBIDDEN.lines().toList()) {
           clerk.assertRefused("42501", statement);
