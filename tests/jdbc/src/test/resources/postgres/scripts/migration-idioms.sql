@@ -29,3 +29,11 @@ UPDATE parcel SET seen = '12/31/1999 23:00:00+0' WHERE id = 2
 SELECT sent AT TIME ZONE 'UTC', due, seen, sent > 'epoch' FROM parcel ORDER BY id
 fails 22008: SELECT DATE '31/01/2026'
 refused 22007: SELECT DATE 'infinity'
+
+-- EXISTS needs no select list.
+SELECT id FROM parcel p WHERE EXISTS (SELECT FROM parcel WHERE id < p.id)
+  AND NOT EXISTS (SELECT FROM parcel WHERE id > p.id)
+
+-- A common table may list only its first columns.
+WITH RECURSIVE route (stop) AS (SELECT 10, 0 AS hops UNION SELECT stop * 2, hops + 1 FROM route
+  WHERE hops < 2) SELECT stop, hops FROM route ORDER BY hops

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * Respells tokens that PostgreSQL accepts where SQLite's grammar cannot: names such as {@code
- * transaction}, and strings that continue on the next line. A name is quoted only if it causes a
- * syntax error.
+ * transaction}, an empty select list after EXISTS, and strings that continue on the next line. A
+ * name is quoted only if it causes a syntax error.
  */
 public final class Respelling {
   /** Limits the work, as the text is parsed again after each change. */
@@ -80,6 +80,9 @@ public final class Respelling {
   /** Returns null if the error has another cause. */
   private static String respelledAt(int offset, Words words) {
     int at = new Span(offset, offset).firstToken(words.tokens());
+    if (at >= 3 && words.are(at - 3, "EXISTS") && words.are(at - 1, "SELECT", "FROM")) {
+      return words.replace(new Words.Range(at, at + 1), "1 FROM");
+    }
     // The parser may take the word for a keyword, and fail at the next token or the one before.
     for (int index : new int[] {at, at - 1, at + 1}) {
       if (isName(words, index)) {

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -66,6 +67,22 @@ final class ImpliedAliases extends FormExpander {
     super.commonTable(table);
     if (table.columns().isEmpty()) {
       sources.add(table.query());
+    } else {
+      completeColumnList(table);
+    }
+  }
+
+  /** PostgreSQL lets a common table list only its first columns. The others keep their names. */
+  private void completeColumnList(QueryTree.CommonTable table) throws StatementException {
+    QueryTree.Select first = table.query().selects().get(0);
+    List<String> missing =
+        first.outputs().stream()
+            .skip(table.columns().size())
+            .map(ImpliedAliases::resultName)
+            .toList();
+    if (!first.isValues() && !missing.isEmpty() && missing.stream().allMatch(Objects::nonNull)) {
+      int closing = statement.sql().lastIndexOf(')', table.query().span().start());
+      replace(new Span(closing, closing + 1), ", " + names(missing) + ")");
     }
   }
 
