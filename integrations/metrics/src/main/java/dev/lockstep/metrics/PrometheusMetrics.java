@@ -69,6 +69,9 @@ public final class PrometheusMetrics implements MetricsCollector {
   /** The prefix of the status keys that count the waits of transactions. */
   private static final String WAITS = "transactions.waits.";
 
+  private static final String LONG = "transactions.long.";
+  private static final String GUESSES = "transactions.guesses.";
+
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final StatusValues status = new StatusValues();
@@ -76,7 +79,7 @@ public final class PrometheusMetrics implements MetricsCollector {
   private final JvmGcMetrics garbage = new JvmGcMetrics();
   private final Map<RequestKind, Timer> requests = new EnumMap<>(RequestKind.class);
   private final Map<String, Counter> failures = new ConcurrentHashMap<>();
-  private final Set<String> waitTypes = ConcurrentHashMap.newKeySet();
+  private final Set<String> boundKeys = ConcurrentHashMap.newKeySet();
   private final Timer consensus =
       timer("lockstep.write.consensus", "Time until a majority had a write", Tags.empty());
   private final Timer apply =
@@ -136,11 +139,19 @@ public final class PrometheusMetrics implements MetricsCollector {
     }
   }
 
-  private void bindWaits(String type) {
-    FunctionCounter.builder("lockstep.transactions.waits", status, all -> all.number(WAITS + type))
-        .tag("type", type)
-        .description("Waits of transactions, by the wait_type of lockstep.transactions")
-        .register(registry);
+  /**
+   * Registers a counter for each new status key with this prefix. The rest of the key is its tag.
+   */
+  private void bindCounters(String prefix, String tag, String help) {
+    String name = "lockstep." + prefix.substring(0, prefix.length() - 1);
+    for (String suffix : status.suffixesOf(prefix)) {
+      if (boundKeys.add(prefix + suffix)) {
+        FunctionCounter.builder(name, status, all -> all.number(prefix + suffix))
+            .tag(tag, suffix)
+            .description(help)
+            .register(registry);
+      }
+    }
   }
 
   @Override
@@ -157,7 +168,9 @@ public final class PrometheusMetrics implements MetricsCollector {
   public String text() {
     status.refresh();
     feeds.refresh(status);
-    status.suffixesOf(WAITS).stream().filter(waitTypes::add).forEach(this::bindWaits);
+    bindCounters(WAITS, "type", "Waits of transactions, by the wait_type of lockstep.transactions");
+    bindCounters(LONG, "reason", "Transactions that took the writer for themselves");
+    bindCounters(GUESSES, "rule", "Decisions made by an adaptive rule");
     return UNKNOWN.matcher(registry.scrape()).replaceAll("");
   }
 

@@ -43,10 +43,10 @@ import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.step.CommitRequests;
+import dev.lockstep.server.step.ConnectionTransactions;
 import dev.lockstep.server.step.ReadOnlyTransactions;
-import dev.lockstep.server.step.Steps;
-import dev.lockstep.server.step.Transactions;
-import dev.lockstep.server.step.WritingTransactions;
+import dev.lockstep.server.step.StepRequests;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.Outcomes;
@@ -113,7 +113,7 @@ final class Calls {
   private final Statements statements;
   private final Reads reads;
   private final SpooledResults spooled;
-  private final Transactions transactions;
+  private final ConnectionTransactions transactions;
   private final StateSource stateSource;
 
   /** Whether new writes and transactions enforce foreign keys. */
@@ -149,16 +149,19 @@ final class Calls {
             database, freshness, readers, shared.results(), shared.statistics(), runner, cursors);
     this.spooled =
         new SpooledResults(cursors, shared.results(), shared.statistics(), shared.workers());
-    Steps steps = new Steps(database, shared.system(), freshness, writes, permissions, traits);
+    StepRequests steps =
+        new StepRequests(database, shared.system(), freshness, writes, permissions, traits);
     this.transactions =
-        new Transactions(
+        new ConnectionTransactions(
             database,
             outcomes,
             statements,
             new ReadOnlyTransactions(
                 database, shared.workers(), freshness, readers, statements, runner, reads),
-            new WritingTransactions(
-                database, freshness, writes.proposals(), steps, spooled, permissions));
+            steps,
+            new CommitRequests(database, freshness, writes.proposals()),
+            spooled,
+            permissions);
     this.stateSource = new StateSource(database, shared.stateCopies(), connection);
   }
 

@@ -1,16 +1,11 @@
 package dev.lockstep.server.keys;
 
-import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Range;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.sql.text.SqlTokens;
-import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -34,9 +29,6 @@ public final class RowidAllocator {
    * transaction had keys allocated in that table.
    */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-  /** Bounds the memory of {@link #asked}. */
-  private static final int ASKED_MAX = 1_024;
 
   private static final class Counter {
     /** The greatest primary key allocated to each open transaction in this table. */
@@ -76,18 +68,6 @@ public final class RowidAllocator {
 
   private final LongSupplier nanoTime;
 
-  /**
-   * The shapes of the INSERTs whose keys clients have recently read with {@code
-   * last_insert_rowid()}.
-   */
-  private final Set<Integer> asked =
-      Collections.newSetFromMap(
-          CacheBuilder.newBuilder()
-              .maximumSize(ASKED_MAX)
-              .expireAfterWrite(Duration.ofNanos(LINGER_NANOS))
-              .<Integer, Boolean>build()
-              .asMap());
-
   public RowidAllocator(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
@@ -98,16 +78,6 @@ public final class RowidAllocator {
    */
   public boolean isEmpty() {
     return counters.isEmpty();
-  }
-
-  /** Notes that a transaction has asked for the key of this INSERT in a later statement. */
-  public void noteKeyAsked(String insert) {
-    asked.add(ContentionPolicy.shapeOf(insert));
-  }
-
-  /** Whether transactions are known to ask for the key of this INSERT in a later statement. */
-  public boolean isKeyAsked(String insert) {
-    return !asked.isEmpty() && asked.contains(ContentionPolicy.shapeOf(insert));
   }
 
   /** Whether inserts into the table should get their keys from this allocator. */

@@ -45,7 +45,7 @@ public enum LockMode {
   /**
    * Limits how many transactions that tend to deadlock run at once. It is a counting semaphore: a
    * request waits only if the holders have reached {@linkplain LockOwner#setAdmissionLimit its
-   * limit}. See {@link ContentionPolicy}.
+   * limit}.
    */
   ADMISSION("admission");
 

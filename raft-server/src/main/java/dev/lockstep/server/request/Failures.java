@@ -9,7 +9,7 @@ import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.log.LogFailure;
-import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlState;
@@ -27,8 +27,7 @@ public final class Failures {
 
   /** A request within a transaction was not run for lack of memory. The client retries it. */
   public static final Failure TOO_MANY_STEPS =
-      new Failure(
-          FailureKind.BUSY, SqlState.OUT_OF_MEMORY.code(), ActiveTransaction.NO_ROOM.message());
+      new Failure(FailureKind.BUSY, SqlState.OUT_OF_MEMORY.code(), StepOutcome.NoRoom.MESSAGE);
 
   /**
    * The failure for a request that was not started for lack of memory. It is a constant so that it

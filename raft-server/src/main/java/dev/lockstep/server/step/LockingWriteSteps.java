@@ -6,13 +6,13 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowChoice;
-import dev.lockstep.server.transaction.RowLockedException;
+import dev.lockstep.server.transaction.StepOutcome;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.statement.ColumnInfo;
@@ -37,9 +37,9 @@ final class LockingWriteSteps {
    * Runs the locking subquery and then the write. Returns the write's result, or the subquery's
    * result if the subquery fails.
    */
-  static StepResult take(
+  static StepOutcome take(
       StatementCommand write, RowLock lock, RowChoice choice, ActiveTransaction transaction)
-      throws TransactionLostException, LockWaitException, RowLockedException, RefusedException {
+      throws TransactionLostException, LockWaitException, RefusedException {
     if (write.call().parameterRows().size() > 1) {
       throw new RefusedException(
           Failures.statement(
@@ -48,7 +48,7 @@ final class LockingWriteSteps {
     Object[] given = write.call().parameterRows().get(0);
     StatementCall subquery =
         call(lock.query(Map.of()), Arrays.copyOf(given, lock.write().queryParameterCount()));
-    StepResult locked =
+    StepOutcome locked =
         transaction
             .statements()
             .stepLocking(
@@ -61,10 +61,11 @@ final class LockingWriteSteps {
                     .withPlain(write.plain()),
                 lock,
                 choice);
-    if (locked.seen() == null || !(locked.result() instanceof CommandResult.Executed executed)) {
+    if (!(locked instanceof Recorded)
+        || !(locked.result() instanceof CommandResult.Executed executed)) {
       return locked;
     }
-    StepResult result = null;
+    StepOutcome result = null;
     try {
       result =
           transaction
@@ -72,7 +73,7 @@ final class LockingWriteSteps {
               .step(List.of(withRows(write, lock, executed.results().get(0).rows())));
       return result;
     } finally {
-      if (result == null || result.seen() == null) {
+      if (!(result instanceof Recorded)) {
         transaction.statements().forgetLastQuery();
       }
     }

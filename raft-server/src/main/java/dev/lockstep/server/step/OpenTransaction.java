@@ -22,6 +22,11 @@ import java.util.concurrent.TimeUnit;
 
 /** An uncommitted read-write transaction of one connection. Thread-safe. */
 final class OpenTransaction {
+  static final String REVOKED =
+      "could not serialize access: the rights for a write of the transaction have changed";
+
+  static final String OVER = "the transaction is over: it was rolled back";
+
   /**
    * Marks a result hash that also carries an INSERT's first generated key. In such a hash, which is
    * sent to the client, the low 64 bits are replaced by this marker ("KEY" in ASCII) and the key.
@@ -30,7 +35,7 @@ final class OpenTransaction {
 
   private final long number;
   private final TransactionStart start;
-  private final ActiveTransaction provisional;
+  private final ActiveTransaction active;
   private final LargeResults results;
   private final PermittedWrites writes;
   private boolean over;
@@ -52,12 +57,12 @@ final class OpenTransaction {
   OpenTransaction(
       long number,
       TransactionStart start,
-      ActiveTransaction provisional,
+      ActiveTransaction active,
       LargeResults results,
       PermittedWrites writes) {
     this.number = number;
     this.start = start;
-    this.provisional = provisional;
+    this.active = active;
     this.results = results;
     this.writes = writes;
   }
@@ -66,8 +71,8 @@ final class OpenTransaction {
     return number;
   }
 
-  ActiveTransaction provisional() {
-    return provisional;
+  ActiveTransaction active() {
+    return active;
   }
 
   LargeResults results() {
@@ -114,7 +119,7 @@ final class OpenTransaction {
    * out, because NOWAIT and SKIP LOCKED would notice their late release. Call during a request.
    */
   boolean isCommitCertain() {
-    return !requestedRowLocks && provisional.isCommitCertain();
+    return !requestedRowLocks && active.isCommitCertain();
   }
 
   /** Work that may have to wait for a lock. */
@@ -127,7 +132,7 @@ final class OpenTransaction {
    * if this method throws.
    */
   void beginRequest(Request request) throws TransactionLostException {
-    provisional.beginRequest();
+    active.beginRequest();
     queuedNanos += System.nanoTime() - request.arrivedNanos();
   }
 
@@ -165,7 +170,7 @@ final class OpenTransaction {
               "the rows could not be locked within " + timeoutMillis + " ms"));
     }
     try {
-      provisional.waited(request.await(wait.outcome()));
+      active.waited(request.await(wait.outcome()));
     } catch (RowLockedException e) {
       // A statement with a timeout is retried here. A retry by the driver would restart its time.
       if (timeoutMillis == 0) {
@@ -191,14 +196,14 @@ final class OpenTransaction {
    * other transactions are waiting for this transaction's locks.
    */
   CommitDelay commitDelay(TransactionRegistry others) {
-    return provisional.isWaitedFor()
+    return active.isWaitedFor()
         ? CommitDelay.NONE
-        : CommitDelay.after(queuedNanos, others.siblingsOf(provisional));
+        : others.policy().commitDelay(queuedNanos, others.siblingsOf(active));
   }
 
   /** Marks the end of a client request, whether it succeeded or failed. */
   void endRequest() {
-    provisional.endRequest();
+    active.endRequest();
   }
 
   /** Whether the transaction has ended. */
@@ -244,7 +249,7 @@ final class OpenTransaction {
    */
   void abort() {
     ended();
-    provisional.rollback();
+    active.rollback();
   }
 
   /**
@@ -260,6 +265,6 @@ final class OpenTransaction {
       }
       ended();
     }
-    provisional.rollback();
+    active.rollback();
   }
 }

@@ -147,7 +147,7 @@ public final class ReadOnlyTransactions {
     return inSnapshot(
         request,
         latest,
-        Steps.executeOf(resume, resume.steps().get(0)),
+        StepRequests.executeOf(resume, resume.steps().get(0)),
         reading -> replay(request, resume, reading));
   }
 
@@ -215,7 +215,7 @@ public final class ReadOnlyTransactions {
 
   private static Failure over(SnapshotTransaction snapshot) {
     Failure expired = snapshot.expired();
-    return expired == null ? Failures.transactionLost(WritingTransactions.OVER) : expired;
+    return expired == null ? Failures.transactionLost(OpenTransaction.OVER) : expired;
   }
 
   private ServerMessage step(Execute execute, Plan plan, Reading reading)
@@ -267,10 +267,10 @@ public final class ReadOnlyTransactions {
   private ServerMessage replay(Request request, Resume resume, Reading reading)
       throws SQLException, RefusedException {
     for (ScriptStep step : resume.steps()) {
-      Execute execute = Steps.executeOf(resume, step);
+      Execute execute = StepRequests.executeOf(resume, step);
       if (request.isOver() || !replaysIdentically(execute, step, reading.withOtherResults())) {
         reading.snapshot.end();
-        return Failures.transactionLost(Steps.CHANGED);
+        return Failures.transactionLost(StepRequests.CHANGED);
       }
     }
     return database.done();

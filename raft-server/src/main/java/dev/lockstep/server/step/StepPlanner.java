@@ -37,7 +37,7 @@ final class StepPlanner {
   Plan plan(Execute execute, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> analyzer =
-        texts -> transaction.provisional().schema().analyze(database.analyzer(), texts);
+        texts -> transaction.active().schema().analyze(database.analyzer(), texts);
     List<Analysis> analyses =
         new BatchAnalysis<>(database, permissions, analyzer).of(execute.calls());
     Plan plan = planOf(execute, analyses);
@@ -60,18 +60,18 @@ final class StepPlanner {
    * Plans a simple single-statement request before it runs. Returns null for any other request, and
    * on an error, which is reported later when the request runs.
    */
-  EarlyPlan planEarly(Request request, Execute execute, ActiveTransaction provisional) {
+  EarlyPlan planEarly(Request request, Execute execute, ActiveTransaction active) {
     String text = execute.calls().get(0).sql();
     StatementAnalyzer analyzer = database.analyzer();
     boolean isNew = analyzer.cached(text) == null;
     if (execute.calls().size() > 1
         || text.length() > RowAccesses.CHARACTERS_MAX
-        || provisional.definesSchema()
+        || active.definesSchema()
         || (isNew && StatementAnalyzer.defines(text))) {
       return null;
     }
     if (isNew) {
-      provisional.beginAnalysis();
+      active.beginAnalysis();
     }
     try {
       Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
@@ -82,7 +82,7 @@ final class StepPlanner {
       return null;
     } finally {
       if (isNew) {
-        provisional.endAnalysis();
+        active.endAnalysis();
       }
     }
   }
@@ -96,7 +96,9 @@ final class StepPlanner {
     Plan.Statement only = plan.soleInsert();
     RowidAllocator keys = database.transactions().keys();
     boolean isRead =
-        only != null && (only.analyzed().returnsRows() || keys.isKeyAsked(only.analyzed().sql()));
+        only != null
+            && (only.analyzed().returnsRows()
+                || database.transactions().policy().isKeyAsked(only.analyzed().sql()));
     if (only == null || (!isRead && keys.isEmpty())) {
       return false;
     }
@@ -110,7 +112,7 @@ final class StepPlanner {
       if (statement.analyzed().usesLastInsertRowid()
           && statement.analyzed().returnsRows()
           && transaction.lastInsert != null) {
-        database.transactions().keys().noteKeyAsked(transaction.lastInsert);
+        database.transactions().policy().noteKeyAsked(transaction.lastInsert);
       }
       if (statement.analyzed().insertTarget() != null) {
         transaction.lastInsert = statement.analyzed().sql();

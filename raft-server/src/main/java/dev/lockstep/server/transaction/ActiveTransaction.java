@@ -1,7 +1,6 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.TransactionLimits;
@@ -18,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A read-write transaction on the leader, until its commit is applied. Each client request that
- * runs statements is called a step. See {@link TransactionStatements}.
+ * runs statements is called a step. See {@link StepRouter}.
  *
  * <p>Each client request must be enclosed by {@link #beginRequest} and {@link #endRequest}. Steps
  * and the commit block on SQLite, but throw {@link LockWaitException} instead of waiting for a
@@ -26,11 +25,6 @@ import java.util.concurrent.TimeUnit;
  * methods must be called by one thread at a time.
  */
 public final class ActiveTransaction {
-  /**
-   * The error for a request whose statements do not fit in the memory budget that all open
-   * transactions share. The client may retry the request.
-   */
-  public static final Failed NO_ROOM = ExecutedSteps.NO_ROOM;
 
   /**
    * How long a transaction may be idle before it releases its SQLite snapshot. Applies only while
@@ -48,11 +42,9 @@ public final class ActiveTransaction {
   private final ExecutedSteps steps;
   private final TransactionLocks locks;
   private final LongWork longWork;
-  private final ReadView view;
+  private final SnapshotWorkspace snapshot;
   private final WriterSession session;
-  private final SequenceReservations numbers;
-  private final RetryPriority priority;
-  private final TransactionStatements statements;
+  private final StepRouter statements;
   private final Committer committer;
 
   /** The last applied log index when the transaction began. It never sees an older state. */
@@ -93,20 +85,16 @@ public final class ActiveTransaction {
     this.limits = limits;
     this.startIndex = context.replica.appliedIndex();
     this.state = new TransactionState(context.nanoTime, () -> release(host));
-    this.steps = new ExecutedSteps(limits, bytes -> host.reserveMemory(id, bytes));
+    SchemaDependencies schema =
+        new SchemaDependencies(context.writer, context.analyzer.schemaVersion());
+    this.steps = new ExecutedSteps(limits, schema, bytes -> host.reserveMemory(id, bytes));
     this.locks = new TransactionLocks(context, id, start.mode());
     this.longWork = new LongWork(context, start.session(), state, locks, budgetMillis);
-    this.view = new ReadView(context, start, state, steps, locks);
+    this.snapshot = new SnapshotWorkspace(context, start, state, steps, locks);
     this.session = new WriterSession(context, start, state, steps, locks, longWork);
-    this.numbers = new SequenceReservations(steps, session, longWork);
-    StepExecutor executor = new StepExecutor(context, steps, locks, session, numbers);
-    this.priority = new RetryPriority(state, locks, view, longWork);
-    StepRouter router =
-        new StepRouter(start, steps, locks, view, session, numbers, executor, priority);
     this.committer = new Committer(context, start, state, steps, locks, longWork, session);
     this.statements =
-        new TransactionStatements(
-            context, state, steps, locks, longWork, session, executor, priority, router, committer);
+        new StepRouter(context, state, steps, locks, longWork, session, snapshot, committer);
   }
 
   private void release(Host host) {
@@ -117,7 +105,7 @@ public final class ActiveTransaction {
       locks.close();
     }
     interrupt();
-    view.dropSnapshot();
+    snapshot.dropSnapshot();
     context.writer.abandon(session);
     committer.forget();
     if (!inRequest) {
@@ -127,7 +115,7 @@ public final class ActiveTransaction {
 
   /** Names the connection's previous transaction, of which this one may be a retry. */
   public void follow(ActiveTransaction previous) {
-    priority.follow(previous.priority);
+    statements.follow(previous.statements);
     locks.follow(previous.locks);
   }
 
@@ -195,7 +183,7 @@ public final class ActiveTransaction {
       throws TransactionLostException, RowLockedException {
     state.check();
     // The request is planned again after the wait.
-    steps.translations.forgetPlanned();
+    steps.schema.forgetPlanned();
     locks.owner().setBusy();
     if (outcome == LockRequest.Outcome.ASK_AGAIN) {
       throw new RowLockedException(true);
@@ -232,7 +220,7 @@ public final class ActiveTransaction {
       } finally {
         state.setWaitType(null);
       }
-      view.dropSnapshot();
+      snapshot.dropSnapshot();
       fresh = true;
     }
   }
@@ -257,23 +245,23 @@ public final class ActiveTransaction {
    * instead of the write connection.
    */
   public void setRoom(QueryMemory newRoom) {
-    view.room = newRoom;
+    snapshot.room = newRoom;
   }
 
   public QueryMemory room() {
-    return view.room;
+    return snapshot.room;
   }
 
   // ---- steps
 
   /** Returns the object through which requests run their statements. */
-  public TransactionStatements statements() {
+  public StepRouter statements() {
     return statements;
   }
 
   /** The schema as the transaction sees it. */
   public TransactionSchema schema() {
-    return new TransactionSchema(this, context.writer, steps.translations);
+    return new TransactionSchema(this, context.writer, steps.schema);
   }
 
   /**
@@ -282,7 +270,7 @@ public final class ActiveTransaction {
    */
   public void confineToSnapshot() {
     confinedToSnapshot = true;
-    view.freeze();
+    snapshot.freeze();
   }
 
   /**
@@ -292,7 +280,7 @@ public final class ActiveTransaction {
   public <T, E extends Exception> T onSnapshot(SnapshotQuery<T, E> query)
       throws TransactionLostException, E {
     try {
-      return view.read(query);
+      return snapshot.read(query);
     } catch (Interrupted e) {
       state.check();
       throw state.lose(
@@ -305,7 +293,7 @@ public final class ActiveTransaction {
   }
 
   public SequenceReservations numbers() {
-    return numbers;
+    return statements.numbers();
   }
 
   /**
@@ -355,7 +343,7 @@ public final class ActiveTransaction {
   private void interrupt() {
     longWork.release();
     context.writer.lock().interrupt(longWork);
-    view.interrupt();
+    snapshot.interrupt();
   }
 
   // ---- the end
@@ -418,7 +406,7 @@ public final class ActiveTransaction {
     state.check();
     try {
       if (!hasWritten()) {
-        view.certify(hasReadOneState());
+        snapshot.certify(hasReadOneState());
         state.end(null);
         return false;
       }
@@ -427,7 +415,7 @@ public final class ActiveTransaction {
             SqlState.INVALID_TRANSACTION_STATE,
             "the transaction began with another session than it is committed with");
       }
-      view.dropSnapshot();
+      snapshot.dropSnapshot();
       committer.commit(committing, sequence, proposer);
       return true;
     } catch (Interrupted e) {
@@ -484,13 +472,13 @@ public final class ActiveTransaction {
       return;
     }
     state.endIfTimedOut(now, limits, context.locks.waitOf(locks.owner()));
-    boolean tooOld = view.isTooOld();
+    boolean tooOld = snapshot.isTooOld();
     if (!confinedToSnapshot
         && context.readers.areScarce()
         && (tooOld || state.isInactiveFor(SNAPSHOT_IDLE_MILLIS, now))) {
-      view.dropSnapshot();
+      snapshot.dropSnapshot();
     }
-    if (tooOld && context.readers.areScarce() && view.isTooOld()) {
+    if (tooOld && context.readers.areScarce() && snapshot.isTooOld()) {
       state.lose(SqlState.SNAPSHOT_TOO_OLD, WalLimit.TOO_OLD);
     }
     longWork.poll();

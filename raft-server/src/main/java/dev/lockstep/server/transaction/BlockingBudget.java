@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,7 +15,7 @@ public final class BlockingBudget {
    * also interrupted for the first time once it has kept another thread waiting this long for the
    * shared SQLite write connection.
    */
-  public static final long SHORT_MILLIS = 50;
+  public static final long SHORT_MILLIS = TransactionPolicy.SHORT_MILLIS;
 
   /**
    * The default time for which a transaction may block other writes. A setting or the client's

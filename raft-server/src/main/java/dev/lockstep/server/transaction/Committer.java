@@ -113,7 +113,7 @@ final class Committer {
 
   /** Returns the digest of the triggers and views with which the statements last ran. */
   int triggerDigest() {
-    return session.triggerDigest();
+    return steps.schema.triggerDigest();
   }
 
   LeaderSteps leaderSteps() {
@@ -161,7 +161,7 @@ final class Committer {
             hasBudget ? OperationBudget.afterSteps(steps.operations()) : 0,
             start.foreignKeys(),
             script,
-            session.triggerDigest());
+            steps.schema.triggerDigest());
     if (!session.isLong()) {
       captured =
           new AppliedChanges.Captured(steps.dependencies(), steps.changes(), steps.validAt());
@@ -182,7 +182,7 @@ final class Committer {
     // data or a new schema may have made them slow, run them here first, where they can be
     // interrupted.
     if (session.isLong()
-        || session.hasOldSchema()
+        || steps.schema.isOutdated()
         || !steps
             .conflictsAmong(context.changesAfter(steps.validAt(), steps.processorNanos()))
             .isEmpty()) {
@@ -196,7 +196,7 @@ final class Committer {
    * applied.
    */
   private void validateUnderHold() throws TransactionLostException, LockWaitException, Interrupted {
-    session.becomeLong();
+    session.becomeLong(LongReason.EXACT_STATE);
     for (int i = 0; i < VALIDATIONS_MAX && !longWork.isInForce(validatedUnder); i++) {
       holdLog(List.of());
       LogHold hold = longWork.hold();

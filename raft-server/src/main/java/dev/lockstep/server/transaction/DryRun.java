@@ -101,9 +101,7 @@ public record DryRun(Verdict verdict, CommandResult result) {
     ScriptContext script =
         new ScriptContext(
             write.clockMillis(), write.seed(), context.replica.valuesOf(write.session()));
-    if (schemaVersion != access.schema().version()) {
-      script.recheckStatements(new SchemaRecheck());
-    }
+    new SchemaDependencies(access, schemaVersion).guard(script);
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
     NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);

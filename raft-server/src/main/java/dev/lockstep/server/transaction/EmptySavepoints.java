@@ -6,7 +6,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepDigest;
-import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.List;
 final class EmptySavepoints {
   private static final CommandResult DONE =
       new CommandResult.Executed(List.of(StatementResult.ofCounts(0)));
-  private static final StepResult RESULT = new StepResult(DONE, new StepDigest().of(DONE));
+  private static final Recorded RESULT = new Recorded(DONE, new StepDigest().of(DONE));
 
   private final ExecutedSteps steps;
 
@@ -48,7 +48,7 @@ final class EmptySavepoints {
   }
 
   /** Records a step that is {@linkplain #accepts accepted}. */
-  StepResult record(NewStep step) {
+  StepOutcome record(NewStep step) {
     StatementShape shape = StatementShape.of(step.statements().get(0).call().sql());
     String name = nameIn(shape);
     switch (shape.word(0)) {

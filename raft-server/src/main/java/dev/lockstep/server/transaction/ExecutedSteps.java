@@ -8,6 +8,8 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.StepOutcome.NoRoom;
+import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 
@@ -24,15 +27,6 @@ import java.util.function.LongPredicate;
  * flags.
  */
 final class ExecutedSteps {
-  /**
-   * The error for a step (one request of a transaction) that does not fit in the memory budget of
-   * all open transactions. The client may retry the step.
-   */
-  static final Failed NO_ROOM =
-      new Failed(
-          Cause.STATEMENT,
-          SqlState.OUT_OF_MEMORY.code(),
-          "open transactions keep too many large statements in memory at the moment");
 
   /**
    * A transaction whose encoded statements total at most this size is not charged to the node's
@@ -50,7 +44,7 @@ final class ExecutedSteps {
   private static final int CONFLICTS_MAX = 1_024;
 
   final TransactionLimits limits;
-  final Translations translations = new Translations();
+  final SchemaDependencies schema;
   private final LongPredicate reserveMemory;
 
   private volatile List<ExecutedStep> steps = new ArrayList<>();
@@ -81,7 +75,8 @@ final class ExecutedSteps {
    * @param reserveMemory tries to set the transaction's memory reservation to the given number of
    *     bytes
    */
-  ExecutedSteps(TransactionLimits limits, LongPredicate reserveMemory) {
+  ExecutedSteps(TransactionLimits limits, SchemaDependencies schema, LongPredicate reserveMemory) {
+    this.schema = schema;
     this.limits = limits;
     this.reserveMemory = reserveMemory;
   }
@@ -96,31 +91,38 @@ final class ExecutedSteps {
     return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);
   }
 
-  static Failed tooLarge(String message) {
-    return new Failed(Cause.STATEMENT, SqlState.PROGRAM_LIMIT_EXCEEDED.code(), message);
+  static StepOutcome tooLarge(String message) {
+    return new Unrecorded(
+        new Failed(Cause.STATEMENT, SqlState.PROGRAM_LIMIT_EXCEEDED.code(), message));
   }
 
   /**
    * Checks that the transaction's limits allow one more request of this size, and reserves memory
-   * for it. Returns the error for the client, or null on success.
+   * for it. Returns the refusal, if any.
    */
-  Failed admit(int stepBytes) {
+  Optional<StepOutcome> admit(int stepBytes) {
     if (steps.size() >= limits.stepsMax()) {
-      return tooLarge(
-          "a transaction has at most " + limits.stepsMax() + " requests: commit, or use batches");
+      return Optional.of(
+          tooLarge(
+              "a transaction has at most "
+                  + limits.stepsMax()
+                  + " requests: commit, or use batches"));
     }
     if (stepBytes > limits.scriptBytesMax() - bytes) {
-      return tooLarge(
-          "the statements of a transaction take at most " + limits.scriptBytesMax() + " bytes");
+      return Optional.of(
+          tooLarge(
+              "the statements of a transaction take at most "
+                  + limits.scriptBytesMax()
+                  + " bytes"));
     }
     long needed = (long) bytes + stepBytes;
     if (needed > roomBytes) {
       if (!reserveMemory.test(needed + ROOM_BYTES)) {
-        return NO_ROOM;
+        return Optional.of(new NoRoom());
       }
       roomBytes = needed + ROOM_BYTES;
     }
-    return null;
+    return Optional.empty();
   }
 
   /**
@@ -132,7 +134,7 @@ final class ExecutedSteps {
    */
   void add(ExecutedStep taken, int stepBytes, int statementsRun, long cpuNanos) {
     steps.add(taken);
-    translations.record();
+    schema.record();
     count = steps.size();
     bytes += stepBytes;
     lastStepBytes = stepBytes;

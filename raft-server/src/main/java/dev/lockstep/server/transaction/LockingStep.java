@@ -9,10 +9,11 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.StatementRefused;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.server.transaction.StepOutcome.RowLocked;
+import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.statement.RowLock;
@@ -47,7 +48,7 @@ final class LockingStep {
   private final ExecutedSteps steps;
   private final TransactionLocks locks;
   private final WriterSession session;
-  private final StepExecutor executor;
+
   private final RowLock lock;
 
   /**
@@ -56,21 +57,17 @@ final class LockingStep {
    */
   private boolean hasOwnRows;
 
-  /** The conflict if another transaction has locked one of the rows, otherwise null. */
-  RowLockedException conflict;
-
   LockingStep(
       TransactionContext context,
       ExecutedSteps steps,
       TransactionLocks locks,
       WriterSession session,
-      StepExecutor executor,
       RowLock lock) {
     this.context = context;
     this.steps = steps;
     this.locks = locks;
     this.session = session;
-    this.executor = executor;
+
     this.lock = lock;
   }
 
@@ -84,15 +81,14 @@ final class LockingStep {
     }
   }
 
-  /** Returns the result of the query, or null after a {@link #conflict}. */
-  StepResult run(NewStep step, RowChoice choice)
+  StepOutcome run(WriterWorkspace workspace, NewStep step, RowChoice choice)
       throws SQLException,
           TransactionAbortedException,
           Interrupted,
           TransactionLostException,
           LockWaitException {
-    session.validate();
-    BitSet needs = executor.prepare(step.ranges(), step.ranges().reads());
+
+    BitSet needs = workspace.prepare(step.ranges(), step.ranges().reads());
     List<KeyRange> reads = step.ranges().reads(session.writer());
     boolean skips = lock.whenTaken() == WhenTaken.SKIP;
     Map<String, Set<Object>> skipped = skips && !choice.isMade() ? lockedByOthers() : Map.of();
@@ -101,7 +97,7 @@ final class LockingStep {
             ? lock.withKeysAmong(choice.keysByTable())
             : lock.withKeys(skipped);
     if (!fits(keyQuery)) {
-      return refusal("too many rows are locked for SKIP LOCKED to pass them");
+      return ExecutedSteps.tooLarge("too many rows are locked for SKIP LOCKED to pass them");
     }
     session.script().setStatementsRun(steps.nextStatement());
     CommandResult keys = session.runAside(withText(step, keyQuery).statements());
@@ -109,7 +105,7 @@ final class LockingStep {
         && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
       // The internal query that finds the rows to lock has exceeded the size limit. Fail now. The
       // client's query returns fewer columns, so it might succeed without any row being locked.
-      return new StepResult(keys, null);
+      return new Unrecorded(keys);
     }
     // If the query for the row keys failed for another reason, lock no rows. The client's query
     // will fail too, and report the error.
@@ -118,7 +114,7 @@ final class LockingStep {
             ? rowsOf(executed.results().get(0).rows())
             : List.of();
     if (rows == null) {
-      return refusal("a statement locks at most " + ROWS_MAX + " rows");
+      return ExecutedSteps.tooLarge("a statement locks at most " + ROWS_MAX + " rows");
     }
     List<KeyRange> rowRanges =
         rows.size() > ROW_RANGES_MAX ? reads : rows.stream().map(Lock::range).toList();
@@ -130,8 +126,7 @@ final class LockingStep {
           skips ? rowRanges : Stream.concat(reads.stream(), rowRanges.stream()).toList(),
           lock.whenTaken());
     } catch (RowLockedException e) {
-      conflict = e;
-      return null;
+      return new RowLocked(e);
     }
     Map<String, List<Object>> found =
         skips && keys instanceof CommandResult.Executed ? keysOf(rows) : null;
@@ -143,15 +138,11 @@ final class LockingStep {
               .filter(
                   range ->
                       lock.keys().stream().noneMatch(key -> key.table().equals(range.table())));
-      return executor.runLocked(
+      return workspace.runLocked(
           withText(step, named), null, Stream.concat(rowRanges.stream(), others).toList(), needs);
     }
     NewStep query = skipped.isEmpty() ? step : withText(step, lock.query(skipped));
-    return executor.runLocked(query, step.ranges(), reads, needs);
-  }
-
-  private static StepResult refusal(String message) {
-    return new StepResult(ExecutedSteps.tooLarge(message), null);
+    return workspace.runLocked(query, step.ranges(), reads, needs);
   }
 
   private static boolean fits(String sql) {

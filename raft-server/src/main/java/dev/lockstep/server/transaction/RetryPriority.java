@@ -1,7 +1,7 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.lock.ContentionPolicy.Profile;
-import java.util.concurrent.TimeUnit;
+import dev.lockstep.server.policy.Profile;
+import dev.lockstep.server.policy.TransactionPolicy;
 
 /**
  * Keeps a transaction that writes after slow queries from starving. Nothing protects the rows of
@@ -12,9 +12,10 @@ import java.util.concurrent.TimeUnit;
  * Confined to the threads that run the connection's requests.
  */
 final class RetryPriority {
+  private final TransactionPolicy policy;
   private final TransactionState state;
   private final TransactionLocks locks;
-  private final ReadView view;
+  private final SnapshotWorkspace snapshot;
   private final LongWork longWork;
   private boolean triedToWrite;
 
@@ -24,24 +25,26 @@ final class RetryPriority {
   /** The processor time of the starved transaction's queries. */
   private long starvedNanos;
 
-  RetryPriority(TransactionState state, TransactionLocks locks, ReadView view, LongWork longWork) {
+  RetryPriority(
+      TransactionPolicy policy,
+      TransactionState state,
+      TransactionLocks locks,
+      SnapshotWorkspace snapshot,
+      LongWork longWork) {
+    this.policy = policy;
     this.state = state;
     this.locks = locks;
-    this.view = view;
+    this.snapshot = snapshot;
     this.longWork = longWork;
   }
 
   /** Learns how the connection's previous transaction ended. Call before the first statement. */
   void follow(RetryPriority previous) {
-    long nanos = previous.isRetry() ? previous.starvedNanos : previous.view.queryNanos();
-    // A retry that would use up its blocking budget is better off without priority.
-    boolean fitsBudget =
-        TimeUnit.NANOSECONDS.toMillis(state.beganNanos() - previous.state.beganNanos())
-            < previous.longWork.budget().millis() / 2;
+    long nanos = previous.isRetry() ? previous.starvedNanos : previous.snapshot.queryNanos();
+    long elapsedNanos = state.beganNanos() - previous.state.beganNanos();
     if (previous.triedToWrite
         && previous.locks.hadConflict()
-        && nanos > BlockingBudget.SHORT_NANOS
-        && fitsBudget) {
+        && policy.prioritizesRetry(nanos, elapsedNanos, previous.longWork.budget().millis())) {
       starved = previous.locks.profile();
       starvedNanos = nanos;
     }

@@ -3,6 +3,7 @@ package dev.lockstep.server.transaction;
 import com.google.common.collect.Lists;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.RowidCheckNeeded;
@@ -11,7 +12,6 @@ import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.StepDigest;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.state.SchemaAccess;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.error.SqlFailure;
@@ -83,6 +83,9 @@ final class SnapshotReader implements AutoCloseable {
     }
   }
 
+  /** The result of a step's queries, with its digest. */
+  record Answer(CommandResult result, Digest seen) {}
+
   Path file() {
     return file;
   }
@@ -122,7 +125,7 @@ final class SnapshotReader implements AutoCloseable {
    * @param sink receives the rows of a result without a size limit
    * @throws SQLException if the query is interrupted or this node has a fault
    */
-  StepResult run(
+  Answer run(
       List<StatementCommand> step,
       ScriptContext script,
       int resultBytesMax,
@@ -152,7 +155,7 @@ final class SnapshotReader implements AutoCloseable {
     } finally {
       statements.sendRowsTo(RowSink.NOWHERE);
     }
-    return new StepResult(result, digest.of(result));
+    return new Answer(result, digest.of(result));
   }
 
   private CommandResult runAll(List<StatementCommand> step, StatementRunner.Run run)

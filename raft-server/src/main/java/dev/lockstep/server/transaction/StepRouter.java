@@ -1,94 +1,326 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.CommandResult.Cause;
+import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
-import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.RowSink;
+import dev.lockstep.server.execute.TransactionAbortedException;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.keys.KeyedStep;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.statement.RowLock;
+import java.sql.SQLException;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * Decides where a transaction's next step (client request) runs. A query that needs none of the
- * transaction's own writes runs on a snapshot ({@link ReadView}); any other step runs on the write
- * connection ({@link StepExecutor}). Confined to the thread that runs the transaction.
+ * Admits each step of an {@link ActiveTransaction}, checks it against the size limits, and runs it
+ * in the cheapest {@link Workspace} that will do. Has one method for each kind of step. Confined to
+ * the thread that runs the transaction.
  */
-final class StepRouter {
-  private final TransactionStart start;
+public final class StepRouter {
+  private static final StepOutcome CANCELLED =
+      new Unrecorded(
+          new Failed(
+              Cause.STATEMENT, SqlState.QUERY_CANCELED.code(), "the statement was cancelled"));
+
+  private final TransactionContext context;
+  private final TransactionState state;
   private final ExecutedSteps steps;
   private final TransactionLocks locks;
-  private final ReadView view;
+  private final LongWork longWork;
   private final WriterSession session;
   private final SequenceReservations numbers;
-  private final StepExecutor executor;
+  private final SnapshotWorkspace snapshot;
+  private final WriterWorkspace partialReplay;
+  private final WriterWorkspace fullReplay;
   private final RetryPriority priority;
 
+  private final Committer committer;
+  private final EmptySavepoints savepoints;
+
+  /**
+   * Supplies the destination for result rows that do not fit in one response; null unless results
+   * of unlimited size are enabled.
+   */
+  private Supplier<RowSink> sinks;
+
+  private StepCost cost = StepCost.NONE;
+
   StepRouter(
-      TransactionStart start,
+      TransactionContext context,
+      TransactionState state,
       ExecutedSteps steps,
       TransactionLocks locks,
-      ReadView view,
+      LongWork longWork,
       WriterSession session,
-      SequenceReservations numbers,
-      StepExecutor executor,
-      RetryPriority priority) {
-    this.start = start;
+      SnapshotWorkspace snapshot,
+      Committer committer) {
+    this.context = context;
+    this.state = state;
     this.steps = steps;
     this.locks = locks;
-    this.view = view;
+    this.longWork = longWork;
     this.session = session;
-    this.numbers = numbers;
-    this.executor = executor;
-    this.priority = priority;
+    this.numbers = new SequenceReservations(steps, session, longWork);
+    this.snapshot = snapshot;
+    this.partialReplay = new PartialReplayWorkspace(context, steps, locks, session, numbers);
+    this.fullReplay = new FullReplayWorkspace(context, steps, locks, session, numbers);
+    this.priority = new RetryPriority(context.policy, state, locks, snapshot, longWork);
+    this.committer = committer;
+    this.savepoints = new EmptySavepoints(steps);
   }
 
-  /** Runs a step on a snapshot if possible, and otherwise on the write connection. */
-  StepResult run(NewStep step) throws TransactionLostException, LockWaitException, Interrupted {
-    if (StepRanges.arePlainQueries(step.statements()) && mayUseSnapshot()) {
-      List<KeyRange> reads = step.ranges().reads();
-      StepResult result =
-          steps.neededBy(reads, steps.count(), Set.of()).isEmpty() ? view.run(step, reads) : null;
-      if (result != null) {
-        return result;
-      }
-    }
-    return onWriter(step, () -> executor.run(step));
-  }
-
-  private boolean mayUseSnapshot() {
-    return steps.onlyPlainReads() ? view.isFrozen() || !priority.claim() : isShort();
+  SequenceReservations numbers() {
+    return numbers;
   }
 
   /**
-   * Reclassifies the transaction as long if necessary, and returns whether it is still short. The
-   * difference matters after another thread has rolled back this transaction's work on the shared
-   * write connection. A short transaction then reruns only the earlier requests that its new
-   * request depends on; a long one reruns all of them.
+   * Names the router of the connection's previous transaction, of which this one may be a retry.
    */
-  private boolean isShort() {
+  void follow(StepRouter previous) {
+    priority.follow(previous.priority);
+  }
+
+  /** Records the estimated cost of the statements that the transaction will run next. */
+  public void expect(StepCost next) {
+    cost = next;
+    committer.note(next);
+    if (next.mayHang()) {
+      longWork.noteMayHang();
+    }
+  }
+
+  void endRequest() {
+    steps.schema.forgetPlanned();
+    cost = StepCost.NONE;
+  }
+
+  /**
+   * Enables results that are too large for one response, for requests with a single statement. The
+   * rows of such a result are written to a {@code RowSink}, and only the column descriptions are
+   * returned. Has no effect if the transaction's result size limit is below the maximum. Call
+   * before the first request.
+   *
+   * @param sinks returns the sink for the current request's rows; called once per oversized result.
+   *     If it returns null, the request fails as too large
+   */
+  public void allowAnySize(Supplier<RowSink> sinks) {
+    if (steps.limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {
+      this.sinks = sinks;
+    }
+  }
+
+  /**
+   * Whether the transaction could run entirely on a read-only snapshot: both these statements and
+   * all of its earlier ones are queries without FOR UPDATE, or savepoints.
+   */
+  public boolean mayGoToSnapshot(List<StatementCommand> statements) {
+    return steps.onlyPlainReads()
+        && (StepRanges.arePlainQueries(statements) || savepoints.accepts(statements));
+  }
+
+  /**
+   * Runs the statements of a step (one request of the transaction) atomically. If a statement
+   * fails, the result holds the error and the transaction stays open.
+   *
+   * @throws TransactionLostException if data that the transaction read has changed, the transaction
+   *     has timed out, or this node is no longer the leader
+   */
+  public StepOutcome step(List<StatementCommand> statements)
+      throws TransactionLostException, LockWaitException {
+    if (savepoints.accepts(statements)) {
+      // Skip admission, so that the first statement on data decides the transaction's profile.
+      state.check();
+      return stepIfItFits(statements, false, savepoints::record);
+    }
+    return step(statements, false, this::route);
+  }
+
+  /**
+   * Runs a query that is expected to fail, for example because a table is missing. A failure is
+   * recorded in the transaction, so that the commit can check that the error still occurs. A
+   * successful query is not recorded.
+   */
+  public StepOutcome stepIfFailing(List<StatementCommand> query)
+      throws TransactionLostException, LockWaitException {
+    return step(query, true, this::route);
+  }
+
+  /**
+   * Runs an INSERT as the transaction's next request. The leader allocates the generated keys
+   * instead of SQLite, so that concurrent transactions get different keys.
+   */
+  public StepOutcome step(KeyedStep insert) throws TransactionLostException, LockWaitException {
+    state.check();
+    // The profile must not depend on whether the INSERT draws its key.
+    locks.admit(insert.withoutKeys().get(0).call().sql());
+    return stepIfItFits(
+        insert.atItsLargest(),
+        false,
+        step -> {
+          StepRanges withoutKeys = rangesOf(insert.withoutKeys());
+          return onWriter(step, workspace -> workspace.runKeyed(step, insert, withoutKeys));
+        });
+  }
+
+  /**
+   * Runs a FOR UPDATE query as the transaction's next request, and locks the rows that it returns.
+   */
+  public StepOutcome stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
+      throws TransactionLostException, LockWaitException {
+    priority.noteWrite();
+    LockingStep locking = new LockingStep(context, steps, locks, session, lock);
+    StepOutcome result;
+    try {
+      result =
+          step(
+              List.of(query),
+              false,
+              step -> {
+                locking.loadTables();
+                NewStep small =
+                    new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
+                return onWriter(step, workspace -> locking.run(workspace, small, choice));
+              });
+    } catch (LockWaitException wait) {
+      throw wait.withTimeout(lock.timeoutMillis());
+    }
+
+    if (result instanceof Recorded) {
+      steps.noteLocking();
+    }
+    return result;
+  }
+
+  /**
+   * Keeps the query that has just run out of the commit's log entry, because replicas might get a
+   * different result for it. Only the leader then validates the query. See {@link LeaderSteps}.
+   */
+  public void keepLastStepFromReplicas() {
+    committer.leaderSteps().add(steps.count() - 1);
+  }
+
+  /**
+   * Takes back the query that has just run, whose result the client must not have seen. Its locks
+   * stay.
+   */
+  public void forgetLastQuery() {
+    steps.removeLastQuery();
+    session.invalidate();
+  }
+
+  private interface Runner {
+    StepOutcome run(NewStep step)
+        throws TransactionLostException, LockWaitException, Interrupted, SQLException;
+  }
+
+  private StepOutcome step(List<StatementCommand> statements, boolean ifFailing, Runner runner)
+      throws TransactionLostException, LockWaitException {
+    state.check();
+    locks.admit(statements.get(0).call().sql());
+    return stepIfItFits(statements, ifFailing, runner);
+  }
+
+  private StepOutcome stepIfItFits(
+      List<StatementCommand> statements, boolean ifFailing, Runner runner)
+      throws TransactionLostException, LockWaitException {
+    int bytes;
+    try {
+      bytes = ExecutedSteps.bytesOf(new Step(statements, Digest.ZERO));
+    } catch (ProtocolException e) {
+      return ExecutedSteps.tooLarge("the request is too large: " + e.getMessage());
+    }
+    Optional<StepOutcome> refusal = steps.admit(bytes);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    try {
+      return runner.run(
+          new NewStep(rangesOf(statements), bytes, ifFailing, new LargeResult(sinks), cost));
+    } catch (Interrupted e) {
+      state.check();
+      return CANCELLED;
+    } catch (SQLException e) {
+      throw state.lose(e);
+    }
+  }
+
+  /** Runs a step on a snapshot if possible, and otherwise on the write connection. */
+  private StepOutcome route(NewStep step)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    if (StepRanges.arePlainQueries(step.statements())
+        && mayUseSnapshot()
+        && snapshot.run(step) instanceof StepOutcome outcome) {
+      return outcome;
+    }
+    return onWriter(step, workspace -> workspace.run(step));
+  }
+
+  private boolean mayUseSnapshot() {
+    return steps.onlyPlainReads() ? snapshot.isFrozen() || !priority.claim() : staysShort();
+  }
+
+  /**
+   * Makes the transaction long if partial replays no longer do, and returns whether they still do.
+   */
+  private boolean staysShort() {
     session.becomeLongIfCostly();
-    if (priority.claim()
-        || numbers.takesAnyAsRow()
-        || steps.hasEmptySavepoints()
-        || !start.foreignKeys()
-        || locks.profile().needsFullReplay()
-        || (steps.wrote() && session.hasOldSchema())) {
-      session.becomeLong();
+    if (priority.claim()) {
+      session.becomeLong(LongReason.RETRY_PRIORITY);
+    } else if (numbers.takesAnyAsRow()) {
+      session.becomeLong(LongReason.SEQUENCE_ROW);
+    } else if (steps.hasEmptySavepoints()) {
+      session.becomeLong(LongReason.HIDDEN_EFFECTS);
+    } else if (!session.enforcesForeignKeys()) {
+      session.becomeLong(LongReason.FOREIGN_KEYS_OFF);
+    } else if (!session.isLong() && context.policy.needsFullReplay(locks.profile())) {
+      session.becomeLong(LongReason.MISSED_DEPENDENCY);
+    } else if (steps.wrote() && steps.schema.isOutdated()) {
+      session.becomeLong(LongReason.SCHEMA_CHANGED);
     }
     return !session.isLong();
   }
 
+  private interface WriterStep {
+    StepOutcome runIn(WriterWorkspace workspace)
+        throws SQLException,
+            TransactionAbortedException,
+            Interrupted,
+            TransactionLostException,
+            LockWaitException;
+  }
+
   /** Runs the work of a step on the write connection. */
-  <T> T onWriter(NewStep step, WriterSession.Work<T> work)
+  private StepOutcome onWriter(NewStep step, WriterStep work)
       throws TransactionLostException, LockWaitException, Interrupted {
     if (step.ranges().writes()) {
       priority.noteWrite();
     }
-    if (isShort() && step.ranges().hasHiddenEffects()) {
-      session.becomeLong();
+    if (staysShort() && step.ranges().hasHiddenEffects()) {
+      session.becomeLong(LongReason.HIDDEN_EFFECTS);
     }
     try {
-      return session.run(step.statements(), work);
+      return session.run(
+          step.statements(),
+          () -> {
+            session.validate();
+            // Choose only now: an interruption or the validation may have made the transaction
+            // long.
+            return work.runIn(session.isLong() ? fullReplay : partialReplay);
+          });
     } catch (TransactionLostException e) {
       if (step.ranges().writes() && e.state() == SqlState.SERIALIZATION_FAILURE) {
         // The write conflicted with another transaction. Record which rows it tried to change, so
@@ -98,17 +330,40 @@ final class StepRouter {
       throw e;
     } finally {
       // A reader keeps a frozen snapshot: it may have run queries there that cannot be validated.
-      if (view.isFrozen()
+      if (snapshot.isFrozen()
           ? !steps.onlyPlainReads()
-          : session.isLong() || view.shouldDropSnapshot()) {
-        view.dropSnapshot();
+          : session.isLong() || snapshot.shouldDropSnapshot()) {
+        snapshot.dropSnapshot();
       }
     }
   }
 
-  /** Runs {@code work} on the write connection, with all of the transaction's writes visible. */
+  private StepRanges rangesOf(List<StatementCommand> statements) throws SQLException {
+    // The analyzer sees only the committed schema. After DDL in this transaction, treat the key
+    // ranges as unknown.
+    return StepRanges.of(
+        statements, steps.definesSchema() ? sql -> StatementRanges.OPAQUE : context::rangesOf);
+  }
+
+  /**
+   * Runs a query whose result may differ between nodes, for example because it shows SQLite's page
+   * numbers. The query sees the transaction's writes. It does not become part of the transaction,
+   * so the commit does not validate its result.
+   */
+  public CommandResult ask(List<StatementCommand> query)
+      throws TransactionLostException, LockWaitException {
+    locks.admit(query.get(0).call().sql());
+    try {
+      return inOwnState(query, () -> session.runAside(query));
+    } catch (Interrupted e) {
+      return CANCELLED.result();
+    }
+  }
+
+  /** Runs {@code work} on the write connection, with all of this transaction's writes visible. */
   <T> T inOwnState(List<StatementCommand> statements, WriterSession.Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
+    state.check();
     return session.run(
         statements,
         () -> {
@@ -120,5 +375,43 @@ final class StepRouter {
           }
           return work.run();
         });
+  }
+
+  /**
+   * Runs an autocommit write inside this transaction, to check that the write finishes before it is
+   * proposed to the log. Other writes are kept out of the log meanwhile. Takes no row locks.
+   *
+   * @param schemaVersion the version under which the write was analysed
+   * @param finalForm supplies the statements to run, once other writes are kept out
+   */
+  CommandResult tryOut(
+      List<StatementCommand> write, int schemaVersion, Supplier<List<StatementCommand>> finalForm)
+      throws TransactionLostException, LockWaitException {
+    locks.admit(write.get(0).call().sql());
+    longWork.noteAutocommit();
+    session.becomeLong(LongReason.TRIAL);
+    steps.schema.analysedUnder(schemaVersion);
+    try {
+      committer.holdLog(write);
+      NewStep step =
+          new NewStep(
+              StepRanges.of(finalForm.get(), sql -> StatementRanges.OPAQUE),
+              0,
+              false,
+              new LargeResult(null),
+              cost);
+      return session.run(
+          write,
+          () -> {
+            committer.beginTrial();
+            session.validate();
+            return fullReplay.runLocked(step, step.ranges(), List.of(), new BitSet(0)).result();
+          });
+    } catch (Interrupted e) {
+      state.check();
+      return CANCELLED.result();
+    } catch (SQLException e) {
+      throw state.lose(e);
+    }
   }
 }

@@ -5,8 +5,8 @@ import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.lock.Alarm;
-import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.SqlState;
@@ -28,7 +28,7 @@ final class TransactionContext {
   final LockManager locks;
   final RowidAllocator keys;
   final SnapshotReaders readers;
-  final ContentionPolicy policy = new ContentionPolicy();
+  final TransactionPolicy policy = new TransactionPolicy();
   final AppliedChanges applied = new AppliedChanges();
   final TransactionCounters counters = new TransactionCounters();
 

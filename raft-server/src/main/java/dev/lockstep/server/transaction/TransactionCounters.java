@@ -2,6 +2,7 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.lock.LockMode;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -46,6 +47,7 @@ final class TransactionCounters {
   static final String LOG_HOLD = "log";
 
   private final AtomicLongArray events = new AtomicLongArray(Event.values().length);
+  private final AtomicLongArray longReasons = new AtomicLongArray(LongReason.values().length);
   private final Map<String, LongAdder> waits = new TreeMap<>();
 
   TransactionCounters() {
@@ -59,6 +61,11 @@ final class TransactionCounters {
     events.incrementAndGet(event.ordinal());
   }
 
+  void countLong(LongReason reason) {
+    count(Event.BECAME_LONG);
+    longReasons.incrementAndGet(reason.ordinal());
+  }
+
   void countWait(String type) {
     waits.get(type).increment();
   }
@@ -66,6 +73,11 @@ final class TransactionCounters {
   void describe(Map<String, String> values) {
     for (Event event : Event.values()) {
       values.put(event.key, String.valueOf(events.get(event.ordinal())));
+    }
+    for (LongReason reason : LongReason.values()) {
+      values.put(
+          "transactions.long." + reason.name().toLowerCase(Locale.ROOT),
+          String.valueOf(longReasons.get(reason.ordinal())));
     }
     waits.forEach((type, count) -> values.put("transactions.waits." + type, count.toString()));
   }

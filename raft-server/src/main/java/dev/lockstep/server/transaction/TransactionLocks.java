@@ -1,15 +1,16 @@
 package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
-import dev.lockstep.server.lock.ContentionPolicy.Admission;
-import dev.lockstep.server.lock.ContentionPolicy.Profile;
-import dev.lockstep.server.lock.ContentionPolicy.Site;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockEscalation;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.server.policy.Profile;
+import dev.lockstep.server.policy.RewrittenRows;
+import dev.lockstep.server.policy.Site;
+import dev.lockstep.server.policy.TransactionPolicy.Admission;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
@@ -141,7 +142,8 @@ final class TransactionLocks {
   void lockReads(int shape, List<KeyRange> read) throws LockWaitException {
     List<Lock> locks = new ArrayList<>(read.size());
     for (KeyRange range : read) {
-      LockMode mode = modeOfRead(new Site(shape, range.table()), range);
+      LockMode mode =
+          context.policy.modeOfRead(profile, new Site(shape, range.table()), range, wrote);
       if (mode != null) {
         locks.add(new Lock(mode, range));
       }
@@ -154,25 +156,6 @@ final class TransactionLocks {
         sites.putIfAbsent(site, false);
       }
     }
-  }
-
-  /**
-   * Returns the mode in which a query should lock a range that it reads, or null if it needs no
-   * lock.
-   */
-  private LockMode modeOfRead(Site site, KeyRange range) {
-    if (range.table() == null) {
-      // This query counts as reading the whole database, so its lock would block every writer. Take
-      // the lock only if recent transactions ran the query and then changed what it had read.
-      return profile.hasRewritten(site) ? LockMode.UPDATE : null;
-    }
-    if (profile.takesUpdateLock(site) && profile.takesLocks()) {
-      return LockMode.UPDATE;
-    }
-    // Lock a bounded range in any case. An unbounded ("open") range may cover a whole table, so
-    // lock it only if the transaction is likely to be a writer: it has written, or a similar
-    // earlier transaction has.
-    return !range.isOpen() || wrote || profile.hasWritten() ? LockMode.SHARED : null;
   }
 
   /**
@@ -198,30 +181,13 @@ final class TransactionLocks {
     RangeIndex<KeyRange> changed = RangeIndex.of(changes);
     for (Iterator<Read> each = reads.iterator(); each.hasNext(); ) {
       Read read = each.next();
-      if (isRewritten(read, changed, lost)) {
+      if (context.policy.isRewritten(profile, read.site, read.range, changed, lost)) {
         sites.put(read.site, true);
         rewritten.addRead(read.range);
         each.remove();
       }
     }
     rewritten.addChanges(changes);
-  }
-
-  /**
-   * Whether the transaction is changing rows that it read earlier in {@code read}. If so, future
-   * transactions should take an update lock for that read.
-   *
-   * <p>The rule is stricter for a read that counts as covering the whole database, such as a
-   * full-text search, because its update lock would block all writers. Two conditions must then
-   * hold. First, the write locks the whole database anyway. Second, this transaction ({@code lost})
-   * or a similar one was aborted.
-   */
-  private boolean isRewritten(Read read, RangeIndex<KeyRange> changes, boolean lost) {
-    if (read.range.table() == null) {
-      return changes.stream().anyMatch(KeyRange.EVERYTHING::equals)
-          && (lost || profile.hasRewritten(read.site));
-    }
-    return changes.mayOverlap(read.range);
   }
 
   /**
@@ -248,10 +214,7 @@ final class TransactionLocks {
     RangeIndex<KeyRange> targets = changesNoRow ? RangeIndex.of(step.coarseChanges()) : null;
     for (KeyRange range : read) {
       if (isLockable(range) || changesEverything) {
-        // A write that targets one row but changes nothing is often followed by another write to
-        // the same key, such as an INSERT after an UPDATE found no row. Take an update lock for it
-        // now.
-        boolean missed = changesNoRow && range.isOneRow() && targets.mayOverlap(range);
+        boolean missed = changesNoRow && context.policy.locksMissedRow(range, targets);
         locks.add(
             missed
                 ? new Lock(LockMode.UPDATE, range.withAllColumns())
@@ -384,7 +347,7 @@ final class TransactionLocks {
       if (wait != null && wait.mode().isPinned()) {
         // A wait for a row lock is unbounded. Mark the transaction as idle, so that its other locks
         // can be revoked meanwhile.
-        owner.setIdle(context.nanoTime.getAsLong(), this::isRecurring);
+        owner.setIdle(context.nanoTime.getAsLong(), this::mayPauseLong);
       }
       throw new LockWaitException(request);
     }
@@ -393,7 +356,7 @@ final class TransactionLocks {
   /** Marks the transaction as idle, so that others may revoke its locks after a while. */
   void setIdle() {
     awaitsWriter = false;
-    manager.setIdle(owner, this::isRecurring);
+    manager.setIdle(owner, this::mayPauseLong);
   }
 
   /**
@@ -403,11 +366,11 @@ final class TransactionLocks {
    * @param expectsWrite whether to be as patient as with a transaction that has written
    */
   void setScanning(boolean expectsWrite) {
-    owner.setIdle(context.nanoTime.getAsLong(), () -> (wrote || expectsWrite) && isRecurring());
+    owner.setIdle(context.nanoTime.getAsLong(), () -> (wrote || expectsWrite) && mayPauseLong());
   }
 
-  private boolean isRecurring() {
-    return profile != null && profile.isRecurring();
+  private boolean mayPauseLong() {
+    return profile != null && context.policy.allowsLongPause(profile);
   }
 
   /**

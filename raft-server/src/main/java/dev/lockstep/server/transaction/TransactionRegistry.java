@@ -9,6 +9,7 @@ import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.server.transaction.TransactionState.Phase;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
@@ -171,6 +172,10 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return context;
   }
 
+  public TransactionPolicy policy() {
+    return context.policy;
+  }
+
   /** Returns the allocator of generated keys. */
   public RowidAllocator keys() {
     return context.keys;
@@ -252,6 +257,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
       values.put("transactions.heldBytes", String.valueOf(stepBytes));
     }
     context.counters.describe(values);
+    context.policy.rules().describe(values);
   }
 
   @Override

@@ -21,10 +21,11 @@ import java.util.List;
 public final class TransactionSchema {
   private final WriterAccess access;
   private final ActiveTransaction transaction;
-  private final Translations translations;
+  private final SchemaDependencies dependencies;
 
-  TransactionSchema(ActiveTransaction transaction, WriterAccess access, Translations translations) {
-    this.translations = translations;
+  TransactionSchema(
+      ActiveTransaction transaction, WriterAccess access, SchemaDependencies dependencies) {
+    this.dependencies = dependencies;
     this.access = access;
     this.transaction = transaction;
   }
@@ -43,7 +44,7 @@ public final class TransactionSchema {
     }
     List<Analysis> analyses = analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
     // Further texts follow DDL, whose digest of the schema covers them.
-    translations.plan(analyses.get(0));
+    dependencies.plan(analyses.get(0));
     return analyses;
   }
 

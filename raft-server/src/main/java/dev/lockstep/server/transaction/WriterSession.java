@@ -5,10 +5,10 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
-import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
+import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.error.SqlFailure;
@@ -34,13 +34,6 @@ import java.util.Set;
  * LongWork} allows. Confined to the thread that runs the transaction.
  */
 final class WriterSession {
-  /**
-   * A transaction is classified as long when it reaches this many requests, or when replaying its
-   * statements takes more than {@link #SHORT_OPERATIONS_MAX} SQLite bytecode operations.
-   */
-  private static final int SHORT_STEPS_MAX = 128;
-
-  private static final int SHORT_OPERATIONS_MAX = 50_000;
 
   /**
    * A lower bound for the duration of one SQLite bytecode operation. Read-only connections measure
@@ -82,18 +75,11 @@ final class WriterSession {
   private ScriptContext script;
   private boolean isLong;
 
-  /**
-   * Whether the transaction has become too expensive to replay repeatedly, and should be treated as
-   * a long transaction. Set when a replay takes many SQLite operations or a write changes many
-   * rows.
-   */
-  private boolean costly;
+  /** The SQLite operations of the largest replay so far. */
+  private long replayOperationsMax;
 
-  /** The schema under which the transaction's statements last ran. */
-  private SchemaStamp schema;
-
-  /** The oldest schema version under which a statement may have been analysed. */
-  private int analysedVersion;
+  /** The rows of the largest write so far. */
+  private long changedRowsMax;
 
   final RunProgress progress = new RunProgress(System::nanoTime);
 
@@ -111,54 +97,41 @@ final class WriterSession {
     this.steps = steps;
     this.locks = locks;
     this.longWork = longWork;
-    this.schema = access.schema();
-    this.analysedVersion = context.analyzer.schemaVersion();
-  }
-
-  /** Notes the schema version of statements that were analysed before the transaction began. */
-  void analysedUnder(int schemaVersion) {
-    analysedVersion = schemaVersion;
   }
 
   boolean isLong() {
     return isLong;
   }
 
-  void becomeLong() {
+  /** Moves the transaction from partial to full replays, for good. */
+  void becomeLong(LongReason reason) {
     if (!isLong) {
       isLong = true;
       longWork.noteLong();
-      context.counters.count(Event.BECAME_LONG);
+      context.counters.countLong(reason);
     }
   }
 
   /** Whether rerunning all of the transaction's statements would cost little. */
   boolean isCheap() {
-    return steps.count() < SHORT_STEPS_MAX
-        && steps.operations() <= SHORT_OPERATIONS_MAX
-        && !longWork.holdsLog();
+    return TransactionPolicy.isCheap(steps.count(), steps.operations()) && !longWork.holdsLog();
   }
 
   /** Marks the transaction as long if it has become too large or slow for repeated replays. */
   void becomeLongIfCostly() {
-    if (costly
-        || steps.count() >= SHORT_STEPS_MAX
-        || steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
-      becomeLong();
+    if (!isLong
+        && context.policy.isCostly(
+            steps.count(), steps.processorNanos(), replayOperationsMax, changedRowsMax)) {
+      becomeLong(LongReason.COSTLY);
     }
   }
 
-  void noteCostly() {
-    costly = true;
+  void noteChangedRows(long rows) {
+    changedRowsMax = Math.max(changedRowsMax, rows);
   }
 
-  /** Whether the committed schema has changed since the transaction's statements last ran. */
-  boolean hasOldSchema() {
-    return !schema.equals(access.schema());
-  }
-
-  int triggerDigest() {
-    return schema.triggerDigest();
+  boolean enforcesForeignKeys() {
+    return start.foreignKeys();
   }
 
   SqliteWriter writer() {
@@ -236,7 +209,7 @@ final class WriterSession {
             throw e;
           }
           longWork.interrupted();
-          becomeLong();
+          becomeLong(LongReason.INTERRUPTED);
           locks.lockWriter(true);
           triedHold = false;
         }
@@ -353,9 +326,7 @@ final class WriterSession {
     invalid = false;
     progress.restart();
     script = context.newScript(start);
-    if (analysedVersion != access.schema().version()) {
-      script.recheckStatements(new SchemaRecheck());
-    }
+    steps.schema.guard(script);
   }
 
   /**
@@ -366,16 +337,15 @@ final class WriterSession {
    */
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
-    if (hasOldSchema()) {
+    if (steps.schema.isOutdated()) {
       // After a schema change, the key ranges that tell which statements depend on each other may
       // be wrong. Classify the transaction as long, so that all its statements are replayed.
-      becomeLong();
+      becomeLong(LongReason.SCHEMA_CHANGED);
     }
     if (!isOpen()) {
       restart();
     }
-    if (schema.isStandard() != access.schema().isStandard()
-        || !steps.translations.allFit(writer().connection(), access.schema().version())) {
+    if (!steps.schema.fitWriter()) {
       // Some statements were translated for another SQL mode, or for other column types.
       throw state.lose(locks.conflict());
     }
@@ -393,7 +363,7 @@ final class WriterSession {
       }
     }
     steps.setValidAt(latest);
-    schema = access.schema();
+    steps.schema.noteValidated();
   }
 
   private BitSet allSteps() {
@@ -462,9 +432,7 @@ final class WriterSession {
       runAgain(i, step);
       operations += step.operations;
     }
-    if (operations > SHORT_OPERATIONS_MAX) {
-      costly = true;
-    }
+    replayOperationsMax = Math.max(replayOperationsMax, operations);
     return true;
   }
 
@@ -513,13 +481,9 @@ final class WriterSession {
     return state.lose(locks.conflict());
   }
 
-  /**
-   * Records that the analysis of which rows a statement depends on was wrong: the statement's
-   * result changed although none of those rows did. From now on, transactions that begin with the
-   * same SQL ignore that analysis and replay all their statements.
-   */
+  /** Records that a step's result has changed although none of its key ranges did. */
   void missedDependency() {
     context.counters.count(Event.MISSED_DEPENDENCY);
-    locks.profile().requireFullReplay();
+    context.policy.missedDependency(locks.profile());
   }
 }

@@ -1,10 +1,10 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.lock.ManualAlarm;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
+import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.server.transaction.TransactionRegistry;
@@ -32,7 +32,7 @@ public final class LeaderParts implements ReplicaListener, AutoCloseable {
   }
 
   /** A whole request with one step, of a transaction that is alone. */
-  static StepResult step(ActiveTransaction transaction, List<StatementCommand> statements)
+  static StepOutcome step(ActiveTransaction transaction, List<StatementCommand> statements)
       throws TransactionLostException, LockWaitException {
     try {
       transaction.beginRequest();

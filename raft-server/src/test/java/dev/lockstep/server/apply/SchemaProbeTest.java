@@ -9,7 +9,9 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.transaction.StepOutcome;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.server.transaction.TransactionOptions;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +38,7 @@ final class SchemaProbeTest {
     cluster.close();
   }
 
-  private static StepResult probe(TestTransaction transaction, String sql) throws Exception {
+  private static StepOutcome probe(TestTransaction transaction, String sql) throws Exception {
     transaction.provisional.beginRequest();
     try {
       return transaction
@@ -63,9 +65,9 @@ final class SchemaProbeTest {
   @Test
   void anErrorIsAPartOfTheScript() throws Exception {
     TestTransaction transaction = cluster.begin(alice);
-    StepResult result = probe(transaction, "SELECT * FROM absent");
+    StepOutcome result = probe(transaction, "SELECT * FROM absent");
     assertThat(result.result()).isInstanceOf(CommandResult.Failed.class);
-    assertThat(result.seen()).isNotNull();
+    assertThat(result).isInstanceOf(Recorded.class);
     transaction.step("INSERT INTO t(v) VALUES (random()) RETURNING v");
     assertThat(stepsCommitted(transaction)).isEqualTo(2);
   }
@@ -74,9 +76,9 @@ final class SchemaProbeTest {
   @Test
   void aProgramIsNoPartOfTheScript() throws Exception {
     TestTransaction transaction = cluster.begin(alice);
-    StepResult result = probe(transaction, "SELECT * FROM t");
+    StepOutcome result = probe(transaction, "SELECT * FROM t");
     assertThat(result.result()).isInstanceOf(CommandResult.Executed.class);
-    assertThat(result.seen()).isNull();
+    assertThat(result).isInstanceOf(Unrecorded.class);
     transaction.step("INSERT INTO t(v) VALUES (random()) RETURNING v");
     assertThat(stepsCommitted(transaction)).isEqualTo(1);
   }

@@ -8,12 +8,14 @@ import dev.lockstep.server.apply.TestReplica.Waiter;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowChoice;
 import dev.lockstep.server.transaction.RowLockedException;
+import dev.lockstep.server.transaction.StepOutcome;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.StepOutcome.RowLocked;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -204,9 +206,12 @@ public final class TestTransaction {
     return note(statements, provisional.statements().step(statements));
   }
 
-  private CommandResult note(List<StatementCommand> statements, StepResult result) {
-    if (result.seen() != null) {
-      script.add(new TransactionCommand.Step(statements, result.seen()));
+  private CommandResult note(List<StatementCommand> statements, StepOutcome result) {
+    if (result instanceof Recorded recorded) {
+      script.add(new TransactionCommand.Step(statements, recorded.seen()));
+    } else if (result instanceof RowLocked locked) {
+      taken = locked.conflict();
+      return null;
     }
     return result.result();
   }

@@ -3,7 +3,7 @@ package dev.lockstep.server.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestTransaction;
-import dev.lockstep.server.lock.ContentionPolicy;
+import dev.lockstep.server.policy.TransactionPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class SlowQueryTest extends TransactionFixture {
 
   @Test
   void slowReadersWaitForGapsOnceSnapshotsAreScarce() throws Exception {
-    ContentionPolicy policy = cluster.registry().context().policy;
+    TransactionPolicy policy = cluster.registry().context().policy;
     begin(alice, SLOW_READ).rollback();
     assertThat(policy.needsSnapshot(SLOW_READ)).isFalse();
     for (int i = 0; i < SnapshotReaders.PINS_MAX; i++) {

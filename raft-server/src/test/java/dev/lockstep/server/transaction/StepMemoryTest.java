@@ -12,6 +12,7 @@ import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.transaction.StepOutcome.NoRoom;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import java.nio.file.Path;
 import java.util.AbstractList;
@@ -63,7 +64,7 @@ final class StepMemoryTest {
     TestTransaction second = begin(bob);
     assertThat(first.step(INSERT, new byte[LARGE])).isInstanceOf(Executed.class);
 
-    assertThat(second.step(INSERT, new byte[LARGE])).isSameAs(ActiveTransaction.NO_ROOM);
+    assertThat(second.step(INSERT, new byte[LARGE])).isEqualTo(new NoRoom().result());
     assertThat(second.step(INSERT, "small")).isInstanceOf(Executed.class);
 
     first.rollback();

@@ -219,6 +219,7 @@ final class ArchitectureTest {
       "execute",
       "apply",
       "lock",
+      "policy",
       "keys",
       "transaction",
       "store",

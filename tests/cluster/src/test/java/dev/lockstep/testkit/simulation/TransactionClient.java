@@ -14,7 +14,6 @@ import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.log.LogFailure;
@@ -279,7 +278,7 @@ final class TransactionClient {
       Operation next = plan.get(done);
       request(
           () -> {
-            StepResult result = provisional.statements().step(List.of(next.statement()));
+            StepOutcome result = provisional.statements().step(List.of(next.statement()));
             script.add(new Step(List.of(next.statement()), result.seen()));
             seen.addAll(next.seenIn(result.result()));
             done++;

@@ -1,4 +1,4 @@
-package dev.lockstep.server.lock;
+package dev.lockstep.server.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

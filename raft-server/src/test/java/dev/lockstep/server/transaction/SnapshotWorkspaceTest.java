@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each step of a transaction sees one committed state, and one that only reads commits. */
-final class ReadViewTest extends TransactionFixture {
+final class SnapshotWorkspaceTest extends TransactionFixture {
   private static final String TRANSFER =
       "UPDATE account SET balance = balance + iif(id = 1, -70, 70) WHERE id < 3";
 

@@ -1,4 +1,4 @@
-package dev.lockstep.server.transaction;
+package dev.lockstep.server.policy;
 
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.Map;
  * The first rows that a transaction has read by a unique key and then changed. A row is identified
  * by its change, because queries may name one row by several keys. Thread-safe.
  */
-final class RewrittenRows {
+public final class RewrittenRows {
   private static final int READS_MAX = 64;
 
   /** The reads that no row accounts for yet. */
@@ -19,7 +19,7 @@ final class RewrittenRows {
   private final Map<Integer, KeyRange> rowsByHash = new LinkedHashMap<>();
 
   /** Records a read that overlaps one of the changes that are added next. */
-  synchronized void addRead(KeyRange read) {
+  public synchronized void addRead(KeyRange read) {
     if (read.isOneRow()
         && reads.size() + rowsByHash.size() < READS_MAX
         && reads.stream().noneMatch(known -> known.rowHash() == read.rowHash())) {
@@ -27,7 +27,7 @@ final class RewrittenRows {
     }
   }
 
-  synchronized void addChanges(List<KeyRange> changes) {
+  public synchronized void addChanges(List<KeyRange> changes) {
     for (int i = 0; i < changes.size() && !reads.isEmpty(); i++) {
       KeyRange change = changes.get(i);
       if (change.isOneRow() && !rowsByHash.containsKey(change.rowHash())) {
@@ -40,7 +40,7 @@ final class RewrittenRows {
   }
 
   /** Returns the first read of each row. Its key, unlike the rowid, survives a reinsertion. */
-  synchronized List<KeyRange> rows() {
+  public synchronized List<KeyRange> rows() {
     return List.copyOf(rowsByHash.values());
   }
 }

@@ -11,7 +11,6 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Freshness;
@@ -25,7 +24,10 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowChoice;
-import dev.lockstep.server.transaction.RowLockedException;
+import dev.lockstep.server.transaction.StepOutcome;
+import dev.lockstep.server.transaction.StepOutcome.NoRoom;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.StepOutcome.RowLocked;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
@@ -35,19 +37,20 @@ import dev.lockstep.sql.statement.RowLock;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Makes one attempt at a step (client request) of a read-write transaction. After a wait for a lock
- * or for sequence values, {@link Steps} makes another. Thread-safe.
+ * or for sequence values, {@link StepRequests} makes another. Thread-safe.
  */
-final class StepRunner {
+final class StepAttempts {
   private final ServedDatabase database;
   private final StepPlanner planner;
   private final Freshness freshness;
   private final Writes writes;
   private final ClientTraits traits;
 
-  StepRunner(
+  StepAttempts(
       ServedDatabase database,
       StepPlanner planner,
       Freshness freshness,
@@ -69,7 +72,7 @@ final class StepRunner {
       OpenTransaction transaction,
       SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    ActiveTransaction provisional = transaction.provisional();
+    ActiveTransaction active = transaction.active();
 
     Plan plan;
     try {
@@ -77,13 +80,13 @@ final class StepRunner {
     } catch (RefusedException e) {
       if (e.probe() != null) {
         // The error is recorded as a query, so it needs the read index like any first query.
-        refresh(request, interrupt, NodeValueRule.PLACEHOLDER, provisional);
+        refresh(request, interrupt, NodeValueRule.PLACEHOLDER, active);
       }
-      StepResult refusal = refusal(e, provisional);
-      if (refusal != null) {
-        return refusal.seen() == null
-            ? answer(provisional.seenIndex(), refusal.result())
-            : new ServerMessage.Stepped(transaction.receipt(refusal.seen(), 0), null, e.failure());
+      Optional<StepOutcome> refusal = refusal(e, active);
+      if (refusal.isPresent()) {
+        return refusal.get() instanceof Recorded recorded
+            ? new ServerMessage.Stepped(transaction.receipt(recorded.seen(), 0), null, e.failure())
+            : answer(active.seenIndex(), refusal.get().result());
       }
       if (e.probe() == null) {
         throw e;
@@ -92,7 +95,7 @@ final class StepRunner {
       // reproduce it. The schema may have changed in between, so plan the statement again.
       plan = planner.plan(execute, transaction);
     }
-    if (provisional.numbers().mayLackReminders() && readsCurrentValue(plan)) {
+    if (active.numbers().mayLackReminders() && readsCurrentValue(plan)) {
       transaction.rollback();
       return Failures.transactionLost(
           "could not serialize access: the transaction had to be resumed, and currval() may have"
@@ -101,12 +104,12 @@ final class StepRunner {
     ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
       return new ServerMessage.Executed(
-          provisional.seenIndex(), false, List.of(StatementResult.ofCounts(0)));
+          active.seenIndex(), false, List.of(StatementResult.ofCounts(0)));
     }
     if (plan.joinsSystemTables()) {
-      refresh(request, interrupt, NodeValueRule.PLACEHOLDER, provisional);
+      refresh(request, interrupt, NodeValueRule.PLACEHOLDER, active);
     }
-    if (isSystemQuery(plan, provisional)) {
+    if (isSystemQuery(plan, active)) {
       return runSystemQuery(execute, plan, transaction, query);
     }
     writes.check(plan, traits);
@@ -117,32 +120,32 @@ final class StepRunner {
           "nextval() is available when all members run a version that has it");
     }
     if (plan.isOfTheNode()) {
-      CommandResult asked = provisional.statements().ask(commands);
-      return answer(provisional.seenIndex(), asked);
+      CommandResult asked = active.statements().ask(commands);
+      return answer(active.seenIndex(), asked);
     }
-    provisional.allow(execute.timeoutMillis());
+    active.allow(execute.timeoutMillis());
     if (plan.rowLock() == null) {
-      refresh(request, interrupt, commands, provisional);
+      refresh(request, interrupt, commands, active);
     } else {
       transaction.noteRowLockRequest();
     }
     planner.noteAskedKeys(plan, transaction);
     KeyedStep keyed =
-        !provisional.definesSchema() && planner.drawsKeys(plan)
+        !active.definesSchema() && planner.drawsKeys(plan)
             ? planner.keyed(plan, commands, 0)
             : null;
     RowChoice choice = new RowChoice(List.of());
-    StepResult result = run(plan, commands, keyed, choice, provisional);
-    long index = provisional.seenIndex();
-    if (result.result() == ActiveTransaction.NO_ROOM) {
+    StepOutcome result = run(plan, commands, keyed, choice, active);
+    long index = active.seenIndex();
+    if (result instanceof NoRoom) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
-    if (result.seen() == null) {
+    if (!(result instanceof Recorded recorded)) {
       return answer(index, result.result());
     }
     Receipt receipt =
         transaction
-            .receipt(result.seen(), keyed == null ? 0 : keyed.firstKey())
+            .receipt(recorded.seen(), keyed == null ? 0 : keyed.firstKey())
             .withNumbers(numbers)
             .withLockedRows(choice.rows());
     return result.result() instanceof CommandResult.Executed executed
@@ -163,8 +166,8 @@ final class StepRunner {
   /** Runs a step that another node has answered, and returns whether the result is the same. */
   boolean replaysIdentically(Execute execute, ScriptStep step, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    ActiveTransaction provisional = transaction.provisional();
-    StepResult result;
+    ActiveTransaction active = transaction.active();
+    StepOutcome result;
     long firstKey = 0;
     boolean isPlaceholder = false;
     try {
@@ -183,24 +186,27 @@ final class StepRunner {
       isPlaceholder = plan.joinsSystemTables();
       KeyedStep keyed = given == 0 ? null : planner.keyed(plan, commands, given);
       firstKey = keyed == null ? 0 : given;
-      result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), provisional);
+      result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), active);
       if (keyed != null && keyed.mayRepeatNumber(database.transactions().keys())) {
         return false;
       }
     } catch (RefusedException e) {
       // The replayed request was rejected. The replay is still valid if the original request failed
       // with the same error.
-      result = refusal(e, provisional);
+      Optional<StepOutcome> refusal = refusal(e, active);
+      if (refusal.isEmpty()) {
+        return false;
+      }
+      result = refusal.get();
     }
-    if (result != null && result.result() == ActiveTransaction.NO_ROOM) {
+    if (result instanceof NoRoom) {
       // Roll back, because the client's retry replays the whole transaction from the start.
       transaction.rollback();
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
-    return result != null
-        && result.seen() != null
+    return result instanceof Recorded recorded
         && (isPlaceholder
-            || transaction.receipt(result.seen(), firstKey).seen().equals(step.seen()));
+            || transaction.receipt(recorded.seen(), firstKey).seen().equals(step.seen()));
   }
 
   /**
@@ -208,15 +214,12 @@ final class StepRunner {
    * committed before the request arrived.
    */
   void refresh(
-      Request request,
-      Runnable interrupt,
-      List<StatementCommand> step,
-      ActiveTransaction provisional)
+      Request request, Runnable interrupt, List<StatementCommand> step, ActiveTransaction active)
       throws RefusedException {
-    provisional.refresh(
+    active.refresh(
         step,
         () -> {
-          boolean waited = freshness.awaitSnapshot(request, () -> provisional.needsSnapshot(step));
+          boolean waited = freshness.awaitSnapshot(request, () -> active.needsSnapshot(step));
           request.enter(interrupt);
           return waited;
         });
@@ -226,30 +229,30 @@ final class StepRunner {
    * Whether a transaction's query must run as a {@link SystemQuery}. That is so for queries of
    * system tables, and for some other queries whose results differ from node to node.
    */
-  private static boolean isSystemQuery(Plan plan, ActiveTransaction provisional) {
+  private static boolean isSystemQuery(Plan plan, ActiveTransaction active) {
     return plan.systemRead() != null
         || (plan.nodeValues() == NodeValues.FUNCTION && !plan.usesSession())
-        || (plan.isOfTheNode() && provisional.isConfinedToSnapshot());
+        || (plan.isOfTheNode() && active.isConfinedToSnapshot());
   }
 
   private ServerMessage runSystemQuery(
       Execute execute, Plan plan, OpenTransaction transaction, SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    ActiveTransaction provisional = transaction.provisional();
+    ActiveTransaction active = transaction.active();
     if (plan.joinsSystemTables()) {
-      NodeValueRule.admit(plan, NodeValueRule.PLACEHOLDER, provisional);
+      NodeValueRule.admit(plan, NodeValueRule.PLACEHOLDER, active);
     }
-    ServerMessage.Executed executed = query.run(plan, execute.maxRows(), provisional);
+    ServerMessage.Executed executed = query.run(plan, execute.maxRows(), active);
     if (!plan.joinsSystemTables()) {
       return executed;
     }
-    StepResult placeholder = provisional.statements().step(NodeValueRule.PLACEHOLDER);
-    if (placeholder.result() == ActiveTransaction.NO_ROOM) {
+    StepOutcome placeholder = active.statements().step(NodeValueRule.PLACEHOLDER);
+    if (placeholder instanceof NoRoom) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
-    return placeholder.seen() == null
-        ? answer(executed.appliedIndex(), placeholder.result())
-        : new ServerMessage.Stepped(transaction.receipt(placeholder.seen(), 0), executed, null);
+    return placeholder instanceof Recorded recorded
+        ? new ServerMessage.Stepped(transaction.receipt(recorded.seen(), 0), executed, null)
+        : answer(executed.appliedIndex(), placeholder.result());
   }
 
   /**
@@ -258,48 +261,46 @@ final class StepRunner {
    * This method therefore adds a query that reproduces the error to the transaction, so that the
    * commit can check that the error still occurs.
    *
-   * @return null if the error does not depend on the schema, or no longer occurs
+   * @return empty if the error does not depend on the schema, or no longer occurs
    */
-  private static StepResult refusal(RefusedException refused, ActiveTransaction provisional)
+  private static Optional<StepOutcome> refusal(RefusedException refused, ActiveTransaction active)
       throws TransactionLostException, LockWaitException {
     String probe = refused.probe();
     if (probe == null || probe.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
-      return null;
+      return Optional.empty();
     }
-    StepResult result =
-        provisional
+    StepOutcome result =
+        active
             .statements()
             .stepIfFailing(List.of(new StatementCommand(new StatementCall(probe), Kind.QUERY)));
-    return result.result() instanceof CommandResult.Executed ? null : result;
+    return result.result() instanceof CommandResult.Executed
+        ? Optional.empty()
+        : Optional.of(result);
   }
 
-  private StepResult run(
+  private StepOutcome run(
       Plan plan,
       List<StatementCommand> commands,
       KeyedStep keyed,
       RowChoice choice,
-      ActiveTransaction provisional)
+      ActiveTransaction active)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    NodeValueRule.admit(plan, commands, provisional);
-    provisional.statements().expect(plan.cost(database.queries()));
+    NodeValueRule.admit(plan, commands, active);
+    active.statements().expect(plan.cost(database.queries()));
     RowLock lock = plan.rowLock();
-    StepResult result;
-    try {
-      if (lock == null) {
-        result =
-            keyed == null
-                ? provisional.statements().step(commands)
-                : provisional.statements().step(keyed);
-      } else if (lock.write() == null) {
-        result = provisional.statements().stepLocking(commands.get(0), lock, choice);
-      } else {
-        result = LockingWriteSteps.take(commands.get(0), lock, choice, provisional);
-      }
-    } catch (RowLockedException e) {
-      throw OpenTransaction.refusal(e);
+    StepOutcome result;
+    if (lock == null) {
+      result = keyed == null ? active.statements().step(commands) : active.statements().step(keyed);
+    } else if (lock.write() == null) {
+      result = active.statements().stepLocking(commands.get(0), lock, choice);
+    } else {
+      result = LockingWriteSteps.take(commands.get(0), lock, choice, active);
     }
-    if (plan.nodeValues() == NodeValues.RANK && result.seen() != null) {
-      provisional.statements().keepLastStepFromReplicas();
+    if (result instanceof RowLocked locked) {
+      throw OpenTransaction.refusal(locked.conflict());
+    }
+    if (plan.nodeValues() == NodeValues.RANK && result instanceof Recorded) {
+      active.statements().keepLastStepFromReplicas();
     }
     return result;
   }

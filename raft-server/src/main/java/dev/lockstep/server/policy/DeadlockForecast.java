@@ -1,4 +1,4 @@
-package dev.lockstep.server.lock;
+package dev.lockstep.server.policy;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;

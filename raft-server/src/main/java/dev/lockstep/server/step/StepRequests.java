@@ -39,11 +39,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the steps (individual requests) of read-write transactions on worker threads. Provides
- * what each attempt of the {@link StepRunner} needs: sequence values, memory, lock waits and
+ * what each attempt of the {@link StepAttempts} needs: sequence values, memory, lock waits and
  * cancellation. Thread-safe.
  */
-public final class Steps {
-  private static final Logger LOG = LoggerFactory.getLogger(Steps.class);
+public final class StepRequests {
+  private static final Logger LOG = LoggerFactory.getLogger(StepRequests.class);
   static final String CHANGED =
       "could not serialize access: the transaction had to be resumed, and what it has read has"
           + " changed";
@@ -54,9 +54,9 @@ public final class Steps {
   private final Permissions permissions;
   private final ClientTraits traits;
   private final StepPlanner planner;
-  private final StepRunner runner;
+  private final StepAttempts attempts;
 
-  public Steps(
+  public StepRequests(
       ServedDatabase database,
       SystemContent system,
       Freshness freshness,
@@ -69,7 +69,7 @@ public final class Steps {
     this.permissions = permissions;
     this.traits = traits;
     this.planner = new StepPlanner(database, permissions);
-    this.runner = new StepRunner(database, planner, freshness, writes, traits);
+    this.attempts = new StepAttempts(database, planner, freshness, writes, traits);
   }
 
   /**
@@ -77,14 +77,13 @@ public final class Steps {
    */
   ServerMessage run(Request request, Execute execute, OpenTransaction transaction)
       throws RefusedException {
-    ActiveTransaction provisional = transaction.provisional();
-    EarlyPlan earlyPlan = planner.planEarly(request, execute, provisional);
+    ActiveTransaction active = transaction.active();
+    EarlyPlan earlyPlan = planner.planEarly(request, execute, active);
     SequenceSteps sequences =
-        new SequenceSteps(
-            database, writes.draws(), request, execute.calls(), provisional.numbers());
+        new SequenceSteps(database, writes.draws(), request, execute.calls(), active.numbers());
     try {
       ServerMessage answer =
-          earlyPlan == null ? null : reserve(earlyPlan, sequences, provisional.isLong());
+          earlyPlan == null ? null : reserve(earlyPlan, sequences, active.isLong());
       if (answer != null) {
         return answer;
       }
@@ -147,31 +146,31 @@ public final class Steps {
     SystemQuery query = new SystemQuery(database, system, traits);
     Runnable interrupt =
         () -> {
-          transaction.provisional().cancel();
+          transaction.active().cancel();
           query.interrupt();
         };
     OpenTransaction.Locking<ServerMessage> step =
-        () -> runner.step(request, interrupt, execute, numbers, transaction, query);
+        () -> attempts.step(request, interrupt, execute, numbers, transaction, query);
     return inRequest(
         request,
         transaction,
         interrupt,
-        reads ? () -> watched(request, transaction.provisional(), interrupt, step) : step);
+        reads ? () -> watched(request, transaction.active(), interrupt, step) : step);
   }
 
   private ServerMessage watched(
       Request request,
-      ActiveTransaction provisional,
+      ActiveTransaction active,
       Runnable interrupt,
       OpenTransaction.Locking<ServerMessage> work)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     QueryMemoryGuard.Query query = database.queries().begin(request);
     try {
       query.enter(interrupt);
-      provisional.setRoom(query.room());
+      active.setRoom(query.room());
       return work.run();
     } finally {
-      provisional.setRoom(QueryMemory.UNCOUNTED);
+      active.setRoom(QueryMemory.UNCOUNTED);
       query.end();
     }
   }
@@ -182,15 +181,15 @@ public final class Steps {
    */
   public ServerMessage describe(Request request, Describe describe, OpenTransaction transaction)
       throws RefusedException {
-    ActiveTransaction provisional = transaction.provisional();
+    ActiveTransaction active = transaction.active();
     return inRequest(
         request,
         transaction,
-        provisional::cancel,
+        active::cancel,
         () -> {
           try {
             return Descriptions.of(
-                provisional
+                active
                     .schema()
                     .describe(database.analyzer(), describe.sql(), describe.statement()));
           } catch (StatementException e) {
@@ -205,27 +204,27 @@ public final class Steps {
    */
   ServerMessage replay(Request request, Resume resume, OpenTransaction transaction)
       throws RefusedException {
-    ActiveTransaction provisional = transaction.provisional();
+    ActiveTransaction active = transaction.active();
     return inRequest(
         request,
         transaction,
-        provisional::cancel,
+        active::cancel,
         () -> {
-          provisional.allow(resume.timeoutMillis());
-          provisional.resume();
-          runner.refresh(request, provisional::cancel, NodeValueRule.PLACEHOLDER, provisional);
+          active.allow(resume.timeoutMillis());
+          active.resume();
+          attempts.refresh(request, active::cancel, NodeValueRule.PLACEHOLDER, active);
           for (int i = 0; i < resume.steps().size(); i++) {
             ScriptStep step = resume.steps().get(i);
             transaction.results().setPosition(i);
             if (request.isOver()
-                || !runner.replaysIdentically(executeOf(resume, step), step, transaction)) {
+                || !attempts.replaysIdentically(executeOf(resume, step), step, transaction)) {
               transaction.rollback();
               return Failures.transactionLost(CHANGED);
             }
           }
-          if (provisional.hasWritten()
+          if (active.hasWritten()
               || resume.steps().stream().anyMatch(step -> !step.numbers().isEmpty())) {
-            provisional.numbers().noteReplayed();
+            active.numbers().noteReplayed();
           }
           return database.done();
         });

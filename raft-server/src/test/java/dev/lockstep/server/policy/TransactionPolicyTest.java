@@ -1,18 +1,17 @@
-package dev.lockstep.server.lock;
+package dev.lockstep.server.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.lock.ContentionPolicy.Profile;
-import dev.lockstep.server.lock.ContentionPolicy.Site;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-final class ContentionPolicyTest {
+final class TransactionPolicyTest {
   private static final String FIRST = "SELECT v FROM t WHERE id = 1";
   private static final Site SITE = new Site(1, "t");
 
-  private final ContentionPolicy policy = new ContentionPolicy();
+  private final TransactionPolicy policy = new TransactionPolicy();
   private final Profile profile = policy.began(FIRST);
 
   private void learn(int times, boolean changesWhatItRead) {
@@ -45,7 +44,7 @@ final class ContentionPolicyTest {
 
   @Test
   void newQueryTakesUpdateLocksOnProbation() {
-    learn(ContentionPolicy.PROBATION - 1, false);
+    learn(Profile.PROBATION - 1, false);
     assertThat(profile.takesUpdateLock(SITE)).isTrue();
 
     learn(1, false);
@@ -60,7 +59,7 @@ final class ContentionPolicyTest {
     assertThat(profile.takesLocks()).isFalse();
 
     learn(1, true);
-    learn(ContentionPolicy.MEMORY - 1, false);
+    learn(Profile.MEMORY - 1, false);
     assertThat(profile.takesUpdateLock(SITE)).isTrue();
     assertThat(profile.takesLocks()).isTrue();
 
@@ -85,19 +84,19 @@ final class ContentionPolicyTest {
   @Test
   void oneLossInAThousandSetsNoLimit() {
     for (int i = 0; i < 5; i++) {
-      runCleanly(ContentionPolicy.CLEAN_COMMITS);
+      runCleanly(TransactionPolicy.CLEAN_COMMITS);
       policy.lostDeadlock(profile, profile);
       assertThat(policy.admission(profile)).isNull();
     }
 
-    runCleanly(ContentionPolicy.CLEAN_COMMITS - 1);
+    runCleanly(TransactionPolicy.CLEAN_COMMITS - 1);
     policy.lostDeadlock(profile, profile);
     assertThat(policy.admission(profile)).isNotNull();
   }
 
   @Test
   void transactionsThatOnlyReadExcuseNoLoss() {
-    for (int i = 0; i < ContentionPolicy.CLEAN_COMMITS; i++) {
+    for (int i = 0; i < TransactionPolicy.CLEAN_COMMITS; i++) {
       learn(1, false);
       policy.ended(policy.began(FIRST));
     }
@@ -109,8 +108,8 @@ final class ContentionPolicyTest {
 
   @Test
   void burstOfLossesSetsALimitEvenAfterManyCleanCommits() {
-    runCleanly(100 * ContentionPolicy.CLEAN_COMMITS);
-    for (int i = 0; i < ContentionPolicy.TOLERATED_LOSSES_MAX; i++) {
+    runCleanly(100 * TransactionPolicy.CLEAN_COMMITS);
+    for (int i = 0; i < TransactionPolicy.TOLERATED_LOSSES_MAX; i++) {
       policy.lostDeadlock(profile, profile);
     }
     assertThat(policy.admission(profile)).isNull();
@@ -135,17 +134,42 @@ final class ContentionPolicyTest {
     policy.began(FIRST);
     policy.lostDeadlock(profile, profile);
 
-    runCleanly(ContentionPolicy.CLEAN_COMMITS - 1);
+    runCleanly(TransactionPolicy.CLEAN_COMMITS - 1);
     assertThat(slotsOf(profile)).isEqualTo(1);
     runCleanly(1);
     assertThat(slotsOf(profile)).isEqualTo(2);
-    runCleanly(2 * ContentionPolicy.CLEAN_COMMITS);
+    runCleanly(2 * TransactionPolicy.CLEAN_COMMITS);
     assertThat(policy.admission(profile)).isNull();
   }
 
   @Test
   void lengthOfAListIsNoPartOfTheShape() {
-    assertThat(ContentionPolicy.shapeOf("SELECT a FROM t WHERE b IN (?, ?, ?) AND c IN (1,2)"))
-        .isEqualTo(ContentionPolicy.shapeOf("SELECT a FROM t WHERE b IN (?) AND c IN (3)"));
+    assertThat(SqlShape.of("SELECT a FROM t WHERE b IN (?, ?, ?) AND c IN (1,2)"))
+        .isEqualTo(SqlShape.of("SELECT a FROM t WHERE b IN (?) AND c IN (3)"));
+  }
+
+  @Test
+  void eachRelapseDoublesTheWritersThatReplayAllSteps() {
+    for (int factor : List.of(1, 2, 4, 8, 16, 32, 64, 64)) {
+      // Transactions that were open together miss the same dependency.
+      policy.missedDependency(profile);
+      policy.missedDependency(profile);
+      learn(factor * TransactionPolicy.FULL_REPLAYS_MIN - 1, true);
+      learn(10, false);
+      assertThat(policy.needsFullReplay(profile)).isTrue();
+      learn(1, true);
+      assertThat(policy.needsFullReplay(profile)).isFalse();
+    }
+  }
+
+  @Test
+  void ruleIsCountedUntilItIsSwitchedOff() {
+    policy.neededSnapshot(profile);
+    assertThat(policy.needsSnapshot(profile)).isTrue();
+    policy.rules().switchOff(Rule.KEPT_SNAPSHOTS);
+    assertThat(policy.needsSnapshot(profile)).isFalse();
+    Map<String, String> status = new HashMap<>();
+    policy.rules().describe(status);
+    assertThat(status).containsEntry("transactions.guesses.kept_snapshots", "1");
   }
 }

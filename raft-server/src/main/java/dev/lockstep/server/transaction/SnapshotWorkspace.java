@@ -7,11 +7,12 @@ import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.ScriptContext;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.server.lock.ContentionPolicy;
+import dev.lockstep.server.policy.SqlShape;
 import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.server.thread.ProcessorTime;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
@@ -23,6 +24,8 @@ import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +39,7 @@ import java.util.stream.Stream;
  *
  * <p>Confined to the thread that runs the transaction, except where noted.
  */
-final class ReadView {
+final class SnapshotWorkspace implements Workspace {
   /**
    * Before a query runs, it switches to a newer snapshot if the rows that it reads have changed.
    * This is the maximum number of such switches per query; after that, the query runs on its
@@ -67,7 +70,7 @@ final class ReadView {
   /** The memory budget of the queries. */
   QueryMemory room = QueryMemory.UNCOUNTED;
 
-  ReadView(
+  SnapshotWorkspace(
       TransactionContext context,
       TransactionStart start,
       TransactionState state,
@@ -95,27 +98,23 @@ final class ReadView {
     T run() throws SQLException, TransactionLostException, E;
   }
 
-  /**
-   * Runs a request on the transaction's snapshot. The request must contain only queries without a
-   * locking clause.
-   *
-   * @param reads the key ranges that the queries read, as far as they are known without looking up
-   *     the keys of joined rows
-   * @return the result, or null if the request depends on the transaction's earlier writes or a
-   *     later schema, and must therefore run on the write connection
-   */
-  StepResult run(NewStep step, List<KeyRange> reads)
-      throws TransactionLostException, LockWaitException, Interrupted {
+  /** Runs a step that has only queries without a locking clause. */
+  @Override
+  public Result run(NewStep step) throws TransactionLostException, LockWaitException, Interrupted {
+    List<KeyRange> reads = step.ranges().reads();
+    if (!steps.neededBy(reads, steps.count(), Set.of()).isEmpty()) {
+      return new NeedsWriter();
+    }
     return work(
         () -> {
-          List<KeyRange> found = lockAndRefresh(step, reads);
-          if (found != null && fitsSnapshot()) {
-            return runOnSnapshot(step, found);
+          Optional<List<KeyRange>> locked = lockAndRefresh(step, reads);
+          if (locked.isPresent() && fitsSnapshot()) {
+            return runOnSnapshot(step, locked.get());
           }
-          if (found != null && frozen) {
+          if (locked.isPresent() && frozen) {
             throw state.lose(locks.conflict());
           }
-          return null;
+          return new NeedsWriter();
         });
   }
 
@@ -133,14 +132,14 @@ final class ReadView {
 
   /** Whether the snapshot has the column types for which all queries were translated. */
   private boolean fitsSnapshot() throws SQLException {
-    return steps.translations.allFit(snapshot.connection().connection(), snapshot.schemaVersion());
+    return steps.schema.allFit(snapshot.connection().connection(), snapshot.schemaVersion());
   }
 
   /**
    * Takes a query's read locks, advances the snapshot if it is stale, and returns the key ranges
-   * that the query reads. Returns null if the query must run on the write connection instead.
+   * that the query reads. Returns nothing if the query must run on the write connection instead.
    */
-  private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved)
+  private Optional<List<KeyRange>> lockAndRefresh(NewStep step, List<KeyRange> unresolved)
       throws SQLException, TransactionLostException, LockWaitException {
     // Decide whether this query takes read locks. It needs them, for example, when too many
     // snapshots are open: the node may then close this transaction's snapshot between requests, and
@@ -148,19 +147,21 @@ final class ReadView {
     boolean locking =
         !steps.onlyPlainReads()
             || (!staysOnSnapshot(step)
-                && (!onlySelects(step) || locks.profile().takesLocks() || lacksRoom()));
+                && (!onlySelects(step)
+                    || lacksRoom()
+                    || !context.policy.readsWithoutLocks(locks.profile())));
     if (locking && steps.hasEmptySavepoints()) {
       // The first write will make the transaction long. If it asked for the write connection only
       // then, it could deadlock with a holder that waits for these rows.
       locks.lockWriter(true);
     }
-    int shape = locking ? ContentionPolicy.shapeOf(step.sql()) : 0;
+    int shape = locking ? SqlShape.of(step.sql()) : 0;
     boolean resolves = locking && step.ranges().needsLookups();
     if (locking && !resolves) {
       locks.lockReads(shape, unresolved);
     }
     if (snapshot == null && !move()) {
-      return null;
+      return Optional.empty();
     }
     for (int moves = 0; ; moves++) {
       List<KeyRange> reads = resolves ? step.ranges().reads(snapshot.connection()) : unresolved;
@@ -171,10 +172,10 @@ final class ReadView {
         steps.limitValidAt(snapshot.index());
       }
       if (!locking || moves == MOVES_MAX || !isStale(reads)) {
-        return reads;
+        return Optional.of(reads);
       }
       if (!move()) {
-        return null;
+        return Optional.empty();
       }
       locking = !staysOnSnapshot(step);
     }
@@ -196,7 +197,7 @@ final class ReadView {
    * count.
    */
   private boolean isTooSlowToMove(boolean onlySelects) {
-    return (onlySelects ? steps.processorNanos() : rerunNanos) > BlockingBudget.SHORT_NANOS;
+    return context.policy.isTooSlowToMove(onlySelects ? steps.processorNanos() : rerunNanos);
   }
 
   private boolean isStale(List<KeyRange> reads) throws SQLException {
@@ -250,7 +251,7 @@ final class ReadView {
     context.counters.count(Event.REPLAYED_STEP);
     ScriptContext script = scriptAt(step.firstStatement);
     long began = ProcessorTime.coarseNanos();
-    StepResult now =
+    SnapshotReader.Answer now =
         reader.run(
             step.step.statements(),
             script,
@@ -260,10 +261,9 @@ final class ReadView {
     rerunNanos += ProcessorTime.coarseNanos() - began;
     boolean same =
         now.seen().equals(step.step.seen())
-            && steps.translations.recordedFit(
-                reader.connection().connection(), reader.schemaVersion());
+            && steps.schema.recordedFit(reader.connection().connection(), reader.schemaVersion());
     if (!same && steps.onlyPlainReads()) {
-      locks.profile().requireSnapshot();
+      context.policy.neededSnapshot(locks.profile());
     }
     step.ranAt = same ? reader.index() : step.ranAt;
     return same;
@@ -275,7 +275,7 @@ final class ReadView {
     return script;
   }
 
-  private StepResult runOnSnapshot(NewStep step, List<KeyRange> reads) throws SQLException {
+  private Result runOnSnapshot(NewStep step, List<KeyRange> reads) throws SQLException {
     context.counters.count(Event.READER_STEP);
     if (step.cost().loops() != Loops.NONE) {
       locks.setScanning(!steps.onlySelects());
@@ -283,7 +283,7 @@ final class ReadView {
     long began = ProcessorTime.coarseNanos();
     ScriptContext script;
     List<StatementCommand> tried;
-    StepResult result;
+    SnapshotReader.Answer result;
     do {
       script = scriptAt(steps.nextStatement());
       tried = step.large().form(step.statements());
@@ -292,10 +292,10 @@ final class ReadView {
     } while (step.large().turnsOutLarge(tried, result.result()));
     if (step.ifFailing() && hasCompiled(result.result())) {
       // The expected error needs a later schema than this snapshot has.
-      return null;
+      return new NeedsWriter();
     }
     if (!step.counts(result.result(), steps.limits)) {
-      return new StepResult(result.result(), null);
+      return new Unrecorded(result.result());
     }
     ExecutedStep taken =
         new ExecutedStep(
@@ -307,7 +307,7 @@ final class ReadView {
     if (staysOnSnapshot(step)) {
       locks.releaseRevocable();
     }
-    return result;
+    return new Recorded(result.result(), result.seen());
   }
 
   private static boolean hasCompiled(CommandResult result) {
@@ -371,7 +371,7 @@ final class ReadView {
         dropSnapshot();
       } else if (locks.profile() != null && isBoundToSnapshot() && lacksRoom()) {
         // Similar readers must wait for reader gaps, or together they keep the WAL from a reset.
-        locks.profile().requireSnapshot();
+        context.policy.neededSnapshot(locks.profile());
       }
     }
   }
@@ -397,7 +397,7 @@ final class ReadView {
     return context.readers.areScarce()
         && (context.readers.areExhausted()
             || locks.profile() == null
-            || !locks.profile().needsSnapshot());
+            || !context.policy.needsSnapshot(locks.profile()));
   }
 
   private void setCandidate(SnapshotReader reader) {

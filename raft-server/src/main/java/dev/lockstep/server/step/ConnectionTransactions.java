@@ -1,0 +1,350 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.ClientMessage.Commit;
+import dev.lockstep.protocol.ClientMessage.Describe;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.execute.RowSpool;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.query.Permissions;
+import dev.lockstep.server.query.PermittedWrites;
+import dev.lockstep.server.query.SpooledResults;
+import dev.lockstep.server.query.Statements;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.TransactionMode;
+import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.write.Outcomes;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/**
+ * Handles the requests of one connection with autocommit off. The connection has one transaction at
+ * a time, either read-only or read-write. Request methods are called sequentially, and block unless
+ * documented otherwise.
+ */
+public final class ConnectionTransactions {
+  /**
+   * How far a resumed transaction's timestamp may be ahead of this node's clock. The limit matters
+   * because the commit advances the database's clock to that timestamp.
+   */
+  private static final long CLOCK_AHEAD_MILLIS_MAX = 3_600_000;
+
+  private final ServedDatabase database;
+  private final Outcomes outcomes;
+  private final Statements statements;
+  private final ReadOnlyTransactions readOnly;
+  private final StepRequests steps;
+  private final CommitRequests commits;
+  private final SpooledResults spooled;
+  private final Permissions permissions;
+
+  /** The most recent read-write transaction, open or not; null before the first. */
+  private volatile OpenTransaction latest;
+
+  public ConnectionTransactions(
+      ServedDatabase database,
+      Outcomes outcomes,
+      Statements statements,
+      ReadOnlyTransactions readOnly,
+      StepRequests steps,
+      CommitRequests commits,
+      SpooledResults spooled,
+      Permissions permissions) {
+    this.database = database;
+    this.outcomes = outcomes;
+    this.statements = statements;
+    this.readOnly = readOnly;
+    this.steps = steps;
+    this.commits = commits;
+    this.spooled = spooled;
+    this.permissions = permissions;
+  }
+
+  /**
+   * Runs one request of a transaction, and begins the transaction if necessary.
+   *
+   * @param foreignKeys whether a newly begun transaction enforces foreign keys
+   */
+  public ServerMessage step(Request request, Execute execute, boolean foreignKeys)
+      throws RefusedException {
+    long number = execute.transaction();
+    if (execute.seen().count() > 0 && !execute.readOnly() && !isWriting(number)) {
+      return Failures.protocol("rows to skip in a transaction that may write");
+    }
+    if (!begin(execute, foreignKeys)) {
+      return Failures.notLeader(database.topology());
+    }
+    if (readOnly.has(number)) {
+      return readOnly.step(request, execute);
+    }
+    OpenTransaction transaction = latest;
+    if (!isWriting(execute.transaction()) || transaction.over()) {
+      return Failures.transactionLost(OpenTransaction.OVER);
+    }
+    if (execute.seen().count() > 0) {
+      // The client continues a result that it began to read on another node.
+      return transaction.results().claim(request, execute, database.replica().appliedIndex());
+    }
+    return transaction
+        .results()
+        .step(execute, () -> stepIfPermitted(request, execute, transaction));
+  }
+
+  /** Runs a step, and withholds its answer if it may stem from a write that is now forbidden. */
+  private ServerMessage stepIfPermitted(
+      Request request, Execute execute, OpenTransaction transaction) throws RefusedException {
+    ServerMessage answer = steps.run(request, execute, transaction);
+    if (transaction.writes().areStillPermitted()) {
+      return answer;
+    }
+    transaction.rollback();
+    return Failures.transactionLost(OpenTransaction.REVOKED);
+  }
+
+  /**
+   * Begins a transaction if this is its first request. Does not block.
+   *
+   * @return false if the transaction may write and this node is not the leader
+   */
+  public boolean begin(Execute execute, boolean foreignKeys) {
+    if (execute.begin() == null || isPast(execute.transaction())) {
+      return true;
+    }
+    rollback();
+    if (execute.readOnly()) {
+      readOnly.begin(execute.transaction(), execute.begin());
+    } else if (database.leads()) {
+      beginWriting(
+          execute.transaction(),
+          execute.session(),
+          execute.begin(),
+          database.clockMillis(),
+          database.nextSeed(),
+          foreignKeys);
+    }
+    return isPast(execute.transaction());
+  }
+
+  /**
+   * Resumes a transaction after a failover, by replaying the requests that it ran on another node.
+   */
+  public ServerMessage resume(Request request, Resume resume, boolean foreignKeys)
+      throws RefusedException {
+    if (isPast(resume.transaction())) {
+      return Failures.protocol("transaction " + resume.transaction() + " came before");
+    }
+    rollback();
+    if (resume.readOnly()) {
+      return readOnly.resume(request, resume);
+    }
+    if (resume.clockMillis() - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX) {
+      return Failures.protocol("the transaction began in the future");
+    }
+    database.requireLeader();
+    database.transactions().supersede(resume.clockMillis(), resume.seed());
+    beginWriting(
+        resume.transaction(),
+        resume.session(),
+        resume.options(),
+        resume.clockMillis(),
+        resume.seed(),
+        foreignKeys);
+    OpenTransaction transaction = latest;
+    return transaction.results().replay(resume, () -> steps.replay(request, resume, transaction));
+  }
+
+  private void beginWriting(
+      long number,
+      SessionId session,
+      TransactionParameters options,
+      long clockMillis,
+      long seed,
+      boolean foreignKeys) {
+    TransactionStart start =
+        new TransactionStart(
+            session,
+            clockMillis,
+            seed,
+            switch (options.mode()) {
+              case QUEUED -> TransactionMode.QUEUED;
+              case OPTIMISTIC -> TransactionMode.OPTIMISTIC;
+            },
+            foreignKeys,
+            limits(options).inFormat(database.replica().format()));
+    ActiveTransaction active = database.transactions().begin(start);
+    if (latest != null) {
+      active.follow(latest.active());
+    }
+    LargeResults results = new LargeResults(spooled, this::newSpool);
+    if (options.resultBytesMax() == TransactionParameters.ANY_SIZE
+        && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
+      active.statements().allowAnySize(results::sink);
+    }
+    latest = new OpenTransaction(number, start, active, results, new PermittedWrites(permissions));
+  }
+
+  /**
+   * Creates a temporary file for a large result. The file is in the state directory, so that the
+   * next startup removes it after a crash.
+   */
+  private RowSpool newSpool() {
+    Path generation = database.replica().currentFile().getParent();
+    return new RowSpool(generation.getParent(), new FileOperations());
+  }
+
+  /** Returns the limits that the client requests. The registry caps them at the node's limits. */
+  private static TransactionLimits limits(TransactionParameters options) {
+    return new TransactionLimits(
+        orUnlimited(options.totalMillisMax()),
+        orUnlimited(options.idleMillisMax()),
+        orUnlimited(options.turnMillisMax()),
+        Math.min(orUnlimited(options.stepsMax()), TransactionLimits.DEFAULT.stepsMax()),
+        orUnlimited(options.scriptBytesMax()),
+        orUnlimited(options.resultBytesMax()));
+  }
+
+  private static int orUnlimited(int limit) {
+    return limit == 0 ? Integer.MAX_VALUE : limit;
+  }
+
+  /**
+   * Whether {@code number} identifies the connection's most recent read-write transaction, open or
+   * not.
+   */
+  private boolean isWriting(long number) {
+    return latest != null && latest.number() == number;
+  }
+
+  private boolean isPast(long number) {
+    return readOnly.isPast(number) || (latest != null && latest.number() >= number);
+  }
+
+  /**
+   * Describes a statement's parameters and result columns. Uses the schema that the open
+   * transaction sees, which may be an older snapshot or include uncommitted DDL.
+   */
+  public ServerMessage describe(Request request, Describe describe) throws RefusedException {
+    if (readOnly.isPinned()) {
+      return readOnly.describe(request, describe);
+    }
+    OpenTransaction transaction = latest;
+    if (transaction == null || transaction.over()) {
+      return statements.describe(request, describe);
+    }
+    if (transaction.active().definesSchema()) {
+      return steps.describe(request, describe, transaction);
+    }
+    transaction.active().beginAnalysis();
+    try {
+      return statements.describe(request, describe);
+    } finally {
+      transaction.active().endAnalysis();
+    }
+  }
+
+  /** Whether the commit will not block, because its transaction has only read a single snapshot. */
+  public boolean commitsAtOnce(Commit commit) {
+    return readOnly.has(commit.transaction())
+        || (isWriting(commit.transaction())
+            && !latest.writes().needCheck()
+            && latest.active().commitsAtOnce()
+            && !isRepeated(commit));
+  }
+
+  private boolean isRepeated(Commit commit) {
+    return database.replica().lastSequence(commit.session()) == commit.sequence();
+  }
+
+  public boolean isReadOnly(long number) {
+    return readOnly.has(number);
+  }
+
+  /**
+   * Commits the transaction. Returns the response, or null if the request has already been answered
+   * or will be answered asynchronously.
+   */
+  public ServerMessage commit(Request request, Commit commit) throws RefusedException {
+    if (readOnly.has(commit.transaction())) {
+      return rollback(commit.transaction());
+    }
+    Outcomes.requireSequence(commit.sequence());
+    if (isRepeated(commit)) {
+      // The client is repeating a commit that was already applied before or during a failover. Roll
+      // back the replayed copy of the transaction to free its locks.
+      rollback(commit.transaction());
+      if (outcomes.answerAgain(request, commit.session(), commit.sequence())) {
+        return null;
+      }
+    }
+    return isWriting(commit.transaction())
+        ? commits.commit(request, commit, latest)
+        : Failures.transactionLost(OpenTransaction.OVER);
+  }
+
+  // ---- from any thread, without blocking
+
+  /** Rolls back the transaction with this number, if it is open. */
+  public ServerMessage rollback(long number) {
+    if (readOnly.has(number)) {
+      readOnly.end();
+    } else if (isWriting(number)) {
+      latest.rollback();
+      latest.results().closeAll();
+    }
+    return database.done();
+  }
+
+  /** Rolls back the connection's open transaction, if any. */
+  public void rollback() {
+    if (latest != null) {
+      latest.rollback();
+    }
+    readOnly.end();
+  }
+
+  /** Ends the open transaction's hold on the log, for which its own client would wait in vain. */
+  public void releaseLog() {
+    OpenTransaction transaction = latest;
+    if (transaction != null) {
+      transaction.active().releaseLog();
+    }
+  }
+
+  /** Resets the transaction's idle timer while the client fetches rows. */
+  public void used() {
+    readOnly.used();
+    OpenTransaction transaction = latest;
+    if (transaction != null && !transaction.results().isEmpty()) {
+      transaction.active().used();
+    }
+  }
+
+  /** Describes the open read-only transaction for monitoring, or returns null if there is none. */
+  public TransactionView readOnlyView(long nanoTime) {
+    return readOnly.view(nanoTime);
+  }
+
+  /**
+   * Returns the id of this connection's most recent read-write transaction, as shown in the {@code
+   * transaction_id} column of the system tables.
+   */
+  public OptionalLong latestId() {
+    OpenTransaction transaction = latest;
+    return transaction == null ? OptionalLong.empty() : OptionalLong.of(transaction.active().id());
+  }
+
+  /** Ends a read-only transaction that was idle or took too long. */
+  public void sweep(long nanoTime) {
+    readOnly.sweep(nanoTime);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.TransactionAbortedException;
+import dev.lockstep.sql.rows.KeyRange;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Runs a long transaction's step on the write connection, where validation has left all earlier
+ * steps. Undoing them would cost too much, so a write first locks everything that it might change.
+ */
+final class FullReplayWorkspace extends WriterWorkspace {
+  FullReplayWorkspace(
+      TransactionContext context,
+      ExecutedSteps steps,
+      TransactionLocks locks,
+      WriterSession session,
+      SequenceReservations numbers) {
+    super(context, steps, locks, session, numbers);
+  }
+
+  @Override
+  public StepOutcome run(NewStep step)
+      throws SQLException,
+          TransactionAbortedException,
+          Interrupted,
+          TransactionLostException,
+          LockWaitException {
+    StepRanges ranges = step.ranges();
+    List<KeyRange> reads = ranges.reads();
+    List<KeyRange> observed =
+        ranges.returnsRows() ? steps.tableEnds(/* needs= */ null, ranges, reads) : List.of();
+    return lockAndRun(step, reads, prepare(ranges, reads), observed);
+  }
+
+  @Override
+  BitSet prepare(StepRanges ranges, List<KeyRange> reads) {
+    return new BitSet(0);
+  }
+
+  @Override
+  long prepareKeys(String table) {
+    return 0;
+  }
+}

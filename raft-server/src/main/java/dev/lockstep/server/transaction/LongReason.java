@@ -1,0 +1,22 @@
+package dev.lockstep.server.transaction;
+
+/** Why a transaction has become long, and so runs its further steps after all earlier ones. */
+enum LongReason {
+  /** Key ranges cannot describe a step's effects, as with DDL, savepoints and virtual tables. */
+  HIDDEN_EFFECTS,
+  /** It updates the row of a sequence, which its SQL does not show. */
+  SEQUENCE_ROW,
+  FOREIGN_KEYS_OFF,
+  /** Another client's DDL has outdated its key ranges. */
+  SCHEMA_CHANGED,
+  /** The key ranges of a similar transaction have proved wrong. */
+  MISSED_DEPENDENCY,
+  COSTLY,
+  /** A step has kept others waiting for the writer. */
+  INTERRUPTED,
+  RETRY_PRIORITY,
+  /** Its commit must be validated on the very state that its entry will find. */
+  EXACT_STATE,
+  /** It is the trial run of an autocommit write. */
+  TRIAL
+}

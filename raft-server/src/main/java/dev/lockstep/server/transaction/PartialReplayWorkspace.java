@@ -1,0 +1,143 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.crash.Run;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.TransactionAbortedException;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.rows.ChangeCapture;
+import dev.lockstep.sql.rows.KeyRange;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Runs a short transaction's step on the write connection, after only those earlier steps that it
+ * needs. A write runs first, and then locks exactly the rows that it has changed. If a lock is
+ * taken, the write is undone and runs again later.
+ */
+final class PartialReplayWorkspace extends WriterWorkspace {
+  PartialReplayWorkspace(
+      TransactionContext context,
+      ExecutedSteps steps,
+      TransactionLocks locks,
+      WriterSession session,
+      SequenceReservations numbers) {
+    super(context, steps, locks, session, numbers);
+  }
+
+  @Override
+  public StepOutcome run(NewStep step)
+      throws SQLException,
+          TransactionAbortedException,
+          Interrupted,
+          TransactionLostException,
+          LockWaitException {
+    StepRanges ranges = step.ranges();
+    List<KeyRange> reads = ranges.reads();
+    BitSet needs = prepare(ranges, reads);
+    List<KeyRange> observed =
+        ranges.returnsRows() ? steps.tableEnds(needs, ranges, reads) : List.of();
+    if (ranges.canCapture()) {
+      return runAndLock(step, reads, needs, observed);
+    }
+    boolean looksUp = !ranges.writes() && ranges.needsLookups();
+    return lockAndRun(step, looksUp ? ranges.reads(session.writer()) : reads, needs, observed);
+  }
+
+  @Override
+  BitSet prepare(StepRanges ranges, List<KeyRange> reads)
+      throws SQLException, Interrupted, TransactionLostException {
+    Set<String> appended = ranges.appendedTables();
+    Set<String> wholeTables = appended.isEmpty() || !ranges.dependsOnRowids() ? Set.of() : appended;
+    BitSet needs = steps.neededBy(reads, steps.count(), wholeTables);
+    session.replay(needs);
+    return needs;
+  }
+
+  @Override
+  long prepareKeys(String table) throws SQLException, Interrupted, TransactionLostException {
+    long greatest = steps.greatestDrawnKey(table);
+    if (greatest >= 0) {
+      return greatest;
+    }
+    // Not all keys were drawn, so the greatest must be read from the table itself.
+    session.replay(steps.neededBy(List.of(), steps.count(), Set.of(table)));
+    return 0;
+  }
+
+  private StepOutcome runAndLock(
+      NewStep step, List<KeyRange> reads, BitSet needs, List<KeyRange> observed)
+      throws SQLException, TransactionAbortedException, Interrupted, LockWaitException {
+    StateConnection connection = context.writer.connection();
+    ChangeCapture capture = connection.capture();
+    StepRanges ranges = step.ranges();
+    boolean inPlace = true;
+    try {
+      capture.begin(ranges.ranges().get(0), ranges.parameterRows());
+      // This write may have to be undone. A savepoint is needed for that only if the open SQLite
+      // transaction contains earlier requests that must be kept. Otherwise it is cheaper to roll
+      // back the whole SQLite transaction.
+      boolean hasSavepoint = session.holdsAnyStep();
+      if (hasSavepoint) {
+        connection.savepoint();
+      }
+      SessionValues before = session.script().values();
+      Run run = execute(step, ranges, reads);
+      rethrowFromHook(run.result());
+      ExecutedStep taken = run.taken();
+      boolean succeeded = taken != null && run.result() instanceof CommandResult.Executed;
+      if (succeeded) {
+        capture.afterRun();
+        inPlace = !capture.wantsUndo();
+      }
+      if (hasSavepoint && inPlace) {
+        connection.releaseSavepoint();
+      } else if (hasSavepoint) {
+        connection.rollbackToSavepoint();
+        session.script().setValues(before);
+      } else if (!inPlace) {
+        session.restart();
+      }
+      if (taken == null) {
+        return run.outcome();
+      }
+      if (succeeded) {
+        ChangeCapture.Effects effects = capture.finish(!inPlace);
+        taken.renew(effects);
+        session.noteChangedRows(effects.rowCount());
+      }
+      boolean returnsRowids = ranges.returnsRows() && ranges.exposesRowids();
+      lock(taken, returnsRowids ? concat(observed, taken.tableEnds) : observed);
+      taken.reads = concat(taken.reads, observed);
+      return add(run, needs, step, inPlace);
+    } finally {
+      capture.abort();
+    }
+  }
+
+  private void lock(ExecutedStep taken, List<KeyRange> observed)
+      throws SQLException, LockWaitException {
+    locks.noteIntent(taken.changes);
+    try {
+      locks.lockWrite(taken.ranges, taken.reads, taken.changes, observed);
+    } catch (LockWaitException e) {
+      context.writer.rollback();
+      throw e;
+    }
+    locks.pinChanges(taken.changes, taken.ranges);
+  }
+
+  /**
+   * If memory runs out in the update hook, the next SQL function reports that as its own error. No
+   * replica would repeat such a result, so it must not become a step.
+   */
+  private static void rethrowFromHook(CommandResult result) {
+    if (result instanceof CommandResult.Failed failed
+        && failed.message().startsWith(OutOfMemoryError.class.getName())) {
+      throw new OutOfMemoryError("in the update hook");
+    }
+  }
+}
