@@ -42,7 +42,16 @@ final class MetricsDocumentationTest {
     metrics.of(
         () ->
             Map.of(
-                "feed.bytes.f", "1", "feed.oldestSeconds.f", "1", "transactions.waits.row", "1"));
+                "feed.bytes.f",
+                "1",
+                "feed.oldestSeconds.f",
+                "1",
+                "transactions.waits.row",
+                "1",
+                "transactions.long.costly",
+                "1",
+                "transactions.guesses.admission",
+                "1"));
     String text = metrics.text();
     shown =
         TYPE.matcher(text)

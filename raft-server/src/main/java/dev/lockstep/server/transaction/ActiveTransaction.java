@@ -25,7 +25,6 @@ import java.util.concurrent.TimeUnit;
  * methods must be called by one thread at a time.
  */
 public final class ActiveTransaction {
-
   /**
    * How long a transaction may be idle before it releases its SQLite snapshot. Applies only while
    * too many snapshots are open or the WAL has grown long.

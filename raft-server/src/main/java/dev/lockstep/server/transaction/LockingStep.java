@@ -48,7 +48,6 @@ final class LockingStep {
   private final ExecutedSteps steps;
   private final TransactionLocks locks;
   private final WriterSession session;
-
   private final RowLock lock;
 
   /**
@@ -67,7 +66,6 @@ final class LockingStep {
     this.steps = steps;
     this.locks = locks;
     this.session = session;
-
     this.lock = lock;
   }
 
@@ -87,7 +85,6 @@ final class LockingStep {
           Interrupted,
           TransactionLostException,
           LockWaitException {
-
     BitSet needs = workspace.prepare(step.ranges(), step.ranges().reads());
     List<KeyRange> reads = step.ranges().reads(session.writer());
     boolean skips = lock.whenTaken() == WhenTaken.SKIP;
@@ -182,7 +179,6 @@ final class LockingStep {
    * are needed. The result's last columns must hold the keys of the rows to lock.
    */
   private List<Lock> rowsOf(StatementResult.RowSet set) throws SQLException {
-
     boolean mayHaveOwn = lock.keys().stream().anyMatch(key -> steps.hasAppendedTo(key.table()));
     SnapshotReader committed = mayHaveOwn ? context.readers.take() : null;
     try {

@@ -47,7 +47,6 @@ public final class StepRouter {
   private final WriterWorkspace partialReplay;
   private final WriterWorkspace fullReplay;
   private final RetryPriority priority;
-
   private final Committer committer;
   private final EmptySavepoints savepoints;
 

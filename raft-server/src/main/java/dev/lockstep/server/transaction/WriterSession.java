@@ -34,7 +34,6 @@ import java.util.Set;
  * LongWork} allows. Confined to the thread that runs the transaction.
  */
 final class WriterSession {
-
   /**
    * A lower bound for the duration of one SQLite bytecode operation. Read-only connections measure
    * only a query's CPU time, so that time is divided by this constant to estimate the query's

@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * after {@link WriterSession#validate}.
  */
 abstract class WriterWorkspace implements Workspace {
-
   /** Bounds the time of {@link #pinsOf}, which compares each change with each read. */
   private static final int LOOKED_UP_CHANGES_MAX = 128;
 
@@ -77,7 +76,6 @@ abstract class WriterWorkspace implements Workspace {
           Interrupted,
           TransactionLostException,
           LockWaitException {
-
     // Open inserts that have drawn no keys could take any key drawn now.
     locks.awaitChanges(keyed.supremum());
     long own = prepareKeys(keyed.table());
@@ -106,7 +104,6 @@ abstract class WriterWorkspace implements Workspace {
       locks.noteIntent(changes);
       locks.lockWrite(ranges, reads, changes, observed);
     } else {
-
       locks.lockReads(SqlShape.of(step.sql()), reads);
       locks.lockWrite(ranges, List.of(), List.of(), observed);
     }
