@@ -22,6 +22,7 @@ import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowLockedException;
+import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
@@ -279,7 +280,7 @@ final class TransactionClient {
       request(
           () -> {
             StepOutcome result = provisional.statements().step(List.of(next.statement()));
-            script.add(new Step(List.of(next.statement()), result.seen()));
+            script.add(new Step(List.of(next.statement()), digestOf(result)));
             seen.addAll(next.seenIn(result.result()));
             done++;
             later(this::ifCurrent);
@@ -291,7 +292,7 @@ final class TransactionClient {
       request(
           () -> {
             if (request.isStep()) {
-              script.add(new Step(query, provisional.statements().step(query).seen()));
+              script.add(new Step(query, digestOf(provisional.statements().step(query))));
             } else {
               provisional.statements().ask(query);
             }
@@ -351,7 +352,7 @@ final class TransactionClient {
           () -> {
             provisional.resume();
             for (Step step : script) {
-              if (!step.seen().equals(provisional.statements().step(step.statements()).seen())) {
+              if (!step.seen().equals(digestOf(provisional.statements().step(step.statements())))) {
                 provisional.rollback();
                 conflicted();
                 return;
@@ -677,5 +678,10 @@ final class TransactionClient {
         unanswered.run();
       }
     }
+  }
+
+  /** Returns the digest of a recorded step, otherwise null. */
+  private static Digest digestOf(StepOutcome outcome) {
+    return outcome instanceof StepOutcome.Recorded recorded ? recorded.seen() : null;
   }
 }
