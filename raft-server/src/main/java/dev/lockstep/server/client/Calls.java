@@ -240,6 +240,18 @@ final class Calls {
   }
 
   /**
+   * Releases the transaction that a rejected request was to end. A client whose commit is certain
+   * ignores the answer, so it would not try again. Does not block.
+   */
+  void refused(ClientMessage message) {
+    if (message instanceof Rollback rollback) {
+      transactions.rollback(rollback.transaction());
+    } else if (message instanceof Commit commit) {
+      transactions.rollback(commit.transaction());
+    }
+  }
+
+  /**
    * Executes a request.
    *
    * @param known the result of {@link #knownPlan} for the request

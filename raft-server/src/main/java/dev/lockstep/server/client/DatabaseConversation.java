@@ -140,6 +140,7 @@ final class DatabaseConversation implements Conversation {
     }
     Failure refusal = calls.refusal(request.message());
     if (refusal != null) {
+      calls.refused(request.message());
       request.answer(refusal);
       return;
     }

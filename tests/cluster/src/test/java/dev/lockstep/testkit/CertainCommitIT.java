@@ -14,6 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A transaction that has only read one snapshot ends without a round trip. */
 final class CertainCommitIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration BEFORE_IDLE_LIMIT = Duration.ofSeconds(30);
   private static final String READ = "SELECT n FROM counter WHERE id = 1";
   private static final String WRITE = "UPDATE counter SET n = n + 1 WHERE id = 1 RETURNING n";
 
@@ -168,6 +170,36 @@ final class CertainCommitIT {
     number(other, WRITE);
 
     client.commit();
+  }
+
+  @Test
+  void refusedEndStillReleasesTheTransaction(@TempDir Path directory) throws Exception {
+    try (LocalCluster secured = LocalCluster.start(directory, 1)) {
+      secured.awaitLeader(PATIENCE);
+      String url = secured.jdbcUrl();
+      try (Connection plain = DriverManager.getConnection(url);
+          Connection readOnly = DriverManager.getConnection(url);
+          Connection first = DriverManager.getConnection(url);
+          Statement statement = first.createStatement()) {
+        readOnly.setReadOnly(true);
+        for (Connection reader : List.of(plain, readOnly)) {
+          reader.setAutoCommit(false);
+          number(reader, "SELECT 1");
+        }
+        // From now on, the node refuses the readers' requests, because they have not logged in.
+        statement.execute("CREATE USER admin SUPERUSER PASSWORD 'secret'");
+        try (Connection admin = DriverManager.getConnection(url, "admin", "secret")) {
+          assertThat(transactions(admin)).isEqualTo(2);
+
+          plain.commit();
+          readOnly.commit();
+
+          await()
+              .atMost(BEFORE_IDLE_LIMIT)
+              .untilAsserted(() -> assertThat(transactions(admin)).isZero());
+        }
+      }
+    }
   }
 
   private void connectWithVersion(int version) throws IOException, SQLException {
