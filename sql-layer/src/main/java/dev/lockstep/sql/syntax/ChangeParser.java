@@ -186,7 +186,8 @@ final class ChangeParser {
   private StatementTree.Deletion deletion(boolean isFirst) throws StatementException {
     tokens.expect("MATCHED");
     Expression condition = expressions.conditionAfter("AND");
-    if (!isFirst || !tokens.accept("THEN", "DELETE") || tokens.at("WHEN")) {
+    tokens.expect("THEN");
+    if (!isFirst || !tokens.accept("DELETE") || tokens.at("WHEN")) {
       throw Refusal.unsupported(
           "MERGE takes a condition only for DELETE, and DELETE only as its single action; use"
               + " UPDATE … FROM, DELETE … USING and INSERT");

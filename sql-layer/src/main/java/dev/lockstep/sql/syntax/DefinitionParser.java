@@ -1,6 +1,5 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition.Head;
 import dev.lockstep.sql.syntax.Definition.ObjectKind;
@@ -94,11 +93,7 @@ final class DefinitionParser {
 
   private Definition enumType() throws StatementException {
     ObjectName name = tokens.objectName();
-    if (!tokens.isDump() && (tokens.at("AS", "(") || tokens.at("AS", "RANGE"))) {
-      throw Refusal.unsupported(
-          (tokens.at("AS", "(") ? "a composite" : "a range")
-              + " type is not supported; use several columns");
-    }
+
     tokens.expect("AS", "ENUM");
     return new Definition.CreateEnum(
         name, tokens.accept("(", ")") ? List.of() : tokens.listInParentheses(this::label));

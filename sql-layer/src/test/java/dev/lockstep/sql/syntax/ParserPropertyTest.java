@@ -109,7 +109,8 @@ final class ParserPropertyTest {
         String printed = printer.print(new SqlParser(sql, Dialect.EXTENDED).parseStatement());
         assertThat(printer.print(parse(printed, Dialect.EXTENDED))).as(sql).isEqualTo(printed);
       } catch (StatementException e) {
-        assertThat(e.error().sqlState()).as(sql).isEqualTo("42601");
+        // Damage can also give a form of PostgreSQL that the parser refuses by name.
+        assertThat(e.error().sqlState()).as(sql).isIn("42601", "0AL01");
       }
     }
   }

@@ -60,6 +60,9 @@ public final class MissingFeatures {
               "^DROP SCHEMA (IF EXISTS )?PUBLIC",
               "the schema public cannot be dropped; drop its tables, as Flyway's clean does"),
           new Feature(DEFINE + "SCHEMA|^ALTER .* SET SCHEMA", SCHEMAS),
+          new Feature(
+              "^CREATE TYPE .* AS (<>|RANGE)",
+              "composite and range types are not supported; use several columns"),
           new Feature(DEFINE + "TEXT SEARCH", TEXT_SEARCH),
           new Feature(DEFINE + "RULE", "rules are not supported; use a trigger"),
           new Feature(
