@@ -56,6 +56,7 @@ public final class Catalog {
   private final boolean standard;
 
   private final UserTypes types;
+  private final Routines routines = new Routines();
 
   public Catalog(Connection connection) throws SQLException {
     this.connection = connection;
@@ -77,6 +78,10 @@ public final class Catalog {
     return rows("SELECT sql FROM main.sqlite_schema WHERE type = ?", "trigger").stream()
         .map(row -> row.get(0))
         .toList();
+  }
+
+  public Routines routines() {
+    return routines;
   }
 
   public UserTypes types() {

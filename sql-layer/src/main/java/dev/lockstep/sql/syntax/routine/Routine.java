@@ -1,0 +1,91 @@
+package dev.lockstep.sql.syntax.routine;
+
+import java.util.List;
+
+/**
+ * A function, a procedure or a DO block.
+ *
+ * @param sql the CREATE or DO statement
+ * @param name {@code inline_code_block} for a DO block
+ * @param parameters in their order, followed by the columns of RETURNS TABLE
+ * @param returns without a RETURNS type, the type of a function's only output, RECORD if there are
+ *     other outputs, or else VOID
+ * @param returnsSet true for SETOF and TABLE
+ * @param source the body's text, whose first line has the number 1
+ * @param body in the language SQL, a block with only {@link PlStatement.Sql} statements; {@code
+ *     RETURN x} is {@code SELECT x} there
+ */
+public record Routine(
+    String sql,
+    Kind kind,
+    String name,
+    List<Parameter> parameters,
+    RoutineType returns,
+    boolean returnsSet,
+    Language language,
+    Volatility volatility,
+    boolean isStrict,
+    boolean isSecurityDefiner,
+    VariableConflict variableConflict,
+    String source,
+    PlStatement.Block body) {
+
+  public enum Kind {
+    FUNCTION,
+    PROCEDURE,
+    DO
+  }
+
+  public enum Language {
+    SQL,
+    PLPGSQL
+  }
+
+  public enum Volatility {
+    VOLATILE,
+    STABLE,
+    IMMUTABLE
+  }
+
+  /** What a name means that is both a variable and a column. In the language SQL, the column. */
+  public enum VariableConflict {
+    ERROR,
+    USE_VARIABLE,
+    USE_COLUMN
+  }
+
+  public enum Mode {
+    IN,
+    OUT,
+    INOUT,
+    TABLE
+  }
+
+  /**
+   * A parameter. In PL/pgSQL, {@code $1} counts all parameters; in SQL, only the inputs.
+   *
+   * @param name null if it has none
+   * @param defaultValue an expression, or null
+   */
+  public record Parameter(String name, Mode mode, RoutineType type, String defaultValue) {
+    public boolean isInput() {
+      return mode == Mode.IN || mode == Mode.INOUT;
+    }
+
+    public boolean isOutput() {
+      return mode != Mode.IN;
+    }
+  }
+
+  public List<Parameter> inputs() {
+    return parameters.stream().filter(Parameter::isInput).toList();
+  }
+
+  public List<Parameter> outputs() {
+    return parameters.stream().filter(Parameter::isOutput).toList();
+  }
+
+  public boolean isTriggerFunction() {
+    return returns.kind() == RoutineType.Kind.TRIGGER;
+  }
+}
