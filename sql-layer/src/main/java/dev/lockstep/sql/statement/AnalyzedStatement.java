@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
  * @param mode the conversions and warnings added by the SQL mode
  * @param waitClause the query's WAIT clause, which is not part of {@code sql}; or null
  * @param plain whether it uses only what {@link dev.lockstep.sql.rules.PlainRules} lists
+ * @param program the program whose text {@code sql} is, or null for SQL
  */
 public record AnalyzedStatement(
     String sql,
@@ -51,7 +52,8 @@ public record AnalyzedStatement(
     StatementCost cost,
     ModeEffects mode,
     WaitClause waitClause,
-    boolean plain) {
+    boolean plain,
+    ProgramFacts program) {
   public AnalyzedStatement {
     if (writes && nodeValues != NodeValues.NONE) {
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);

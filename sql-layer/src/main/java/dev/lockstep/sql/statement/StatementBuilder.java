@@ -27,6 +27,7 @@ public final class StatementBuilder {
   private ModeEffects mode = ModeEffects.NONE;
   private WaitClause waitClause;
   private boolean plain = true;
+  private ProgramFacts program;
 
   /** Begins with a statement that writes nothing, returns nothing and has no parameters. */
   public StatementBuilder(String sql, StatementKind kind) {
@@ -54,6 +55,7 @@ public final class StatementBuilder {
     mode = original.mode();
     waitClause = original.waitClause();
     plain = original.plain();
+    program = original.program();
   }
 
   StatementBuilder sql(String value) {
@@ -146,6 +148,11 @@ public final class StatementBuilder {
     return this;
   }
 
+  StatementBuilder program(ProgramFacts value) {
+    program = value;
+    return this;
+  }
+
   public AnalyzedStatement build() {
     return new AnalyzedStatement(
         sql,
@@ -166,6 +173,7 @@ public final class StatementBuilder {
         cost,
         mode,
         waitClause,
-        plain);
+        plain,
+        program);
   }
 }

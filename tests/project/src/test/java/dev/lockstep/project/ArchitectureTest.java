@@ -58,6 +58,7 @@ final class ArchitectureTest {
       "text",
       "error",
       // What replicas execute.
+      "runtime.routine",
       "runtime.value",
       "runtime.stored",
       "runtime.failure",

@@ -1,0 +1,68 @@
+package dev.lockstep.sql.runtime.routine;
+
+import java.util.List;
+
+/**
+ * A translated call with all routines that it can reach. Immutable.
+ *
+ * <p>A program travels as its {@link #text}, in the place of a statement's SQL. So it can be part
+ * of a script, a batch or a transaction. SQLite rejects the text, should it ever be asked to
+ * compile it.
+ *
+ * @param parameters the number of bound values, which fill the first registers of the first routine
+ * @param columns the columns of the rows that the first routine emits; empty for an update count
+ * @param routines execution begins with the first
+ */
+public record RoutineProgram(int parameters, List<Column> columns, List<Routine> routines) {
+
+  /** The first log format with programs. */
+  public static final int FORMAT = 4;
+
+  /** A column of the result. */
+  public record Column(String label, String declaredType) {}
+
+  /**
+   * The instructions of one routine.
+   *
+   * @param name what errors call it, such as {@code function pay(integer)}; empty to leave it out
+   * @param registers how many registers it uses
+   */
+  public record Routine(String name, int registers, List<Op> code) {
+    public Routine {
+      code = List.copyOf(code);
+    }
+  }
+
+  public RoutineProgram {
+    columns = List.copyOf(columns);
+    routines = List.copyOf(routines);
+  }
+
+  /** Whether a translated statement is the text of a program. */
+  public static boolean isProgram(String sql) {
+    return sql.startsWith(ProgramWriter.START);
+  }
+
+  /**
+   * Reads a program's text.
+   *
+   * @throws IllegalArgumentException if the text is malformed, or an operand is out of range
+   */
+  public static RoutineProgram parse(String text) {
+    return new ProgramReader(text).program();
+  }
+
+  /** Returns the encoding: one instruction per line, with its SQL unchanged. */
+  public String text() {
+    return ProgramWriter.write(this);
+  }
+
+  /** Returns the SQL of all instructions. */
+  public List<Op.Sql> statements() {
+    return routines.stream()
+        .flatMap(routine -> routine.code().stream())
+        .filter(Op.WithSql.class::isInstance)
+        .map(op -> ((Op.WithSql) op).sql())
+        .toList();
+  }
+}
