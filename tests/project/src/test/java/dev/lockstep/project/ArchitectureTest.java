@@ -80,6 +80,7 @@ final class ArchitectureTest {
       "translate.type",
       "translate.function",
       "translate.expand",
+      "translate.variable",
       "translate.query",
       "translate.ddl",
       "translate.rewrite",
@@ -93,6 +94,8 @@ final class ArchitectureTest {
       "inlining",
       "rules",
       "rows",
+      // Routines, whose statements each take all the stages.
+      "translate.procedure",
       // What drives the stages.
       "analysis",
       "file"
