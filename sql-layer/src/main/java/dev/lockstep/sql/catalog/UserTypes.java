@@ -79,6 +79,10 @@ public final class UserTypes {
     return domains.get(name);
   }
 
+  public List<EnumType> enums() {
+    return List.copyOf(enums.values());
+  }
+
   public List<Domain> domains() {
     return List.copyOf(domains.values());
   }

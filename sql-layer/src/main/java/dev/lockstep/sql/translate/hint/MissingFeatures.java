@@ -95,7 +95,7 @@ public final class MissingFeatures {
       List.of(
           new Feature(
               "no such table: (pg_catalog\\.|main\\.)?pg_",
-              "PostgreSQL's catalog is not supported; use information_schema"),
+              "this part of PostgreSQL's catalog is not supported; use information_schema"),
           new Feature("unknown database ", SCHEMAS),
           new Feature(
               "no such collation sequence", "texts sort by code point, or with COLLATE NOCASE"));

@@ -53,6 +53,20 @@ final class DescribedSchema {
         : !Feed.isView(object.sql());
   }
 
+  Catalog catalog() {
+    return catalog;
+  }
+
+  List<StoredDefinition> storedIndexes() throws SQLException {
+    return StoredDefinition.ofTypes(connection, "index");
+  }
+
+  /** Returns an index's name as PostgreSQL has it: in lower case, unless it is quoted. */
+  static String nameOf(StoredDefinition index) {
+    boolean quoted = index.sql().contains(SqlNames.quoted(index.name()));
+    return GeneratedNames.clipped(quoted ? index.name() : SqlNames.lower(index.name()));
+  }
+
   List<DescribedTable> tables() {
     return List.copyOf(tables.values());
   }
@@ -130,7 +144,7 @@ final class DescribedSchema {
   List<DescribedConstraint> constraints() throws SQLException {
     List<DescribedConstraint> all = new ArrayList<>();
     tables.values().forEach(table -> all.addAll(table.constraints()));
-    for (StoredDefinition index : StoredDefinition.ofTypes(connection, "index")) {
+    for (StoredDefinition index : storedIndexes()) {
       DescribedTable table = tables.get(index.table());
       List<String> columns = catalog.uniqueIndexes(index.table()).get(index.name());
       // ADD UNIQUE creates an index. Unlike that of CREATE INDEX, it has no written text.
@@ -138,7 +152,7 @@ final class DescribedSchema {
           && columns != null
           && !columns.contains("")
           && WrittenTexts.find(connection, index.sql()) == null) {
-        String name = GeneratedNames.clipped(SqlNames.lower(index.name()));
+        String name = nameOf(index);
         all.add(
             new DescribedConstraint(table, name, new Constraint.Unique(List.of(), null), columns));
       }

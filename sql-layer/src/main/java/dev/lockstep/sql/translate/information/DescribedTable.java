@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A table or view. Its stored form says what exists, and its written text how that is spelled. */
 final class DescribedTable {
@@ -37,6 +38,12 @@ final class DescribedTable {
       if (words.text(i, i + 1).startsWith("\"")) {
         quoted.put(SqlNames.lower(words.unquoted(i)), words.unquoted(i));
       }
+    }
+    if (text != null && written.tree() instanceof Definition.CreateTable table) {
+      // In role "Role", the quotes are the type's.
+      table.columns().stream()
+          .filter(column -> !text(column.span()).startsWith("\""))
+          .forEach(column -> quoted.remove(SqlNames.lower(column.name())));
     }
     this.name =
         written.sql().contains(SqlNames.quoted(stored.name()))
@@ -97,10 +104,24 @@ final class DescribedTable {
             each ->
                 new DescribedConstraint(
                     this,
-                    GeneratedNames.clipped(folded(names.of(each))),
+                    GeneratedNames.clipped(foldedConstraint(names.of(each), names.columnsOf(each))),
                     each.rule(),
                     names.columnsOf(each)))
         .toList();
+  }
+
+  /** A generated name has the case of the table and columns of which it is made. */
+  private String foldedConstraint(String constraint, List<String> columns) {
+    String result = folded(constraint);
+    if (!written.sql().contains(constraint)) {
+      String columnPart = columns.stream().map(this::folded).collect(Collectors.joining("_"));
+      for (String start : List.of(name + "_", name + "_" + columnPart)) {
+        if (result.regionMatches(true, 0, start, 0, start.length())) {
+          result = start + result.substring(start.length());
+        }
+      }
+    }
+    return result;
   }
 
   /** Returns the condition of a check, as it was written if that is known. */

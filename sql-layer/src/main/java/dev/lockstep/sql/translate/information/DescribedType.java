@@ -1,8 +1,11 @@
 package dev.lockstep.sql.translate.information;
 
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.List;
 
 /**
  * A type in PostgreSQL's words. A size that the type lacks is null.
@@ -10,6 +13,12 @@ import dev.lockstep.sql.text.SqlNames;
  * @param internalName such as {@code int4}, or {@code _int4} for an array
  */
 record DescribedType(String internalName, ColumnType type) {
+  static final List<String> BUILT_IN =
+      List.of(
+          ("bool int2 int4 int8 float4 float8 numeric text varchar bpchar date time timestamp"
+                  + " timestamptz interval uuid json jsonb bytea")
+              .split(" "));
+
   private static final String USER_DEFINED = "USER-DEFINED";
   private static final int FLOAT_BITS = 24;
   private static final int DOUBLE_BITS = 53;
@@ -75,6 +84,14 @@ record DescribedType(String internalName, ColumnType type) {
       return element().nameInCast() + "[]";
     }
     return name().equals(USER_DEFINED) || internalName.equals("bpchar") ? internalName : name();
+  }
+
+  /** Returns what identifies the type in the {@link CatalogViews}. */
+  String oid() {
+    if (type.custom() instanceof EnumType named) {
+      return Sequence.spelled(named.name());
+    }
+    return internalName.equals("bpchar") ? name() : nameInCast();
   }
 
   String schema() {

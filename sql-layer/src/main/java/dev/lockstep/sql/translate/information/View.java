@@ -46,6 +46,11 @@ final class View<T> {
     return text(name, object -> value.test(object) ? "YES" : "NO");
   }
 
+  View<T> bool(String name, Predicate<T> value) {
+    columns.add(new Column<>(name, "BOOLEAN", false, value::test));
+    return this;
+  }
+
   /** Adds the three parts of a name, such as table_catalog, table_schema and table_name. */
   View<T> name(String prefix, Function<T, String> name) {
     return text(prefix + "_catalog", object -> name.apply(object) == null ? null : CATALOG)

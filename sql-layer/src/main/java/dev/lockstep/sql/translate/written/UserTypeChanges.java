@@ -38,9 +38,9 @@ final class UserTypeChanges {
   boolean define(String sql, Definition tree) throws StatementException, SQLException {
     try {
       if (tree instanceof Definition.CreateEnum create) {
-        enums.create(new EnumType(nameOf(create.name()), create.labels()));
+        enums.create(new EnumType(newName(sql, create.name()), create.labels()));
       } else if (tree instanceof Definition.CreateDomain create) {
-        domains.create(Domain.of(sql, create).withName(nameOf(create.name())));
+        domains.create(Domain.of(sql, create).withName(newName(sql, create.name())));
       } else if (tree instanceof Definition.ChangeType change) {
         change(sql, nameOf(change.name()), change.action());
       } else {
@@ -53,6 +53,11 @@ final class UserTypeChanges {
     } catch (StatementException e) {
       throw e.withoutPlace();
     }
+  }
+
+  /** As in PostgreSQL, a name without quotes is stored in lower case. */
+  private static String newName(String sql, ObjectName type) throws StatementException {
+    return type.span().in(sql).endsWith("\"") ? nameOf(type) : SqlNames.lower(nameOf(type));
   }
 
   private static String nameOf(ObjectName type) throws StatementException {
