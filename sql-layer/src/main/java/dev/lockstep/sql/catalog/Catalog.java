@@ -56,18 +56,19 @@ public final class Catalog {
   private final boolean standard;
 
   private final UserTypes types;
-  private final Routines routines = new Routines();
+  private final Routines routines;
 
   public Catalog(Connection connection) throws SQLException {
     this.connection = connection;
     this.standard = SqlMode.isStandard(connection);
-    this.types = new UserTypes(standard ? viewsOfTypes() : List.of());
+    List<String> views = standard ? internalViews() : List.of();
+    this.types = new UserTypes(views.stream().filter(UserTypes::isView).toList());
+    this.routines = new Routines(views);
   }
 
-  private List<String> viewsOfTypes() throws SQLException {
+  private List<String> internalViews() throws SQLException {
     return rows(
-            "SELECT sql FROM main.sqlite_schema WHERE type = 'view' AND name GLOB ?",
-            UserTypes.VIEW_PREFIX + "*")
+            "SELECT sql FROM main.sqlite_schema WHERE type = 'view' AND name GLOB ?", "lockstep_*")
         .stream()
         .map(row -> row.get(0))
         .toList();

@@ -17,7 +17,9 @@ public enum Privilege {
    */
   CREATE(16),
   /** Allows everything, including the administration of users and the cluster. */
-  SUPERUSER(32);
+  SUPERUSER(32),
+  /** Allows calling a routine. It is granted on the view that stores the routine. */
+  EXECUTE(64);
 
   /** The bit mask of all privileges that can be granted on a table. */
   public static final int ALL_ON_TABLES = 15;

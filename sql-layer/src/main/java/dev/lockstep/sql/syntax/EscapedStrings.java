@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Decodes the backslash escapes of the literals {@code E'…'} and {@code U&'…'}. */
-final class EscapedStrings {
+public final class EscapedStrings {
   private static final Pattern C_STYLE =
       Pattern.compile(
           "(?s)\\\\(x\\p{XDigit}{1,2}|u\\p{XDigit}{4}|U00\\p{XDigit}{6}|[0-7]{1,3}|.?)");
@@ -15,7 +15,7 @@ final class EscapedStrings {
 
   private EscapedStrings() {}
 
-  static String cStyle(String written) throws StatementException {
+  public static String cStyle(String written) throws StatementException {
     StringBuilder value = new StringBuilder();
     Matcher escapes = C_STYLE.matcher(written);
     while (escapes.find()) {

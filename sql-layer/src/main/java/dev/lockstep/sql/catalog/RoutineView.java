@@ -1,0 +1,97 @@
+package dev.lockstep.sql.catalog;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.FormatGate;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.RoutineParser;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+
+/**
+ * The view that stores a routine or a function trigger. As a part of the schema, it is replicated
+ * and transactional, counts in the schema's version and digest, and is in every backup.
+ *
+ * @param definition the CREATE statement
+ * @param comment that of COMMENT ON, or null
+ * @param isEnabled whether a trigger fires, or whether every user may call a routine
+ */
+public record RoutineView(String name, String definition, String comment, boolean isEnabled) {
+  public static final String ROUTINE_PREFIX = "lockstep_routine_";
+  public static final String TRIGGER_PREFIX = "lockstep_trigger_";
+
+  private static final String MARK = FormatGate.mark("a stored routine");
+  private static final int TOKENS = 16;
+
+  public static String nameOf(String routine) {
+    return ROUTINE_PREFIX + SqlNames.lower(routine);
+  }
+
+  /** The length keeps the trigger c of a_b apart from the trigger b_c of a. */
+  public static String nameOf(String table, String trigger) {
+    return SqlNames.lower(TRIGGER_PREFIX + table.length() + "_" + table + "_" + trigger);
+  }
+
+  public static RoutineView of(FunctionTrigger trigger, String comment) {
+    return new RoutineView(
+        nameOf(trigger.table(), trigger.name()), trigger.sql(), comment, trigger.isEnabled());
+  }
+
+  /** Reads a stored definition. Returns null if it is that of any other object. */
+  public static RoutineView parse(String sql) {
+    if (!sql.startsWith("CREATE VIEW \"" + ROUTINE_PREFIX)
+        && !sql.startsWith("CREATE VIEW \"" + TRIGGER_PREFIX)) {
+      return null;
+    }
+    Words words = Words.of(sql);
+    if (words.size() != TOKENS) {
+      return null;
+    }
+    RoutineView view =
+        new RoutineView(
+            words.unquoted(2),
+            words.unquoted(5),
+            words.are(9, "NULL") ? null : words.unquoted(9),
+            words.unquoted(13).equals("1"));
+    return view.sql().equals(sql) ? view : null;
+  }
+
+  /** Returns the stored definition. */
+  public String sql() {
+    return "CREATE VIEW %s AS SELECT %s %s AS definition, %s AS comment, %s AS enabled"
+        .formatted(
+            SqlNames.quoted(name),
+            MARK,
+            Words.string(definition),
+            comment == null ? "NULL" : Words.string(comment),
+            isEnabled ? 1 : 0);
+  }
+
+  public RoutineView withComment(String text) {
+    return new RoutineView(name, definition, text, isEnabled);
+  }
+
+  public RoutineView withEnabled(boolean enabled) {
+    return new RoutineView(name, definition, comment, enabled);
+  }
+
+  public boolean isTrigger() {
+    return name.startsWith(TRIGGER_PREFIX);
+  }
+
+  public Routine routine() {
+    try {
+      return RoutineParser.routine(definition);
+    } catch (StatementException e) {
+      throw new IllegalStateException("the view " + name + " is damaged; drop it", e);
+    }
+  }
+
+  public FunctionTrigger trigger() {
+    try {
+      return RoutineParser.trigger(definition).withEnabled(isEnabled);
+    } catch (StatementException e) {
+      throw new IllegalStateException("the view " + name + " is damaged; drop it", e);
+    }
+  }
+}
