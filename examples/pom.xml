@@ -19,6 +19,7 @@
     <module>shop</module>
     <module>replica</module>
     <module>plain-jdbc</module>
+    <module>procedure</module>
     <module>failover</module>
     <module>flyway</module>
     <module>jobs</module>

@@ -10,13 +10,14 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 name=${1:-} url=${2:-}
 case $name in
   plain-jdbc) main=dev.lockstep.examples.jdbc.PlainJdbc ;;
+  procedure) main=dev.lockstep.examples.procedure.Orders ;;
   replica) main=dev.lockstep.examples.replica.LocalCatalog ;;
   flyway) main=dev.lockstep.examples.flyway.Migrations ;;
   failover) main=dev.lockstep.examples.failover.Failover ;;
   jobs) main=dev.lockstep.examples.jobs.Jobs ;;
   outbox) main=dev.lockstep.examples.outbox.Outbox ;;
   spring-boot) main=dev.lockstep.examples.spring.MusicShop ;;
-  *) fail "Usage: examples/run.sh plain-jdbc|flyway|failover|jobs|outbox|replica|spring-boot [URL]" ;;
+  *) fail "Usage: examples/run.sh plain-jdbc|procedure|flyway|failover|jobs|outbox|replica|spring-boot [URL]" ;;
 esac
 case $name in
   failover | jobs | outbox)

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -50,7 +51,9 @@ public final class PostgresBenchmark implements Callable<Integer> {
           "transfer:32:1000",
           "transfer:1",
           "order:8",
-          "order:32:1000");
+          "order:32:1000",
+          "purchase:16",
+          "purchase_call:16");
 
   @Option(names = "--seconds", paramLabel = "N", description = "How long to measure each.")
   private double seconds = 6;
@@ -116,7 +119,12 @@ public final class PostgresBenchmark implements Callable<Integer> {
   public Integer call() throws Exception {
     List<Cell> wanted = cells.stream().map(Cell::parse).toList();
     List<Workload> workloads = wanted.stream().map(Cell::workload).distinct().toList();
-    List<Workload> reusing = workloads.stream().filter(Workload::reusesTables).toList();
+    List<Workload> reusing =
+        new ArrayList<>(workloads.stream().filter(Workload::reusesTables).toList());
+    if (reusing.contains(Workload.TPCC_CALL)) {
+      // Both forms of TPC-C use the same tables.
+      reusing.remove(Workload.TPCC);
+    }
     Scale scale = Scale.of(ROWS, warehouses);
 
     List<String> mode = List.of("--sql-mode", replica ? "sqlite" : sqlMode);

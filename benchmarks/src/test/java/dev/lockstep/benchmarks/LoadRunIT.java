@@ -25,7 +25,7 @@ final class LoadRunIT {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @EnumSource(Workload.class)
+  @EnumSource(value = Workload.class, mode = EnumSource.Mode.MATCH_NONE, names = ".*_CALL")
   void workloadRunsWithoutErrorsAndCountsWhatItDid(Workload workload) throws Exception {
     LoadResult result = new LoadRun(this::open, workload, 2, SMALL, CPU).run(0.1, 0.3);
 

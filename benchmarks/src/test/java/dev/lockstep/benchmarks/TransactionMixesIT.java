@@ -47,6 +47,37 @@ final class TransactionMixesIT {
   }
 
   @Test
+  void tpccGivesTheSameTotalsAsStatementsAndAsRoutines() throws SQLException {
+    assertThat(totalsAfter(Workload.TPCC_CALL)).isEqualTo(totalsAfter(Workload.TPCC));
+  }
+
+  private static List<Long> totalsAfter(Workload workload) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl())) {
+      workload.createTables(connection, SMALL);
+      run(workload, connection, 100);
+      List<Long> totals =
+          List.of(
+              sum(connection, "c_id * c_balance + length(c_data)", "customer"),
+              sum(connection, "s_i_id * s_quantity", "stock"),
+              sum(connection, "ol_number * ol_amount", "order_line"));
+      workload.checkAndDropTables(connection);
+      return totals;
+    }
+  }
+
+  @Test
+  void purchaseAsOneCallSellsFiveArticles() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl())) {
+      Workload.PURCHASE_CALL.createTables(connection, SMALL);
+
+      run(Workload.PURCHASE_CALL, connection, 10);
+
+      assertThat(sum(connection, "sold", "article")).isEqualTo(50);
+      Workload.PURCHASE_CALL.checkAndDropTables(connection);
+    }
+  }
+
+  @Test
   void ycsbRunsTwiceOnTheSameTable() throws SQLException {
     try (Connection connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl())) {
       Workload.YCSB.createTables(connection, SMALL);

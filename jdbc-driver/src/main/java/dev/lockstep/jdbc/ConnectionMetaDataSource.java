@@ -10,6 +10,9 @@ import java.util.List;
 
 /** Adapts a connection to the interface that the database metadata needs. */
 final class ConnectionMetaDataSource implements MetaDataSource {
+  /** The first protocol version whose nodes have stored routines. */
+  private static final int ROUTINES_PROTOCOL = 4;
+
   private final LockstepConnection connection;
 
   ConnectionMetaDataSource(LockstepConnection connection) {
@@ -44,6 +47,11 @@ final class ConnectionMetaDataSource implements MetaDataSource {
   @Override
   public boolean isStandardMode() {
     return connection.isStandardMode();
+  }
+
+  @Override
+  public boolean hasRoutines() {
+    return isStandardMode() && connection.client().welcome().version() >= ROUTINES_PROTOCOL;
   }
 
   @Override

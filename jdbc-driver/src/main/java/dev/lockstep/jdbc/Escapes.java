@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Translates JDBC escapes (JDBC 4.3, section 13.4) to SQLite: dates and times, functions, outer
- * joins, the LIKE escape character, and limits. Braces in string literals, quoted names and
+ * joins, the LIKE escape character, limits and calls. Braces in string literals, quoted names and
  * comments are ignored. Everywhere else, a brace must belong to an escape, since SQLite's own
  * syntax has no braces.
  */
@@ -98,23 +98,19 @@ final class Escapes {
       case "oj" -> notEmpty(start, content);
       case "escape" -> "ESCAPE " + literal(start, content, true);
       case "limit" -> "LIMIT " + notEmpty(start, content);
-      case "call" -> throw call();
+      case "call" -> "CALL " + notEmpty(start, content) + (content.contains("(") ? "" : "()");
       default -> {
         if (keyword.isEmpty() && content.startsWith("?")) {
-          throw call();
+          throw DriverSqlState.NOT_SUPPORTED.exception(
+              "{? = call f(…)} must be the whole text of prepareCall; elsewhere write SELECT f(…)");
         }
         throw malformed(
             start,
             sql.startsWith("$", start - 1)
                 ? "looks like a placeholder ${…} of a migration that was given no value"
-                : "is not one of {d {t {ts {fn {oj {escape {limit");
+                : "is not one of {d {t {ts {fn {oj {escape {limit {call");
       }
     };
-  }
-
-  private static SQLException call() {
-    return DriverSqlState.NOT_SUPPORTED.exception(
-        "{call} is not supported: SQLite has no procedures");
   }
 
   private String notEmpty(int start, String content) throws SQLException {

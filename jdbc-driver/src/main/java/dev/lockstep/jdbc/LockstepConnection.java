@@ -13,6 +13,7 @@ import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.SqlModes;
 import java.sql.Array;
 import java.sql.Blob;
+import java.sql.CallableStatement;
 import java.sql.Clob;
 import java.sql.DatabaseMetaData;
 import java.sql.NClob;
@@ -245,6 +246,25 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   public Statement createStatement(int type, int concurrency, int holdability) throws SQLException {
     checkOpen();
     LockstepStatement statement = new LockstepStatement(this);
+    ResultSetOptions.apply(this, statement, type, concurrency, holdability);
+    return statement;
+  }
+
+  @Override
+  public CallableStatement prepareCall(String sql) throws SQLException {
+    return prepareCall(sql, ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY);
+  }
+
+  @Override
+  public CallableStatement prepareCall(String sql, int type, int concurrency) throws SQLException {
+    return prepareCall(sql, type, concurrency, ResultSet.HOLD_CURSORS_OVER_COMMIT);
+  }
+
+  @Override
+  public CallableStatement prepareCall(String sql, int type, int concurrency, int holdability)
+      throws SQLException {
+    checkOpen();
+    LockstepCallableStatement statement = LockstepCallableStatement.prepare(this, sql);
     ResultSetOptions.apply(this, statement, type, concurrency, holdability);
     return statement;
   }

@@ -12,7 +12,7 @@ import java.util.List;
  * The types of a statement's parameters, inferred from the columns, operators and functions that
  * they are used with. SQLite itself accepts any value for any parameter.
  */
-final class LockstepParameterMetaData implements ParameterMetaData, SelfWrapper {
+class LockstepParameterMetaData implements ParameterMetaData, SelfWrapper {
   /** Fetches the parameter types from the cluster. */
   interface Source {
     List<ValueInfo> parameters() throws SQLException;

@@ -40,7 +40,7 @@ import java.util.List;
  * A prepared statement. Preparing sends no request, since the nodes cache compiled statements
  * themselves. Not thread-safe.
  */
-final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
+class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   /** Marks a parameter that has not been set. */
   private static final Object UNSET = new Object();
 
@@ -50,11 +50,14 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
    */
   private static final SqlCache<Integer> PARAMETER_COUNTS = new SqlCache<>();
 
-  private final String sql;
+  private String sql;
   private final GeneratedKeys keys;
   private final Object[] values;
   private final List<Object[]> batch = new ArrayList<>();
   private Described description;
+
+  /** The indexes of the values that a {@linkplain #replaceText replaced} text takes; else null. */
+  private int[] selection;
 
   /**
    * The uses of the parameters. Parsed from the SQL when a {@link DependentValue} first needs them.
@@ -238,13 +241,34 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   private Object[] given() throws SQLException {
     checkOpen();
-    for (int i = 0; i < values.length; i++) {
-      if (values[i] == UNSET) {
+    Object[] row = new Object[selection == null ? values.length : selection.length];
+    for (int i = 0; i < row.length; i++) {
+      int index = selection == null ? i + 1 : selection[i];
+      if (!isSet(index)) {
         throw DriverSqlState.PARAMETER_MISSING.exception(
-            "parameter " + (i + 1) + " of " + values.length + " has no value");
+            "parameter " + index + " of " + values.length + " has no value");
       }
+      row[i] = values[index - 1];
     }
-    return Arrays.copyOf(values, values.length);
+    return row;
+  }
+
+  final boolean isSet(int index) {
+    return values[index - 1] != UNSET;
+  }
+
+  /** Sends another text from now on. Its markers take the values with the given indexes. */
+  final void replaceText(String text, int[] indexes) throws SQLException {
+    String replacement = prepared(text);
+    if (!replacement.equals(sql) && !batch.isEmpty()) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "all calls of a batch must name their parameters alike");
+    }
+    sql = replacement;
+    selection = indexes;
+    description = null;
+    parameterUses = null;
+    SqlTraits.cache(sql);
   }
 
   @Override

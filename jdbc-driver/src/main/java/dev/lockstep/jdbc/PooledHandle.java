@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -154,7 +155,9 @@ final class PooledHandle implements InvocationHandler {
 
   private Statement lent(LockstepStatement statement) {
     Class<? extends Statement> type =
-        statement instanceof PreparedStatement ? PreparedStatement.class : Statement.class;
+        statement instanceof CallableStatement
+            ? CallableStatement.class
+            : statement instanceof PreparedStatement ? PreparedStatement.class : Statement.class;
     Statement lent = proxy(type, handler(statement));
     statement.setProxy(lent);
     return lent;

@@ -1,14 +1,13 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
-import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLXML;
 import java.sql.ShardingKey;
 import java.sql.Struct;
 
-/** The unsupported connection methods: types that SQLite lacks, stored procedures and sharding. */
+/** The unsupported connection methods: types that SQLite lacks, and sharding. */
 abstract class UnsupportedConnection implements Connection {
   @Override
   public SQLXML createSQLXML() throws SQLException {
@@ -18,22 +17,6 @@ abstract class UnsupportedConnection implements Connection {
   @Override
   public Struct createStruct(String typeName, Object[] elements) throws SQLException {
     throw unsupported("createStruct");
-  }
-
-  @Override
-  public CallableStatement prepareCall(String sql) throws SQLException {
-    throw unsupported("prepareCall");
-  }
-
-  @Override
-  public CallableStatement prepareCall(String sql, int type, int concurrency) throws SQLException {
-    throw unsupported("prepareCall");
-  }
-
-  @Override
-  public CallableStatement prepareCall(String sql, int type, int concurrency, int holdability)
-      throws SQLException {
-    throw unsupported("prepareCall");
   }
 
   @Override

@@ -33,6 +33,7 @@ final class EscapesTest {
         "SELECT {FN ucase({fn ltrim(a)})}          § SELECT upper(ltrim(a))",
         "SELECT * FROM {oj a LEFT JOIN b ON a=b}   § SELECT * FROM a LEFT JOIN b ON a=b",
         "a LIKE 'x' {escape '!'}                   § a LIKE 'x' ESCAPE '!'",
+        "{call p(1)}; {call q}                     § CALL p(1); CALL q()",
         "SELECT a {limit 5 offset 2}               § SELECT a LIMIT 5 offset 2",
         "SELECT '{d ''x''}', \"{x}\", [{y}], `{`     § SELECT '{d ''x''}', \"{x}\", [{y}], `{`",
         "SELECT /* {x} */ json('{\"d\":1}')         § SELECT /* {x} */ json('{\"d\":1}')",
@@ -94,8 +95,7 @@ final class EscapesTest {
         "SELECT {fn rand(1)}             § 0AL01 § {fn rand}",
         "SELECT {fn convert(a, SQL_ARRAY)} § 0AL01 § SQL_ARRAY",
         "SELECT {fn timestampadd(SQL_TSI_FORTNIGHT, 1, a)} § 42601 § SQL_TSI_FORTNIGHT",
-        "{call p(1)}                     § 0AL01 § no procedures",
-        "{?= call p(1)}                  § 0AL01 § no procedures",
+        "{?= call p(1)}                  § 0AL01 § prepareCall",
       })
   void whatIsMalformedOrNotServedIsAClearError(String sql, String state, String message) {
     assertThatThrownBy(() -> plain(sql))

@@ -69,6 +69,11 @@ final class SchemaNamesTest {
   /** Has no connection: whatever asks the database fails. */
   static final class NoDatabase implements MetaDataSource {
     @Override
+    public boolean hasRoutines() {
+      return false;
+    }
+
+    @Override
     public Connection connection() {
       return null;
     }

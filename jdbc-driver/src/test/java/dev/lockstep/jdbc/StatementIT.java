@@ -701,7 +701,7 @@ final class StatementIT {
 
   @Test
   void whatIsNotSupportedSaysSoWithAStateThatPoolsDoNotEvictFor() throws SQLException {
-    assertState(() -> connection.prepareCall("x"), "0AL01");
+
     assertState(() -> connection.createArrayOf("TEXT", new Object[0]), "0AL01");
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery("SELECT 1")) {

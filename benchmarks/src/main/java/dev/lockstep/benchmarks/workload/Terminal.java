@@ -10,16 +10,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Runs the transactions of one client of TPC-C or YCSB, and keeps its prepared statements. */
+/** Runs the transactions of one client, and keeps its prepared statements. */
 public final class Terminal implements AutoCloseable {
   private final Connection connection;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
+  private final boolean autoCommit;
   private long seed;
   private boolean retrying;
 
   public Terminal(Connection connection) throws SQLException {
+    this(connection, false);
+  }
+
+  /** Creates a terminal. With autocommit, each of its transactions must be a single statement. */
+  Terminal(Connection connection, boolean autoCommit) throws SQLException {
     this.connection = connection;
-    connection.setAutoCommit(false);
+    this.autoCommit = autoCommit;
+    connection.setAutoCommit(autoCommit);
   }
 
   /** The statements of a transaction. */
@@ -49,6 +56,11 @@ public final class Terminal implements AutoCloseable {
       seed = random.nextLong();
     }
     retrying = true;
+    if (autoCommit) {
+      transaction.run(new SplittableRandom(seed));
+      retrying = false;
+      return;
+    }
     try {
       if (transaction.run(new SplittableRandom(seed))) {
         connection.commit();

@@ -90,6 +90,43 @@ public enum Workload {
       BenchmarkTables.createOrders(connection);
     }
   },
+  /** An order of five lines, as a transaction of 18 calls. */
+  PURCHASE(1) {
+    @Override
+    public TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new PurchaseOperation(connection, false);
+    }
+
+    @Override
+    public void createTables(Connection connection, Scale scale) throws SQLException {
+      PurchaseOperation.createTables(connection);
+    }
+
+    @Override
+    public void checkAndDropTables(Connection connection) throws SQLException {
+      PurchaseOperation.checkAndDropTables(connection);
+    }
+  },
+  /** {@link #PURCHASE} as one call of a procedure. */
+  PURCHASE_CALL(1) {
+    @Override
+    public TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new PurchaseOperation(connection, true);
+    }
+
+    @Override
+    public void createTables(Connection connection, Scale scale) throws SQLException {
+      PURCHASE.createTables(connection, scale);
+      Procedures.create(connection, "purchase.sql");
+    }
+
+    @Override
+    public void checkAndDropTables(Connection connection) throws SQLException {
+      PURCHASE.checkAndDropTables(connection);
+    }
+  },
   /** Reads all rows of the account table. */
   SCAN(0) {
     @Override
@@ -103,7 +140,7 @@ public enum Workload {
     @Override
     public TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
         throws SQLException {
-      return new TpccOperation(connection, scale, nextId.getAndIncrement());
+      return new TpccOperation(connection, scale, nextId.getAndIncrement(), false);
     }
 
     @Override
@@ -115,6 +152,25 @@ public enum Workload {
     public void checkAndDropTables(Connection connection) throws SQLException {
       TpccConsistency.check(connection);
       TpccTables.drop(connection);
+    }
+  },
+  /** {@link #TPCC} as stored routines, on the same tables. */
+  TPCC_CALL(1) {
+    @Override
+    public TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new TpccOperation(connection, scale, nextId.getAndIncrement(), true);
+    }
+
+    @Override
+    public void createTables(Connection connection, Scale scale) throws SQLException {
+      TPCC.createTables(connection, scale);
+      Procedures.create(connection, "tpcc.sql");
+    }
+
+    @Override
+    public void checkAndDropTables(Connection connection) throws SQLException {
+      TPCC.checkAndDropTables(connection);
     }
   },
   /** Short transactions like YCSB's, with scans. */
@@ -162,7 +218,7 @@ public enum Workload {
 
   /** Whether several runs may share the tables, which are slow to fill. */
   public boolean reusesTables() {
-    return this == TPCC || this == YCSB;
+    return this == TPCC || this == TPCC_CALL || this == YCSB;
   }
 
   /** How many rows one operation reads or writes. */

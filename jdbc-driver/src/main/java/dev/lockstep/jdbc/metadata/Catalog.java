@@ -436,7 +436,7 @@ final class Catalog {
         + ".name)";
   }
 
-  private static String pattern(String namePattern) {
+  static String pattern(String namePattern) {
     return namePattern == null ? "%" : namePattern;
   }
 
@@ -461,8 +461,7 @@ final class Catalog {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private <T> List<T> query(String sql, RowMapper<T> mapper, Object... parameters)
-      throws SQLException {
+  <T> List<T> query(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
     try (PreparedStatement statement = source.connection().prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);
@@ -478,7 +477,7 @@ final class Catalog {
   }
 
   /** Converts the current row to an object. */
-  private interface RowMapper<T> {
+  interface RowMapper<T> {
     T map(ResultSet row) throws SQLException;
   }
 }

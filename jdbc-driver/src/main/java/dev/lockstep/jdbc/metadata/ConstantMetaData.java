@@ -351,27 +351,12 @@ abstract class ConstantMetaData implements DatabaseMetaData {
   }
 
   @Override
-  public final boolean supportsStoredProcedures() {
-    return false;
-  }
-
-  @Override
-  public final boolean supportsStoredFunctionsUsingCallSyntax() {
-    return false;
-  }
-
-  @Override
   public final boolean supportsPositionedDelete() {
     return false;
   }
 
   @Override
   public final boolean supportsPositionedUpdate() {
-    return false;
-  }
-
-  @Override
-  public final boolean supportsNamedParameters() {
     return false;
   }
 

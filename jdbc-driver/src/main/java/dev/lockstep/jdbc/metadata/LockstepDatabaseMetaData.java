@@ -25,10 +25,12 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
 
   private final MetaDataSource source;
   private final Catalog catalog;
+  private final RoutineRows routines;
 
   public LockstepDatabaseMetaData(MetaDataSource source) {
     this.source = source;
     this.catalog = new Catalog(source);
+    this.routines = new RoutineRows(source, SCHEMA);
   }
 
   @Override
@@ -447,13 +449,9 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
   @Override
   public ResultSet getFunctions(String catalogName, String schemaPattern, String namePattern)
       throws SQLException {
-    List<Object[]> rows = new ArrayList<>();
-    if (isHere(catalogName, schemaPattern)) {
-      for (String name : catalog.functions(namePattern)) {
-        rows.add(row(null, SCHEMA, name, null, (long) functionNoTable, name));
-      }
-    }
-    return result(ResultShape.FUNCTIONS, rows);
+    return result(
+        ResultShape.FUNCTIONS,
+        isHere(catalogName, schemaPattern) ? routines.functions(namePattern) : List.of());
   }
 
   @Override
@@ -464,27 +462,52 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
             row("ApplicationName", 256L, "", "Name of the application, for status and logs")));
   }
 
-  // Features that SQLite lacks return empty results with the correct columns.
+  @Override
+  public boolean supportsStoredProcedures() {
+    return source.hasRoutines();
+  }
+
+  @Override
+  public boolean supportsStoredFunctionsUsingCallSyntax() {
+    return source.hasRoutines();
+  }
+
+  @Override
+  public boolean supportsNamedParameters() {
+    return source.hasRoutines();
+  }
 
   @Override
   public ResultSet getProcedures(String catalogName, String schemaPattern, String namePattern)
       throws SQLException {
-    return result(ResultShape.PROCEDURES, List.of());
+    return result(
+        ResultShape.PROCEDURES,
+        isHere(catalogName, schemaPattern) ? routines.procedures(namePattern) : List.of());
   }
 
   @Override
   public ResultSet getProcedureColumns(
       String catalogName, String schemaPattern, String namePattern, String columnPattern)
       throws SQLException {
-    return result(ResultShape.PROCEDURE_COLUMNS, List.of());
+    return result(
+        ResultShape.PROCEDURE_COLUMNS,
+        isHere(catalogName, schemaPattern)
+            ? routines.procedureColumns(namePattern, columnPattern)
+            : List.of());
   }
 
   @Override
   public ResultSet getFunctionColumns(
       String catalogName, String schemaPattern, String namePattern, String columnPattern)
       throws SQLException {
-    return result(ResultShape.FUNCTION_COLUMNS, List.of());
+    return result(
+        ResultShape.FUNCTION_COLUMNS,
+        isHere(catalogName, schemaPattern)
+            ? routines.functionColumns(namePattern, columnPattern)
+            : List.of());
   }
+
+  // Features that SQLite lacks return empty results with the correct columns.
 
   @Override
   public ResultSet getTablePrivileges(String catalogName, String schemaPattern, String tablePattern)

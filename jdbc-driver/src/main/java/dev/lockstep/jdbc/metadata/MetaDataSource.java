@@ -27,6 +27,9 @@ public interface MetaDataSource {
   /** Returns whether the database was in the standard SQL mode at the last request. */
   boolean isStandardMode();
 
+  /** Returns whether the SQL mode and the version of the node allow stored routines. */
+  boolean hasRoutines();
+
   /** Version of the nodes' SQLite, such as 3.54.1. */
   String sqliteVersion();
 

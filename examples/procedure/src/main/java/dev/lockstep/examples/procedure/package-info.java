@@ -1,0 +1,2 @@
+/** An example of a stored procedure. */
+package dev.lockstep.examples.procedure;

@@ -1,0 +1,74 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.metadata.RoutineCatalog;
+import dev.lockstep.jdbc.metadata.RoutineCatalog.Parameter;
+import dev.lockstep.protocol.ValueInfo;
+import dev.lockstep.protocol.WireNullability;
+import java.sql.ParameterMetaData;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** The types and modes of a call's markers, as the routine declares them. */
+final class CallParameterMetaData extends LockstepParameterMetaData {
+  /** The routine's parameter for each marker; null if the marker is only part of an argument. */
+  private final Parameter[] declared;
+
+  private CallParameterMetaData(Parameter[] declared) {
+    super(
+        declared.length,
+        true,
+        () -> Arrays.stream(declared).map(CallParameterMetaData::valueOf).toList());
+    this.declared = declared;
+  }
+
+  /**
+   * Looks the routine up.
+   *
+   * @param names the parameter names by marker index, as far as they are given
+   */
+  static ParameterMetaData of(
+      LockstepConnection connection, CallText call, Map<Integer, String> names, int markers)
+      throws SQLException {
+    List<Parameter> parameters =
+        new RoutineCatalog(new ConnectionMetaDataSource(connection))
+            .parametersOf(call.simpleName());
+    Parameter[] declared = new Parameter[markers];
+    for (Parameter parameter : parameters) {
+      if (parameter.position() == 0 && call.form() == CallText.Form.ESCAPE_WITH_RESULT) {
+        declared[0] = parameter;
+      }
+      for (int i = 0; i < call.arguments().size(); i++) {
+        CallText.Argument argument = call.arguments().get(i);
+        String name = names.get(argument.firstMarker());
+        boolean matches =
+            name == null ? parameter.position() == i + 1 : name.equalsIgnoreCase(parameter.name());
+        if (argument.isMarker() && matches) {
+          declared[argument.firstMarker() - 1] = parameter;
+        }
+      }
+    }
+    return new CallParameterMetaData(declared);
+  }
+
+  private static ValueInfo valueOf(Parameter parameter) {
+    return parameter == null
+        ? ValueInfo.UNKNOWN
+        : new ValueInfo(parameter.type(), WireNullability.POSSIBLE);
+  }
+
+  @Override
+  public int getParameterMode(int index) throws SQLException {
+    int plain = super.getParameterMode(index);
+    Parameter parameter = declared[index - 1];
+    if (parameter == null) {
+      return plain;
+    }
+    return switch (parameter.mode()) {
+      case IN -> parameterModeIn;
+      case INOUT -> parameterModeInOut;
+      case OUT, RESULT, COLUMN -> parameterModeOut;
+    };
+  }
+}
