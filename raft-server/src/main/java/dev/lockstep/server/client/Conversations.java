@@ -51,6 +51,11 @@ final class Conversations implements OpenConnections {
     openRequests.decrementAndGet();
   }
 
+  int clients() {
+    return (int)
+        conversations.values().stream().filter(DatabaseConversation::isOfApplication).count();
+  }
+
   /** Returns the number of unanswered requests. */
   int openRequests() {
     return openRequests.get();

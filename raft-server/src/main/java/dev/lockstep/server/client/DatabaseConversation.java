@@ -10,6 +10,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Failures;
@@ -93,6 +94,11 @@ final class DatabaseConversation implements Conversation {
 
   long id() {
     return id;
+  }
+
+  boolean isOfApplication() {
+    return !(connection instanceof InternalClient)
+        && !LoginOptions.NODE.equals(hello.properties().get("driver"));
   }
 
   Calls calls() {

@@ -22,13 +22,14 @@ import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.query.SystemTables;
 import dev.lockstep.server.request.DatabaseClock;
+import dev.lockstep.server.request.DatabasePools;
 import dev.lockstep.server.request.MemoryBudget;
-import dev.lockstep.server.request.NodePools;
 import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceLimits;
 import dev.lockstep.server.request.ServiceOptions;
 import dev.lockstep.server.request.Workers;
+import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.SizeLimit;
 import dev.lockstep.server.write.Writes;
@@ -44,8 +45,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves one database to the clients of this node. Thread-safe.
  *
- * <p>Owns the pool of read-only SQLite connections. The worker threads, the timer and the memory
- * budget belong to the node.
+ * <p>Owns the pool of read-only SQLite connections. The workers and the timer are lent to it.
  */
 public final class DatabaseService implements ClientService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseService.class);
@@ -84,7 +84,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
    */
   public DatabaseService(
       ServedDatabase database,
-      NodePools pools,
+      DatabasePools pools,
       OwnStatus status,
       NodeStatuses others,
       Measurements measurements) {
@@ -112,7 +112,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             workers,
             freshness,
             readers,
-            pools.results(),
+            new MemoryBudget(limits.resultBytesMax(), database.share(Resource.RESULT_BYTES)),
             statistics,
             new SystemTables(
                 database, statistics, status::values, others, slow.latest(), conversations),
@@ -133,7 +133,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     InternalClient client = new InternalClient(database.timer(), this::internalConversation);
     this.initialMode = new InitialSqlMode(database, client);
     initialMode.start();
-    FirstAdministrator.await(database, client);
+    if (database.isFirst()) {
+      FirstAdministrator.await(database, client);
+    }
   }
 
   private Conversation internalConversation(ClientConnection connection) {
@@ -279,6 +281,11 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   public void refuseRequests() {
     database.stopping();
     shared.waiting().abortIfUnavailable();
+  }
+
+  /** Returns the number of connected applications. Nodes and commands are not counted. */
+  public int clients() {
+    return conversations.clients();
   }
 
   /** Returns the number of unanswered requests. */

@@ -25,6 +25,13 @@ public interface Measurements {
     OTHER
   }
 
+  /**
+   * Returns the receiver for one of the node's databases. Called when the node gets the database.
+   */
+  default Measurements of(String database) {
+    return this;
+  }
+
   /** Records the latency of a successful request. */
   default void answered(RequestKind kind, long nanos) {}
 

@@ -62,12 +62,11 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     CLOSING
   }
 
-  private final ClientService service;
   private final ListenerOptions options;
-  private final MemoryBudget memory;
 
-  /** The memory budget for large unsent answers, shared by all connections. */
-  private final MemoryBudget results;
+  // The budgets for large requests and unsent answers. From the login on they are the database's.
+  private MemoryBudget memory;
+  private MemoryBudget results;
 
   private final ReplyQueueOf replyQueues;
   private final ReplyEncoder encoder;
@@ -106,19 +105,19 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   }
 
   ClientChannel(
-      ClientService service,
+      ClientRouter router,
       ListenerOptions options,
       MemoryBudget memory,
       ReplyQueueOf replyQueues,
       ReplyEncoder encoder,
       boolean overLimit) {
-    this.service = service;
+
     this.options = options;
     this.memory = memory;
-    this.results = service.results();
+    this.results = memory;
     this.replyQueues = replyQueues;
     this.encoder = encoder;
-    this.handshake = new Handshake(service, options, overLimit);
+    this.handshake = new Handshake(router, options, overLimit);
     this.assembler = new FrameAssembler(memory);
   }
 
@@ -204,6 +203,10 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       }
     }
     return frame != null;
+  }
+
+  Channel channel() {
+    return context.channel();
   }
 
   ClientOutput output() {
@@ -425,7 +428,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Rejects a request before it starts, so that the client can safely retry. */
   private void refuse(int requestId, long heldBytes, String why) {
     memory.release(heldBytes);
-    service.refused(SqlState.OUT_OF_MEMORY.code());
+    handshake.refused(SqlState.OUT_OF_MEMORY.code());
     output.send(
         requestId, new ServerMessage.Failure(FailureKind.BUSY, SqlState.OUT_OF_MEMORY.code(), why));
   }
@@ -473,7 +476,10 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     if (greeting.answer() instanceof ServerMessage.Welcome welcome) {
       output.speak(welcome.version());
     }
-    assembler.allowLargeFrames();
+    memory = handshake.database().requests();
+    results = handshake.database().service().results();
+    assembler.allowLargeFrames(memory);
+    output.chargeTo(results);
     output.send(requestId, greeting.answer());
   }
 
@@ -534,7 +540,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     // and the client waiting.
     context.close();
     LOG.warn("{}: connection closed, because an answer cannot be written: {}", peer(), cause + "");
-    service.refused(SqlState.OUT_OF_MEMORY.code());
+    handshake.refused(SqlState.OUT_OF_MEMORY.code());
   }
 
   /** Sends a last message, and closes when the client has had a chance to read it. */

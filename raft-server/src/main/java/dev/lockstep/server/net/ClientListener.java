@@ -1,7 +1,5 @@
 package dev.lockstep.server.net;
 
-import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.sql.error.SqlState;
 import io.netty.bootstrap.ServerBootstrap;
@@ -22,7 +20,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Accepts client connections and passes them to the {@link ClientService}. Thread-safe. */
+/** Accepts client connections and passes them to the {@link ClientRouter}. Thread-safe. */
 public final class ClientListener implements AutoCloseable {
   /** How many connections above the limit are accepted just to send them an error. */
   private static final int REFUSED_CONNECTIONS_MAX = 64;
@@ -34,17 +32,20 @@ public final class ClientListener implements AutoCloseable {
   private static final long CLOSE_MILLIS = 5_000;
 
   private final ListenerOptions options;
-  private final ClientService service;
+  private final ClientRouter router;
   private final EventLoops eventLoops;
+
+  /** The budget of the connections that have not logged in yet. */
   private final MemoryBudget memory;
+
   private final ChannelGroup clients = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final Map<EventExecutor, ReplyQueue> replyQueues = new IdentityHashMap<>();
   private final Map<EventExecutor, ReplyEncoder> encoders = new IdentityHashMap<>();
   private Channel server;
 
-  private ClientListener(ListenerOptions options, ClientService service) {
+  private ClientListener(ListenerOptions options, ClientRouter router) {
     this.options = options;
-    this.service = service;
+    this.router = router;
     this.memory = new MemoryBudget(options.frameBytesMax());
     this.eventLoops = new EventLoops(EVENT_LOOPS);
     for (EventExecutor executor : eventLoops.clients()) {
@@ -54,13 +55,13 @@ public final class ClientListener implements AutoCloseable {
   }
 
   /**
-   * Binds the port and starts accepting clients.
+   * Binds the port. Connections wait until {@link #startAccepting}.
    *
    * @throws BindException if the port is in use or the address is not local; the message says which
    */
-  public static ClientListener open(ListenerOptions options, ClientService service)
+  public static ClientListener open(ListenerOptions options, ClientRouter router)
       throws IOException {
-    ClientListener door = new ClientListener(options, service);
+    ClientListener door = new ClientListener(options, router);
     try {
       door.bind();
       return door;
@@ -74,21 +75,16 @@ public final class ClientListener implements AutoCloseable {
     return ((InetSocketAddress) server.localAddress()).getPort();
   }
 
-  /** Adds the socket count and the memory held by large requests and answers to a node's status. */
-  public void describe(Map<String, String> values) {
-    values.put("sockets", String.valueOf(clients.size()));
-    values.put("frames.heldBytes", String.valueOf(memory.held()));
-    values.put("results.heldBytes", String.valueOf(service.results().held()));
+  ListenerOptions options() {
+    return options;
   }
 
-  /** Sends the current leader and members to all clients. */
-  public void push(Topology topology) {
-    for (Channel channel : clients) {
-      ClientChannel client = channel.pipeline().get(ClientChannel.class);
-      if (client != null) {
-        client.push(topology);
-      }
-    }
+  int sockets() {
+    return clients.size();
+  }
+
+  public void startAccepting() {
+    server.config().setAutoRead(true);
   }
 
   /** Stops accepting new connections, and keeps the existing ones. Idempotent. */
@@ -102,14 +98,25 @@ public final class ClientListener implements AutoCloseable {
   @Override
   public void close() {
     stopAccepting();
-    // Let the event loops send the answers that are already queued before closing the connections.
+    disconnect(clients);
+    eventLoops.close();
+  }
+
+  /** Sends the queued answers, closes the connections, and waits until they have released all. */
+  void disconnect(ChannelGroup channels) {
+    awaitEventLoops();
+    channels.close().awaitUninterruptibly(CLOSE_MILLIS);
+    // Netty reports a close in a task that it queues after it has completed the future.
+    awaitEventLoops();
+    awaitEventLoops();
+  }
+
+  private void awaitEventLoops() {
     for (EventExecutor executor : eventLoops.clients()) {
       if (!executor.isShuttingDown()) {
         executor.submit(() -> {}).awaitUninterruptibly(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
       }
     }
-    clients.close().awaitUninterruptibly(CLOSE_MILLIS);
-    eventLoops.close();
   }
 
   private void bind() throws IOException {
@@ -123,6 +130,7 @@ public final class ClientListener implements AutoCloseable {
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, 1_024)
             .option(ChannelOption.SO_REUSEADDR, true)
+            .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, false)
@@ -156,7 +164,7 @@ public final class ClientListener implements AutoCloseable {
   private void admit(Channel channel) {
     int connections = clients.size();
     if (connections >= options.connectionsMax() + REFUSED_CONNECTIONS_MAX) {
-      service.refused(SqlState.TOO_MANY_CONNECTIONS.code());
+      router.refused(SqlState.TOO_MANY_CONNECTIONS.code());
       channel.close();
       return;
     }
@@ -168,7 +176,7 @@ public final class ClientListener implements AutoCloseable {
         .pipeline()
         .addLast(
             new ClientChannel(
-                service,
+                router,
                 options,
                 memory,
                 to -> replyQueues.get(to.eventLoop()),

@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 final class ClientOutput {
   private final ChannelHandlerContext context;
   private final ReplyEncoder encoder;
-  private final MemoryBudget results;
+  private MemoryBudget results;
   private final StalledClientDetector watch;
   private final Executor eventLoop;
   private final DirectWrite direct;
@@ -40,6 +40,11 @@ final class ClientOutput {
     this.results = results;
     this.watch = watch;
     this.direct = DirectWrite.of(context.channel());
+  }
+
+  /** Replaces the memory budget. Call before the first request. */
+  void chargeTo(MemoryBudget budget) {
+    results = budget;
   }
 
   /** Charges a large answer to the memory budget, and returns the bytes charged. Thread-safe. */

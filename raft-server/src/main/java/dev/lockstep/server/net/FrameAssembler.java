@@ -31,7 +31,7 @@ final class FrameAssembler {
 
   private static final byte[] NONE = new byte[0];
 
-  private final MemoryBudget memory;
+  private MemoryBudget memory;
   private int frameBytesMax = Limits.HELLO_BYTES_MAX;
   private int lengthBytesRead;
   private int length;
@@ -54,7 +54,8 @@ final class FrameAssembler {
   }
 
   /** Raises the frame size limit to the maximum. Call once the peer has logged in. */
-  void allowLargeFrames() {
+  void allowLargeFrames(MemoryBudget budget) {
+    memory = budget;
     frameBytesMax = Limits.FRAME_BYTES_MAX;
   }
 

@@ -6,27 +6,30 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.Message;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.server.client.ClientConnection;
 import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.client.ClientService.Greeting;
+import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.sql.error.SqlState;
 
 /** Handles a client's messages until it has logged in. Confined to the connection's event loop. */
 final class Handshake {
-  private final ClientService service;
+  private final ClientRouter router;
   private final ListenerOptions options;
   private final boolean overLimit;
 
   /** The handler for the next login message; null before the client's Hello. */
   private ClientService.LoginStep login;
 
+  /** The clients of the chosen database; null before the client's Hello. */
+  private DatabaseClients database;
+
   /**
    * Creates the handshake for a new connection.
    *
    * @param overLimit whether the client was accepted only to receive a "too many connections" error
    */
-  Handshake(ClientService service, ListenerOptions options, boolean overLimit) {
-    this.service = service;
+  Handshake(ClientRouter router, ListenerOptions options, boolean overLimit) {
+    this.router = router;
     this.options = options;
     this.overLimit = overLimit;
   }
@@ -36,7 +39,7 @@ final class Handshake {
    *
    * @throws ProtocolException if a different type of message is expected
    */
-  Greeting take(ClientConnection connection, Message message) {
+  Greeting take(ClientChannel connection, Message message) {
     Greeting greeting;
     if (login == null && message instanceof ClientMessage.Hello hello) {
       greeting = greet(connection, hello);
@@ -50,7 +53,7 @@ final class Handshake {
     return greeting;
   }
 
-  private Greeting greet(ClientConnection connection, ClientMessage.Hello hello) {
+  private Greeting greet(ClientChannel connection, ClientMessage.Hello hello) {
     if (options.tls() != null && connection.tls() == null) {
       return Greeting.refusal(
           new Failure(
@@ -59,14 +62,33 @@ final class Handshake {
               "this node speaks TLS only: use sslmode=verify-full, or at least require"));
     }
     if (overLimit) {
-      service.refused(SqlState.TOO_MANY_CONNECTIONS.code());
+      refused(SqlState.TOO_MANY_CONNECTIONS.code());
       return Greeting.refusal(
           new Failure(
               FailureKind.UNAVAILABLE,
               SqlState.TOO_MANY_CONNECTIONS.code(),
               "too many connections: the limit of this node is " + options.connectionsMax()));
     }
-    return service.greet(connection, hello);
+    try {
+      database = router.route(hello);
+      database.add(connection.channel());
+    } catch (RefusedException e) {
+      return Greeting.refusal(e.failure());
+    }
+    return database.service().greet(connection, hello);
+  }
+
+  DatabaseClients database() {
+    return database;
+  }
+
+  /** Counts a refusal for the chosen database, or else for the node. */
+  void refused(String sqlState) {
+    if (database == null) {
+      router.refused(sqlState);
+    } else {
+      database.service().refused(sqlState);
+    }
   }
 
   /** Returns the error message for a handshake timeout. */

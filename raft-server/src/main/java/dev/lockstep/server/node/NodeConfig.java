@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * @param members the known nodes; used until the data directory has a stored member list
  * @param origin how the node becomes a member if its data directory is new
  * @param dataDirectory the directory for all of the node's files; created if missing
- * @param database the name of the cluster's database
+ * @param database the name of the cluster's first database
  * @param bindHost the bind address for clients; empty to use this member's host
  * @param electionTimeoutMillis how long the leader may be silent before an election starts
  * @param snapshots when snapshots are taken, and how fast they are copied
@@ -63,6 +63,9 @@ public record NodeConfig(
     boolean readLease,
     boolean standardMode) {
   public static final String DEFAULT_DATABASE = "shop";
+
+  /** The subdirectory that has a data directory for each additional database, named by its id. */
+  public static final String DATABASES_DIRECTORY = "node.databases";
 
   /** The shortest allowed election timeout. Shorter timeouts would cause constant elections. */
   public static final int ELECTION_TIMEOUT_MILLIS_MIN = 100;
@@ -226,15 +229,48 @@ public record NodeConfig(
     return changed(copy -> copy.standardMode = newStandardMode);
   }
 
+  /**
+   * Derives the configuration with which this node runs an additional database.
+   *
+   * @param others members of its group; this node is added with its current address
+   */
+  public NodeConfig forDatabase(
+      String name, Path directory, List<Member> others, Origin newOrigin) {
+    List<Member> group = new ArrayList<>(others);
+    group.removeIf(member -> member.id().equals(node));
+    group.add(self());
+    return changed(
+        copy -> {
+          copy.database = name;
+          copy.dataDirectory = directory;
+          copy.members = group;
+          copy.origin = newOrigin;
+          copy.standardMode = false;
+        });
+  }
+
+  /** Returns the id of an additional database, or an empty string for the first database. */
+  public String databaseId() {
+    Path parent = dataDirectory.getParent();
+    return parent != null && parent.endsWith(DATABASES_DIRECTORY)
+        ? dataDirectory.getFileName().toString()
+        : "";
+  }
+
+  /** Returns the login with which this node asks other nodes about this database. */
+  public PeerLogin login() {
+    return databaseId().isEmpty() ? security.login() : security.login().in(database, databaseId());
+  }
+
   private NodeConfig changed(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
     return new NodeConfig(
         cluster,
         node,
-        members,
+        copy.members,
         copy.origin,
-        dataDirectory,
+        copy.dataDirectory,
         copy.database,
         copy.bindHost,
         copy.electionTimeoutMillis,
@@ -252,7 +288,9 @@ public record NodeConfig(
 
   /** A mutable copy of the settings, from which a new configuration is built and validated. */
   private final class Copy {
+    private List<Member> members = NodeConfig.this.members;
     private Origin origin = NodeConfig.this.origin;
+    private Path dataDirectory = NodeConfig.this.dataDirectory;
     private String database = NodeConfig.this.database;
     private String bindHost = NodeConfig.this.bindHost;
     private int electionTimeoutMillis = NodeConfig.this.electionTimeoutMillis;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.request;
 
-import java.util.concurrent.atomic.AtomicLong;
+import dev.lockstep.server.share.Share;
 
 /**
  * Limits the memory that large requests or responses occupy, summed over all connections, so that
@@ -12,9 +12,15 @@ public final class MemoryBudget {
   public static final int SMALL_BYTES = 16 << 10;
 
   private final long bytesMax;
-  private final AtomicLong held = new AtomicLong();
+  private final Share held;
 
   public MemoryBudget(long bytesMax) {
+    this(bytesMax, Share.whole());
+  }
+
+  /** Creates one database's part of the node's budget of {@code bytesMax}. */
+  public MemoryBudget(long bytesMax, Share share) {
+    this.held = share;
     this.bytesMax = bytesMax;
   }
 
@@ -27,11 +33,11 @@ public final class MemoryBudget {
    * @param to the requested size of the reservation in bytes
    */
   public boolean tryGrow(long from, long to) {
-    long before = held.getAndAdd(to - from);
-    if (to <= from || before == from || before + to - from <= bytesMax) {
+    long before = held.add(to - from) - (to - from);
+    if (to <= from || before == from || before + to - from <= held.limit(bytesMax)) {
       return true;
     }
-    held.addAndGet(from - to);
+    held.add(from - to);
     return false;
   }
 
@@ -40,11 +46,11 @@ public final class MemoryBudget {
    * #isFull} before they start new work.
    */
   public void take(long bytes) {
-    held.addAndGet(bytes);
+    held.add(bytes);
   }
 
   public boolean isFull() {
-    return held.get() >= bytesMax;
+    return held.used() >= held.limit(bytesMax);
   }
 
   /**
@@ -52,16 +58,16 @@ public final class MemoryBudget {
    * work such as prefetching rows.
    */
   public boolean hasPlenty() {
-    return held.get() < bytesMax / 4;
+    return held.used() < held.limit(bytesMax) / 4;
   }
 
   public void release(long bytes) {
-    if (held.addAndGet(-bytes) < 0) {
-      throw new IllegalStateException("more bytes given back than taken: " + held.get());
+    if (held.add(-bytes) < 0) {
+      throw new IllegalStateException("more bytes given back than taken: " + held.used());
     }
   }
 
   public long held() {
-    return held.get();
+    return held.used();
   }
 }

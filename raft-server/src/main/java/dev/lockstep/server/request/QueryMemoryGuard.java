@@ -289,7 +289,7 @@ public final class QueryMemoryGuard {
     }
   }
 
-  static QueryMemoryGuard ofThisProcess(ScheduledExecutorService timer) {
+  public static QueryMemoryGuard ofThisProcess(ScheduledExecutorService timer) {
     return new QueryMemoryGuard(
         ProcessMemory.ofThisProcess().orElse(null),
         System::nanoTime,

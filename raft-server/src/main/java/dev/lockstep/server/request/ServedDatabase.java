@@ -3,11 +3,14 @@ package dev.lockstep.server.request;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.access.Users;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReadLease;
 import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.share.Resource;
+import dev.lockstep.server.share.Share;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import java.security.SecureRandom;
@@ -25,10 +28,11 @@ public final class ServedDatabase {
   private final Replica replica;
   private final TransactionRegistry transactions;
   private final StatementAnalyzer analyzer;
-  private final ScheduledThreadPoolExecutor timer;
+  private final DatabasePools pools;
+  private final FirstDatabase first;
   private final DatabaseClock clock = new DatabaseClock();
   private final SecureRandom random = new SecureRandom();
-  private final QueryMemoryGuard queries;
+
   private volatile boolean stopping;
 
   public ServedDatabase(
@@ -39,7 +43,8 @@ public final class ServedDatabase {
       Replica replica,
       TransactionRegistry transactions,
       StatementAnalyzer analyzer,
-      ScheduledThreadPoolExecutor timer) {
+      DatabasePools pools,
+      FirstDatabase first) {
     this.options = options;
     this.membership = membership;
     this.initialFormat = initialFormat;
@@ -47,8 +52,8 @@ public final class ServedDatabase {
     this.replica = replica;
     this.transactions = transactions;
     this.analyzer = analyzer;
-    this.timer = timer;
-    this.queries = QueryMemoryGuard.ofThisProcess(timer);
+    this.pools = pools;
+    this.first = first;
   }
 
   public String name() {
@@ -88,11 +93,24 @@ public final class ServedDatabase {
   }
 
   public ScheduledThreadPoolExecutor timer() {
-    return timer;
+    return pools.timer();
   }
 
   public QueryMemoryGuard queries() {
-    return queries;
+    return pools.queries();
+  }
+
+  public Share share(Resource resource) {
+    return pools.shares().of(resource);
+  }
+
+  /** Whether this is the cluster's first database, which every node has. */
+  public boolean isFirst() {
+    return options.first();
+  }
+
+  public FirstDatabase first() {
+    return first;
   }
 
   public DatabaseClock clock() {
@@ -114,7 +132,9 @@ public final class ServedDatabase {
 
   /** Returns whether clients must authenticate. */
   public boolean loginRequired() {
-    return options.login().required() || !replica.users().isEmpty();
+    return options.login().required()
+        || !replica.users().isEmpty()
+        || (!isFirst() && !first.users().map(Users::isEmpty).orElse(false));
   }
 
   public Topology topology() {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
  * @param clusterId the cluster id reported to clients
  * @param nodeId this node's id
  * @param database the name of the served database
+ * @param first whether it is the cluster's first database
  * @param productVersion the Lockstep version
  * @param sqliteVersion the SQLite version
  * @param copies the directory for database copies that other nodes download
@@ -22,6 +23,7 @@ public record ServiceOptions(
     String clusterId,
     String nodeId,
     String database,
+    boolean first,
     String productVersion,
     String sqliteVersion,
     Path copies,

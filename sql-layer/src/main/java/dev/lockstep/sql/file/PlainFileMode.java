@@ -24,6 +24,15 @@ import java.util.Map;
 public final class PlainFileMode {
   private PlainFileMode() {}
 
+  /** Creates a plain file without tables, which {@link #restore} gives the chosen mode. */
+  public static void createEmpty(Path file, boolean standardMode) throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      if (standardMode) {
+        mark(writer.connection());
+      }
+    }
+  }
+
   /**
    * Adds a marker view to an exported file, to record that the database uses the standard SQL mode.
    * Also recreates indexes that call {@code lockstep_upper} or {@code lockstep_lower} with SQLite's

@@ -211,6 +211,7 @@ final class ArchitectureTest {
   void packagesOfTheServerUseOnlyLowerOnes() {
     String[] floors = {
       "thread",
+      "share",
       "disk",
       "tls",
       "log",

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.scram.ChannelBinding;
 import dev.lockstep.protocol.scram.ScramClient;
+import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
 import java.io.Closeable;
@@ -55,7 +56,7 @@ public final class AdminClient implements Closeable {
    * Connects to a node and logs in.
    *
    * @param login the credentials
-   * @param database the database for all requests; empty if only the status is needed
+   * @param database the database for all requests; empty for that of the login
    * @param timeoutMillis the timeout for each response
    * @throws IOException if the node does not respond, or refuses the connection
    */
@@ -99,9 +100,12 @@ public final class AdminClient implements Closeable {
             new ClientMessage.Hello(
                 Frame.OLDEST_VERSION,
                 Frame.VERSION,
-                database,
+                database.isEmpty() ? login.database() : database,
                 login.user(),
-                Map.of("driver", "lockstep-node")));
+                login.databaseId().isEmpty()
+                    ? Map.of("driver", LoginOptions.NODE)
+                    : Map.of(
+                        "driver", LoginOptions.NODE, PeerLogin.DATABASE_ID, login.databaseId())));
     if (!(answer instanceof ServerMessage.Challenge)) {
       return welcome(answer);
     }

@@ -27,7 +27,10 @@ import java.util.stream.Stream;
  */
 public final class DataDirectory implements AutoCloseable {
   /** The version of the directory layout. A node refuses a directory with a newer version. */
-  static final int FORMAT_VERSION = 1;
+  static final int FORMAT_VERSION = 2;
+
+  /** The version of a directory without additional databases, which older nodes can read. */
+  private static final int ONE_DATABASE_FORMAT = 1;
 
   static final String IDENTITY_FILE = "node.properties";
   static final String LOCK_FILE = "node.lock";
@@ -165,12 +168,21 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /**
+   * Makes room for additional databases, and raises the format, since older nodes would ignore
+   * them.
+   */
+  public synchronized void allowDatabases() throws IOException {
+    PrivateFiles.createDirectories(path.resolve(NodeConfig.DATABASES_DIRECTORY));
+    writeIdentity(path, identity);
+  }
+
   public Identity identity() {
     return identity;
   }
 
   /** Durably replaces the directory's identity. */
-  public void become(Identity changed) throws IOException {
+  public synchronized void become(Identity changed) throws IOException {
     writeIdentity(path, changed);
     identity = changed;
   }
@@ -386,7 +398,9 @@ public final class DataDirectory implements AutoCloseable {
 
   private static void writeIdentity(Path path, Identity identity) throws IOException {
     Properties properties = new Properties();
-    properties.setProperty("format", String.valueOf(FORMAT_VERSION));
+    boolean several = Files.exists(path.resolve(NodeConfig.DATABASES_DIRECTORY));
+    properties.setProperty(
+        "format", String.valueOf(several ? FORMAT_VERSION : ONE_DATABASE_FORMAT));
     identity.write(properties);
     StringWriter text = new StringWriter();
     properties.store(text, "Whose data this directory holds. Do not change.");

@@ -2,6 +2,7 @@ package dev.lockstep.server.node.membership;
 
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.request.FirstDatabase;
 import dev.lockstep.server.request.InitialFormat;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.state.MemberList;
@@ -34,6 +35,8 @@ public final class FormatUpgrader implements InitialFormat {
   private final Replica replica;
   private final MembershipProposer proposer;
   private final PeerStatuses statuses;
+  private final FirstDatabase first;
+  private final boolean isFirst;
   private volatile List<String> waitsFor = List.of();
   private volatile boolean initialRaiseTried;
 
@@ -42,12 +45,15 @@ public final class FormatUpgrader implements InitialFormat {
       String clusterId,
       Replica replica,
       MembershipProposer proposer,
-      PeerStatuses statuses) {
+      PeerStatuses statuses,
+      FirstDatabase first) {
     this.config = config;
     this.clusterId = clusterId;
     this.replica = replica;
     this.proposer = proposer;
     this.statuses = statuses;
+    this.first = first;
+    this.isFirst = config.databaseId().isEmpty();
   }
 
   /** Describes the members that blocked the upgrade at the last check. */
@@ -58,9 +64,12 @@ public final class FormatUpgrader implements InitialFormat {
   @Override
   public boolean isPending() {
     // A clock of 0 identifies a new database, to which no client command has been applied yet.
-    return !initialRaiseTried
-        && replica.lastClockMillis() == 0
-        && replica.format() < config.formatMax();
+    return !initialRaiseTried && replica.lastClockMillis() == 0 && replica.format() < newest();
+  }
+
+  /** An additional database stays behind the first, or it could not move to every node. */
+  private int newest() {
+    return isFirst ? config.formatMax() : first.format();
   }
 
   @Override
@@ -92,7 +101,7 @@ public final class FormatUpgrader implements InitialFormat {
    */
   synchronized void check() throws MemberChangeException {
     int agreed = replica.format();
-    int newest = config.formatMax();
+    int newest = newest();
     if (newest <= agreed) {
       waitsFor = List.of();
       return;
@@ -100,7 +109,10 @@ public final class FormatUpgrader implements InitialFormat {
     // Read the member list before polling the members. If a member is added during the poll, the
     // list's version changes and the upgrade is skipped.
     MemberList list = replica.members();
-    FormatPlan plan = FormatPlan.of(agreed, newest, list.members(), reads());
+    FormatPlan plan =
+        isFirst
+            ? FormatPlan.of(agreed, newest, list.members(), reads())
+            : new FormatPlan(newest, List.of());
     if (!plan.holding().equals(waitsFor)) {
       waitsFor = plan.holding();
       if (!waitsFor.isEmpty()) {

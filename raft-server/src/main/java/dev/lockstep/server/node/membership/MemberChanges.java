@@ -198,8 +198,7 @@ public final class MemberChanges implements Membership {
   }
 
   private PeerStatus statusOf(ClusterMember member) {
-    return PeerStatuses.ask(
-            config.security().login(), member.id(), member.host(), member.clientPort())
+    return PeerStatuses.ask(config.login(), member.id(), member.host(), member.clientPort())
         .orElse(PeerStatus.UNKNOWN);
   }
 
@@ -348,8 +347,7 @@ public final class MemberChanges implements Membership {
   }
 
   private PeerStatus statusThere(ClusterMember member) throws MemberChangeException {
-    return PeerStatuses.ask(
-            config.security().login(), member.id(), member.host(), member.clientPort())
+    return PeerStatuses.ask(config.login(), member.id(), member.host(), member.clientPort())
         .orElseThrow(
             () ->
                 new MemberChangeException(

@@ -79,6 +79,13 @@ public final class Members implements ReplicaListener {
    * @throws NodeStartException if the node was removed from its cluster
    */
   public static Members open(NodeConfig config, DataDirectory directory) throws NodeStartException {
+    Members members = load(config, directory);
+    members.checkNotRemoved();
+    return members;
+  }
+
+  /** Like {@link #open}, but also for a member that was removed. */
+  public static Members load(NodeConfig config, DataDirectory directory) throws NodeStartException {
     Members members = new Members(config, directory);
     try {
       members.read();
@@ -86,10 +93,27 @@ public final class Members implements ReplicaListener {
       throw new NodeStartException(
           Reason.FAILED, "node " + config.node() + " cannot start: " + e.getMessage(), e);
     }
-    if (members.removal != null && !members.mayBeNeeded()) {
-      throw new NodeStartException(Reason.REMOVED, members.removal);
-    }
     return members;
+  }
+
+  /** Throws if this member was removed, and the others do not need its vote. May ask them. */
+  public void checkNotRemoved() throws NodeStartException {
+    if (removal != null && !mayBeNeeded()) {
+      throw new NodeStartException(Reason.REMOVED, removal);
+    }
+  }
+
+  /**
+   * Whether this member's removal is complete, so that no majority counts on it. A leaving member
+   * gets no more entries, so it asks the others, which blocks.
+   */
+  public boolean isRemoved() {
+    if (removal != null && rowIn(list).isPresent()) {
+      for (ServerMessage.Members said : answers(others())) {
+        membersChanged(new MemberList(said.clusterId(), said.version(), said.members()));
+      }
+    }
+    return removal != null && rowIn(list).isEmpty();
   }
 
   private void read() throws IOException, NodeStartException {
@@ -234,7 +258,7 @@ public final class Members implements ReplicaListener {
 
   private ServerMessage.Members ask(String host, int port, int timeoutMillis) throws IOException {
     try (AdminClient client =
-        AdminClient.open(config.security().login(), host, port, "", timeoutMillis).client()) {
+        AdminClient.open(config.login(), host, port, "", timeoutMillis).client()) {
       return client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
     }
   }
@@ -326,7 +350,7 @@ public final class Members implements ReplicaListener {
     list = changed;
     LOG.info(
         "the members of {} are {}",
-        config.cluster(),
+        config.databaseId().isEmpty() ? config.cluster() : "database " + config.database(),
         changed.members().stream()
             .map(member -> member.id() + "=" + MemberPlan.address(member) + " " + member.role())
             .toList());
@@ -371,7 +395,7 @@ public final class Members implements ReplicaListener {
   private record Settled(long term, long version) {}
 
   /** Returns the committed member list, or the initial one if there is none yet. */
-  MemberList list() {
+  public MemberList list() {
     return list;
   }
 

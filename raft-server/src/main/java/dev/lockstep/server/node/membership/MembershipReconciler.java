@@ -326,8 +326,7 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   private PeerStatus statusOf(ClusterMember member) {
-    return PeerStatuses.ask(
-            config.security().login(), member.id(), member.host(), member.clientPort())
+    return PeerStatuses.ask(config.login(), member.id(), member.host(), member.clientPort())
         .orElse(PeerStatus.UNKNOWN);
   }
 
@@ -453,7 +452,7 @@ public final class MembershipReconciler implements AutoCloseable {
       }
       try {
         LeaderCall.ask(
-            config.security().login(),
+            config.login(),
             nodes,
             ServerMessage.Done.class,
             new ChangeMember(

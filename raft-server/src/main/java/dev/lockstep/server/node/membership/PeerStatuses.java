@@ -3,8 +3,8 @@ package dev.lockstep.server.node.membership;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.OpenConnection;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
-import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.request.NodeStatuses;
@@ -33,18 +33,18 @@ public final class PeerStatuses implements NodeStatuses {
   private static final int ANSWER_MILLIS = 1_000;
 
   private final Members members;
-  private final NodeSecurity security;
+  private final NodeConfig config;
   private final int timeoutMillis;
   private volatile Map<String, PeerStatus> latest = Map.of();
 
-  public PeerStatuses(Members members, NodeSecurity security) {
-    this(members, security, ANSWER_MILLIS);
+  public PeerStatuses(Members members, NodeConfig config) {
+    this(members, config, ANSWER_MILLIS);
   }
 
   /** For callers that can wait longer than the usual second for a busy node. */
-  public PeerStatuses(Members members, NodeSecurity security, int timeoutMillis) {
+  public PeerStatuses(Members members, NodeConfig config, int timeoutMillis) {
     this.members = members;
-    this.security = security;
+    this.config = config;
     this.timeoutMillis = timeoutMillis;
   }
 
@@ -73,7 +73,7 @@ public final class PeerStatuses implements NodeStatuses {
   private <T> Map<String, T> askAll(Question<T> question) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     List<Member> others = members.others();
-    PeerLogin login = security.login();
+    PeerLogin login = config.login();
     List<CompletableFuture<T>> answers = new ArrayList<>(others.size());
     for (Member member : others) {
       CompletableFuture<T> answer = new CompletableFuture<>();
@@ -109,7 +109,7 @@ public final class PeerStatuses implements NodeStatuses {
         continue;
       }
       try (AdminClient client =
-          AdminClient.open(security.login(), member.host(), member.clientPort(), "", timeoutMillis)
+          AdminClient.open(config.login(), member.host(), member.clientPort(), "", timeoutMillis)
               .client()) {
         client.ask(ServerMessage.Done.class, new ClientMessage.EndConnection(connection, whole));
         return true;

@@ -9,6 +9,7 @@ import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.membership.PollBackoff;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.util.List;
@@ -289,10 +290,14 @@ public final class DivergenceDetector implements AutoCloseable {
   /** Fetches a member's reports, unless it does not answer. */
   private void ask(Member member) {
     try (AdminClient client =
-        AdminClient.open(
-                config.security().login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
+        AdminClient.open(config.login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
             .client()) {
-      heard.put(member.id(), MemberReports.of(member.id(), client.status()));
+      Map<String, String> status = client.status();
+      // Digests are matched by index alone, so those of another group would condemn a healthy
+      // state.
+      if (PeerStatus.parse(status).isFrom(member.id(), members.identity().clusterId())) {
+        heard.put(member.id(), MemberReports.of(member.id(), status));
+      }
     } catch (IOException e) {
       LOG.debug("{} sent no digests", member.id(), e);
     }

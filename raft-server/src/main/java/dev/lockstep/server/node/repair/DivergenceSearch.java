@@ -88,8 +88,7 @@ public final class DivergenceSearch {
   private NavigableMap<Long, Digest> digestsOfOne(List<Member> members) {
     for (Member member : members) {
       try (AdminClient client =
-          AdminClient.open(
-                  config.security().login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
+          AdminClient.open(config.login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
               .client()) {
         NavigableMap<Long, Digest> digests = Diagnosis.digestsIn(Diagnosis.ask(client));
         if (!digests.isEmpty()) {

@@ -174,8 +174,7 @@ public final class StateReceiver implements Rebuild.Source {
   /** Whether a member answers that it has no database to offer. */
   private boolean isRebuilding(Member member) {
     try (AdminClient client =
-        AdminClient.open(
-                config.security().login(), member.host(), member.clientPort(), "", STATUS_MILLIS)
+        AdminClient.open(config.login(), member.host(), member.clientPort(), "", STATUS_MILLIS)
             .client()) {
       return !client.status().getOrDefault("rebuild", "").isEmpty();
     } catch (IOException e) {
@@ -244,11 +243,7 @@ public final class StateReceiver implements Rebuild.Source {
   private AdminClient.Opened open(Member member) throws IOException {
     AdminClient.Opened opened =
         AdminClient.open(
-            config.security().login(),
-            member.host(),
-            member.clientPort(),
-            config.database(),
-            ANSWER_MILLIS);
+            config.login(), member.host(), member.clientPort(), config.database(), ANSWER_MILLIS);
     use(opened.client());
     return opened;
   }

@@ -44,6 +44,7 @@ public final class ComponentOptions {
         members.identity().label(),
         config.node(),
         config.database(),
+        config.databaseId().isEmpty(),
         ProductVersion.get(),
         sqliteVersion,
         directory.copiesOf(config.database()),

@@ -7,7 +7,7 @@ import dev.lockstep.server.client.DatabaseService;
 import dev.lockstep.server.lock.AlarmThread;
 import dev.lockstep.server.log.RecoveringLog;
 import dev.lockstep.server.log.ReplicatedLog;
-import dev.lockstep.server.net.ClientListener;
+import dev.lockstep.server.net.DatabaseClients;
 import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeHealth;
@@ -29,14 +29,16 @@ import dev.lockstep.server.node.repair.LeaderStepDown;
 import dev.lockstep.server.node.repair.LeadershipHistory;
 import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.node.repair.VoidingPeers;
-import dev.lockstep.server.request.NodePools;
+import dev.lockstep.server.request.DatabasePools;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceOptions;
 import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -48,8 +50,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One database on a {@link Node}: its replica, its log, its transactions, and the service that
- * answers its clients. The node opens and closes it; the accessors are thread-safe.
+ * One database while it is open: its replica, its log, its transactions, and the service that
+ * answers its clients. {@link HostedDatabase} opens and closes it; the accessors are thread-safe.
  */
 public final class Database {
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
@@ -57,12 +59,13 @@ public final class Database {
   /** How long a graceful stop waits for pending requests. */
   private static final long DRAIN_MILLIS = 2_000;
 
-  private final NodeContext context;
+  private final DatabaseContext context;
+  private final NodeResources node;
   private final NodeConfig config;
   private final DataDirectory directory;
   private final Members members;
   private final ServiceOptions options;
-  private final NodePools pools;
+  private final DatabasePools pools;
   private final PeerStatuses statuses;
 
   // The storage resources, such as the replica. They are closed last, after the resources in {@link
@@ -70,6 +73,7 @@ public final class Database {
   private final CloseStack storage = new CloseStack();
   private final CloseStack replication = new CloseStack();
   private final CloseStack serving = new CloseStack();
+  private final CloseStack resources = new CloseStack();
 
   private Replica replica;
   private StatementAnalyzer analyzer;
@@ -82,36 +86,77 @@ public final class Database {
   private Successors successors;
   private MembershipReconciler reconciler;
   private NodeDescription description;
+  private ServedDatabase served;
   private DatabaseService service;
+  private DatabaseClients clients;
+
+  /** The index that a state which was missing at the start must reach; otherwise 0. */
+  private long completeIndex;
 
   /** The log archive, or null if archiving is off. */
   private Archive archive;
 
-  Database(NodeContext context, ServiceOptions options, NodePools pools) {
+  private Database(DatabaseContext context, NodeResources node) throws SQLException {
+    this.node = node;
     this.context = context;
     this.config = context.config();
     this.directory = context.directory();
     this.members = context.members();
-    this.options = options;
-    this.pools = pools;
-    this.statuses = new PeerStatuses(members, config.security());
+    this.options =
+        ComponentOptions.service(config, members, directory, SqliteVersion.requireSafe());
+    this.statuses = new PeerStatuses(members, config);
+    this.pools =
+        DatabasePools.open(options.limits(), resources.push(node.shares.open()), node.queries);
+    // Resources are closed in reverse order, so each thread pool stops before the layer that its
+    // tasks use.
+    resources.push(storage);
+    resources.push(pools::stopTimer);
+    resources.push(replication);
+    resources.push(pools::stopWorkers);
+    resources.push(serving);
   }
 
   /**
-   * Opens the replica, the log, the monitors and the client service. The caller must close them
-   * even if this method fails.
+   * Opens the replica, the log, the monitors and the client service. A failure releases them all.
    *
-   * @param condemned why the stored database is known to be incorrect and must not be served; null
-   *     to serve it
+   * @param condemned why the stored state must not be served; null to serve it
+   * @throws StateDamagedException if the database file cannot be read
    */
-  void open(String condemned) throws IOException, SQLException {
+  static Database open(DatabaseContext context, NodeResources node, String condemned)
+      throws IOException, SQLException {
+    Database database = new Database(context, node);
+    try {
+      database.openParts(condemned);
+      return database;
+    } catch (IOException | SQLException | RuntimeException | Error e) {
+      database.resources.close();
+      throw e;
+    }
+  }
+
+  private void openParts(String condemned) throws IOException, SQLException {
     openReplica();
+    boolean empty = replica.appliedIndex() == 0;
     if (condemned != null) {
       replica.condemn(condemned);
     }
     openLog();
+    if (condemned != null) {
+      completeIndex = Long.MAX_VALUE;
+    } else if (empty) {
+      completeIndex = log.lastIndexAtOpening().orElse(0);
+    }
     openMonitors();
     openService();
+    node.bind();
+    members.clientPort(node.listener().port());
+    clients = resources.push(new DatabaseClients(node.listener(), service, pools.shares()));
+    start();
+  }
+
+  /** False while a state that was missing or condemned at the start has not been restored. */
+  boolean hasState() {
+    return replica.appliedIndex() >= completeIndex;
   }
 
   private void openReplica() throws IOException, SQLException {
@@ -122,7 +167,11 @@ public final class Database {
     replica.limitWal(config.limits().work().walBytesMax());
     replica.room().watch(directory.logOf(config.database()));
     analyzer = storage.push(StatementAnalyzer.open(replica.currentFile()));
-    events = new TopologyPush(config.node(), analyzer, pools.timer());
+    events =
+        new TopologyPush(
+            options.first() ? config.node() : config.node() + "/" + config.database(),
+            analyzer,
+            pools.timer());
     checkCluster(replica.members());
     members.membersChanged(replica.members());
     replica.addListener(events);
@@ -184,7 +233,8 @@ public final class Database {
     successors = new Successors(members, statuses, log, replica::appliedIndex);
     proposer = new MembershipProposer(config.database(), log, replica);
     formats =
-        new FormatUpgrader(config, members.identity().clusterId(), replica, proposer, statuses);
+        new FormatUpgrader(
+            config, members.identity().clusterId(), replica, proposer, statuses, node.first);
     reconciler =
         replication.push(
             new MembershipReconciler(config, members, log, replica, proposer, formats, statuses));
@@ -211,18 +261,18 @@ public final class Database {
       description.add(archive::describe);
     }
     MemberChanges changes = new MemberChanges(config, members, log, proposer, statuses, successors);
-    ServedDatabase served =
+    served =
         new ServedDatabase(
-            options, changes, formats, log, replica, transactions, analyzer, pools.timer());
+            options, changes, formats, log, replica, transactions, analyzer, pools, node.first);
     service =
         serving.push(
             new DatabaseService(served, pools, description, statuses, context.measurements()));
     description.add(service::describe);
   }
 
-  /** Starts the background work, once clients can reach the database through the listener. */
-  void start(ClientListener listener) {
-    description.add(listener::describe);
+  /** Starts the background work. */
+  private void start() {
+    description.add(clients::describe);
     serving
         .push(
             new ClockSkewMonitor(
@@ -230,7 +280,7 @@ public final class Database {
         .start();
     divergence.start();
     reconciler.start();
-    Runnable pushTopology = () -> listener.push(service.topology());
+    Runnable pushTopology = () -> clients.push(service.topology());
     members.replaceListener(
         () -> {
           log.name(members.forLog());
@@ -241,7 +291,15 @@ public final class Database {
     pushTopology.run();
   }
 
-  DatabaseService service() {
+  DatabaseClients clients() {
+    return clients;
+  }
+
+  public ServedDatabase served() {
+    return served;
+  }
+
+  public DatabaseService service() {
     return service;
   }
 
@@ -325,7 +383,7 @@ public final class Database {
   }
 
   /** Gives up the leadership, and answers all pending requests. */
-  void drain() {
+  private void drain() {
     stopReconciler();
     transferLeadership();
     service.refuseRequests();
@@ -337,15 +395,22 @@ public final class Database {
     log.close();
   }
 
-  void closeService() {
-    serving.close();
+  /** Transfers the leadership, answers pending requests, and releases everything. */
+  void stop() {
+    try {
+      drain();
+    } finally {
+      resources.close();
+    }
   }
 
-  void closeLog() {
-    replication.close();
-  }
-
-  void closeStorage() {
-    storage.close();
+  /** Disconnects the clients at once, transfers no leadership, and releases everything. */
+  void kill() {
+    try {
+      clients.close();
+      log.abandon();
+    } finally {
+      resources.close();
+    }
   }
 }

@@ -53,7 +53,7 @@ public final class HistoryRecorder implements AutoCloseable {
       NodeConfig config, Members members, ClusterHistory history, Supplier<Database> database) {
     this.config = config;
     this.members = members;
-    this.peers = new PeerStatuses(members, config.security(), TIMEOUT_MILLIS);
+    this.peers = new PeerStatuses(members, config, TIMEOUT_MILLIS);
     this.history = history;
     this.database = database;
     this.timer =
@@ -102,8 +102,7 @@ public final class HistoryRecorder implements AutoCloseable {
       return;
     }
     try (AdminClient client =
-        AdminClient.open(
-                config.security().login(), member.host(), member.clientPort(), "", TIMEOUT_MILLIS)
+        AdminClient.open(config.login(), member.host(), member.clientPort(), "", TIMEOUT_MILLIS)
             .client()) {
       history.backfill(client.history(0), Long.parseLong(since));
     } catch (IOException e) {

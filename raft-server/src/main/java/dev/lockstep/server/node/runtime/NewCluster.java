@@ -52,6 +52,12 @@ public final class NewCluster {
    */
   public static AppliedState create(NodeConfig config, Content content)
       throws NodeStartException, IOException, SQLException {
+    return found(config.withOrigin(NodeConfig.Origin.founder()), content);
+  }
+
+  /** Like {@link #create}, with the cluster id of the configuration's origin. */
+  static AppliedState found(NodeConfig config, Content content)
+      throws NodeStartException, IOException, SQLException {
     if (config.members().size() != 1) {
       throw new IllegalArgumentException("a new cluster has one node, not " + config.members());
     }
@@ -59,7 +65,7 @@ public final class NewCluster {
       boolean complete = false;
       try {
         AppliedState state = fill(config, directory, content);
-        Identity identity = Identity.of(config.withOrigin(NodeConfig.Origin.founder()));
+        Identity identity = Identity.of(config);
         writeMember(config, directory, identity);
         directory.become(identity);
         complete = true;

@@ -12,14 +12,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The objects that a node keeps when it is reopened after its database was replaced with another
- * node's copy.
+ * The objects that a database keeps when it is reopened with another node's copy of its state.
  *
- * @param quarantine keeps the replaced databases, and records where each one diverged
+ * @param quarantine keeps the replaced states, and records where each one diverged
  * @param listener is notified of the replica's events from the start
- * @param extraStatus further values for the node's status
+ * @param extraStatus further values for the status
  */
-public record NodeContext(
+record DatabaseContext(
     NodeConfig config,
     DataDirectory directory,
     Members members,

@@ -1,16 +1,22 @@
 package dev.lockstep.server.request;
 
+import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The timer, worker threads and memory budget with which a node serves database requests. The node
- * owns them.
+ * The timer, the workers and the memory with which one database serves requests. No queue is shared
+ * with another database, and closing the database ends all its tasks.
  *
- * @param results the memory budget for large answers that clients have not read yet
+ * @param shares the database's part of the node's limits
+ * @param queries the node's guard, because memory can be measured only for the whole process
  */
-public record NodePools(ScheduledThreadPoolExecutor timer, Workers workers, MemoryBudget results) {
+public record DatabasePools(
+    ScheduledThreadPoolExecutor timer,
+    Workers workers,
+    NodeShares.Account shares,
+    QueryMemoryGuard queries) {
   /**
    * The limit on workers for short tasks: half of the processors, leaving half for the event loops.
    */
@@ -20,15 +26,17 @@ public record NodePools(ScheduledThreadPoolExecutor timer, Workers workers, Memo
   private static final long WORKERS_STOP_MILLIS = 5_000;
   private static final long TIMER_STOP_MILLIS = 2_000;
 
-  public static NodePools open(ServiceLimits limits) {
+  public static DatabasePools open(
+      ServiceLimits limits, NodeShares.Account shares, QueryMemoryGuard queries) {
     ScheduledThreadPoolExecutor timer =
         new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-timer"));
     timer.setRemoveOnCancelPolicy(true);
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    return new NodePools(
+    return new DatabasePools(
         timer,
         new Workers(QUICK_WORKERS_MAX, limits.workersMax(), limits.workQueueMax(), timer),
-        new MemoryBudget(limits.resultBytesMax()));
+        shares,
+        queries);
   }
 
   /** Stops the workers, after a bounded wait for the requests that are running. */

@@ -1,0 +1,56 @@
+package dev.lockstep.server.node.runtime;
+
+import dev.lockstep.server.access.LoginDelays;
+import dev.lockstep.server.access.Users;
+import dev.lockstep.server.request.FirstDatabase;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Shows the first database to the others. While its state is missing, the view shows the last one
+ * that was complete: an empty state has no users, and would open all databases to everybody.
+ * Thread-safe.
+ */
+final class FirstDatabaseView implements FirstDatabase {
+  private final LoginDelays delays = new LoginDelays();
+  private volatile Database latest;
+  private volatile Optional<Users> formerUsers = Optional.empty();
+  private volatile int formerFormat = 1;
+
+  /** Call whenever the first database has opened, and before any other does. */
+  void opened(Database database) {
+    if (latest != null) {
+      formerUsers = users();
+      formerFormat = format();
+    }
+    latest = database;
+  }
+
+  @Override
+  public Optional<Users> users() {
+    Database database = latest;
+    return database.hasState() ? Optional.of(database.replica().users()) : formerUsers;
+  }
+
+  @Override
+  public int format() {
+    return Math.max(formerFormat, latest.replica().format());
+  }
+
+  @Override
+  public int nodes() {
+    return latest.served().membership().members().size();
+  }
+
+  @Override
+  public LoginDelays loginDelays() {
+    return delays;
+  }
+
+  @Override
+  public CompletableFuture<Void> catchUp() {
+    CompletableFuture<Void> applied = new CompletableFuture<>();
+    latest.log().readIndex((index, failure) -> applied.complete(null));
+    return applied;
+  }
+}

@@ -1,0 +1,365 @@
+package dev.lockstep.server.node.runtime;
+
+import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.history.ClusterHistory;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.node.LogFactory;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.RebuildMark;
+import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.repair.Rebuild;
+import dev.lockstep.server.node.repair.StateOrigin;
+import dev.lockstep.server.node.repair.StateReceiver;
+import dev.lockstep.server.state.NewerFormatException;
+import dev.lockstep.server.state.StateDamagedException;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
+import java.io.IOException;
+import java.net.BindException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's copy of one database. It owns the directory, the identity and the member list, and
+ * closes and reopens the {@link Database} to repair its state. Thread-safe.
+ */
+public final class HostedDatabase {
+  private static final Logger LOG = LoggerFactory.getLogger(HostedDatabase.class);
+
+  private final NodeConfig config;
+  private final DataDirectory directory;
+  private final Members members;
+  private final NodeResources node;
+  private final Consumer<Database> whenOpen;
+  private final LogFactory logs;
+  private final Measurements measurements;
+  private final RebuildMark mark;
+  private final StateQuarantine quarantine;
+  private final Rebuild rebuild;
+  private final ClusterHistory history = new ClusterHistory();
+
+  /** The components that were opened last, or null. Replaced under this object's lock. */
+  private volatile Database latest;
+
+  /** Why {@link #latest} is closed; empty while it is open. */
+  private volatile String problem = "it is being opened";
+
+  private volatile boolean stopping;
+
+  HostedDatabase(
+      NodeConfig config,
+      DataDirectory directory,
+      Members members,
+      NodeResources node,
+      Consumer<Database> whenOpen) {
+    this.config = config;
+    this.directory = directory;
+    this.members = members;
+    this.node = node;
+    this.whenOpen = whenOpen;
+    this.logs = node.logs.apply(members);
+    this.measurements = node.measurements.of(config.database());
+    this.mark = new RebuildMark(directory.rebuildMarkOf(config.database()));
+    this.quarantine =
+        new StateQuarantine(
+            directory.condemnedOf(config.database()),
+            directory.stateOf(config.database()),
+            new FileOperations());
+    this.rebuild =
+        new Rebuild(
+            config,
+            members::isAlone,
+            new StateReceiver(
+                config,
+                members,
+                directory.receivedOf(config.database()),
+                directory.logOf(config.database()),
+                ComponentOptions.state(config, directory),
+                quarantine,
+                new StateOrigin(directory.originOf(config.database()), config.node())),
+            mark,
+            this::replaceState);
+  }
+
+  public String name() {
+    return config.database();
+  }
+
+  /** Returns the id in the catalog; empty for the first database. */
+  public String id() {
+    return config.databaseId();
+  }
+
+  public boolean isFirst() {
+    return id().isEmpty();
+  }
+
+  public NodeConfig config() {
+    return config;
+  }
+
+  public Members members() {
+    return members;
+  }
+
+  DataDirectory directory() {
+    return directory;
+  }
+
+  public ClusterHistory history() {
+    return history;
+  }
+
+  /** Returns the open components, or empty if there is a {@link #problem}. */
+  public Optional<Database> current() {
+    return problem.isEmpty() ? Optional.of(latest) : Optional.empty();
+  }
+
+  /** Returns the components even if they are closed; null if they have never opened. */
+  public Database latest() {
+    return latest;
+  }
+
+  /** Says why the database is closed; empty while it is open. */
+  public String problem() {
+    return problem;
+  }
+
+  /** Whether this copy has left its group for good. Asks the other members while it is leaving. */
+  public boolean isRemoved() {
+    return members.isRemoved();
+  }
+
+  /** Returns the number of applications' connections on this node. */
+  public int clients() {
+    return current().map(open -> open.service().clients()).orElse(0);
+  }
+
+  /** Begins to replace the state with another member's, unless the database is closed. */
+  public void rebuild(String reason) {
+    current().ifPresent(open -> open.replica().condemn(reason));
+  }
+
+  /**
+   * Opens the database, unless it is open or stopped. That may start a rebuild, and the lock keeps
+   * its download from being installed too early.
+   */
+  synchronized void open() throws NodeStartException {
+    if (stopping || problem.isEmpty()) {
+      return;
+    }
+    try {
+      if (latest == null) {
+        members.checkNotRemoved();
+      }
+      latest = openOrSetAside();
+    } catch (NodeStartException e) {
+      problem = e.getMessage();
+      throw e;
+    }
+    if (isFirst()) {
+      node.first.opened(latest);
+    }
+    problem = "";
+    LOG.info(
+        "node {} of cluster {} serves database {} at {}:{}",
+        config.node(),
+        config.cluster(),
+        name(),
+        ComponentOptions.bindHost(config),
+        node.listener().port());
+    whenOpen.accept(latest);
+  }
+
+  /** Like {@link #open}, but only logs a new failure. Returns false if it failed. */
+  boolean tryOpen() {
+    String before = problem;
+    try {
+      open();
+      return true;
+    } catch (NodeStartException | RuntimeException | OutOfMemoryError e) {
+      if (!before.equals(e.getMessage())) {
+        LOG.error("database {} does not open yet", name(), e);
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Opens the components. If the stored database is damaged or marked for replacement, the node
+   * opens with an empty database and fetches a copy from another node.
+   */
+  private Database openOrSetAside() throws NodeStartException {
+    try {
+      mark.removeUnfinished();
+      String condemned = mark.read();
+      if (condemned == null) {
+        try {
+          return openParts(null);
+        } catch (StateDamagedException e) {
+          if (members.isAlone()) {
+            throw failed(e.getMessage(), e);
+          }
+          LOG.error("the state is damaged, and is taken from another node", e);
+          condemned = e.getMessage();
+          mark.write(condemned);
+        }
+      }
+      if (members.isAlone()) {
+        throw failed(
+            "its state is to be replaced (" + condemned + "), but there is no other node", null);
+      }
+      // Move the untrusted database file aside and open without it. The Raft log is intact, so the
+      // node still votes and acknowledges entries, but it serves no clients.
+      quarantine.setAside(condemned);
+      return openParts(condemned);
+    } catch (IOException e) {
+      throw failed(e.getMessage(), e);
+    }
+  }
+
+  private NodeStartException failed(String why, Exception cause) {
+    return new NodeStartException(
+        cause instanceof NewerFormatException
+            ? NodeStartException.Reason.NEWER_FORMAT
+            : NodeStartException.Reason.FAILED,
+        "node "
+            + config.node()
+            + (isFirst() ? " cannot start: " : " cannot open " + name() + ": ")
+            + why,
+        cause);
+  }
+
+  private Database openParts(String condemned) throws NodeStartException {
+    ReplicaListener listener =
+        new ReplicaListener() {
+          @Override
+          public void condemned(String reason) {
+            rebuild.begin(reason);
+          }
+
+          @Override
+          public void applied(int entries, long nanos) {
+            measurements.applied(entries, nanos);
+          }
+        };
+    DatabaseContext context =
+        new DatabaseContext(
+            config,
+            directory,
+            members,
+            logs,
+            quarantine,
+            listener,
+            this::values,
+            measurements,
+            history);
+    try {
+      return Database.open(context, node, condemned);
+    } catch (BindException e) {
+      throw new NodeStartException(
+          NodeStartException.Reason.ADDRESS_NOT_AVAILABLE, e.getMessage(), e);
+    } catch (StateDamagedException e) {
+      throw e;
+    } catch (IOException | SQLException | RuntimeException e) {
+      throw failed(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Returns the status values that describe replacements of this node's database by another node's
+   * copy, and the old database files that were kept.
+   */
+  private Map<String, String> values() {
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put("rebuild", rebuild.progress());
+    values.put("rebuild.last", rebuild.last());
+    values.put("rebuild.count", String.valueOf(rebuild.count()));
+    quarantine.describe(values);
+    return values;
+  }
+
+  /**
+   * Installs a copy of another node's database. After a crash, this node either has the new
+   * database, or still has the {@link RebuildMark} file and repeats the rebuild.
+   */
+  private synchronized void replaceState(StateCopy copy, String reason) throws IOException {
+    if (stopping) {
+      return;
+    }
+    if (current().isEmpty()) {
+      throw new IOException(problem);
+    }
+    awaitLog(copy.state().index());
+    if (stopping) {
+      return;
+    }
+    LOG.info("installing another node's state at index {}", copy.state().index());
+    long bytes = Files.size(copy.file());
+    closeParts(Database::stop);
+    try {
+      // The order matters in case of a crash. Replace the Raft snapshot before moving the incorrect
+      // database aside, because a node that starts without a database loads that snapshot. Remove
+      // the rebuild marker file last.
+      logs.replaceSnapshot(
+          ComponentOptions.log(config, members, directory),
+          copy.directory(),
+          copy.state().index(),
+          copy.state().term(),
+          latest.log().membersAt(copy.state().index()));
+      quarantine.setAside(reason);
+      quarantine.makeRoom(bytes);
+      mark.remove();
+    } finally {
+      reopen();
+    }
+  }
+
+  /**
+   * Waits until this node's log reaches the index of the snapshot that is about to be installed.
+   * SOFAJRaft 1.4.1 discards a log that ends before the snapshot. The leader would then resend
+   * entries from before the snapshot, and this node would reject them as conflicts.
+   */
+  private void awaitLog(long index) {
+    while (!stopping
+        && latest.replica().givenIndex() < index
+        && latest.log().status().role() != LogStatus.Role.STOPPED) {
+      rebuild.awaitLog(latest.replica().givenIndex(), index);
+    }
+  }
+
+  /** Reopens the components, and keeps retrying: a busy port or a full disk may be temporary. */
+  private void reopen() {
+    while (!tryOpen()) {
+      rebuild.pause();
+    }
+  }
+
+  private void closeParts(Consumer<Database> how) {
+    if (problem.isEmpty()) {
+      problem = stopping ? "it is stopping" : "its state is being replaced";
+      how.accept(latest);
+    }
+  }
+
+  /** Closes the database for good, but keeps its directory locked. Idempotent. */
+  void stop(Consumer<Database> how) {
+    stopping = true;
+    // First wait for the thread that replaces a damaged state, because it may be reopening the
+    // components.
+    rebuild.close();
+    synchronized (this) {
+      closeParts(how);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package dev.lockstep.server.node.runtime;
+
+import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.net.ClientListener;
+import dev.lockstep.server.net.ClientRouter;
+import dev.lockstep.server.net.ListenerOptions;
+import dev.lockstep.server.node.LogFactory;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.request.QueryMemoryGuard;
+import dev.lockstep.server.share.NodeShares;
+import dev.lockstep.server.thread.DaemonThreads;
+import java.io.IOException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** What all databases of a node have in common. Thread-safe. */
+final class NodeResources implements AutoCloseable {
+  private static final long THREAD_IDLE_SECONDS = 30;
+
+  final Function<Members, LogFactory> logs;
+  final Measurements measurements;
+  final NodeShares shares = new NodeShares();
+  final FirstDatabaseView first = new FirstDatabaseView();
+  final QueryMemoryGuard queries;
+  private final ScheduledThreadPoolExecutor memoryTimer =
+      new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-memory"));
+  private final ListenerOptions options;
+  private final ClientRouter router;
+  private ClientListener listener;
+
+  NodeResources(
+      NodeConfig config,
+      Function<Members, LogFactory> logs,
+      Measurements measurements,
+      ClientRouter router) {
+    this.logs = logs;
+    this.measurements = measurements;
+    this.options = ComponentOptions.listener(config);
+    this.router = router;
+    this.queries = QueryMemoryGuard.ofThisProcess(memoryTimer);
+    memoryTimer.setKeepAliveTime(THREAD_IDLE_SECONDS, TimeUnit.SECONDS);
+    memoryTimer.allowCoreThreadTimeOut(true);
+  }
+
+  /** Opens the client port, but accepts no connection yet. Does nothing if the port is open. */
+  synchronized void bind() throws IOException {
+    if (listener == null) {
+      listener = ClientListener.open(options, router);
+    }
+  }
+
+  /** Returns the client port; null before {@link #bind}. */
+  synchronized ClientListener listener() {
+    return listener;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (listener != null) {
+      listener.close();
+    }
+    memoryTimer.shutdownNow();
+  }
+}

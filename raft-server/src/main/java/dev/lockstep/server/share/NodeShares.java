@@ -1,0 +1,45 @@
+package dev.lockstep.server.share;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The shares of all open databases of a node. Thread-safe. */
+public final class NodeShares {
+  private final Map<Resource, List<Share>> all = new EnumMap<>(Resource.class);
+
+  public NodeShares() {
+    for (Resource resource : Resource.values()) {
+      all.put(resource, new CopyOnWriteArrayList<>());
+    }
+  }
+
+  /** Opens an account for one more database. */
+  public Account open() {
+    return new Account();
+  }
+
+  /** The shares of one database. Closing the account leaves them to the other databases. */
+  public final class Account implements AutoCloseable {
+    private final Map<Resource, Share> own = new EnumMap<>(Resource.class);
+
+    private Account() {
+      all.forEach(
+          (resource, shares) -> {
+            Share share = new Share(shares);
+            shares.add(share);
+            own.put(resource, share);
+          });
+    }
+
+    public Share of(Resource resource) {
+      return own.get(resource);
+    }
+
+    @Override
+    public void close() {
+      own.forEach((resource, share) -> all.get(resource).remove(share));
+    }
+  }
+}

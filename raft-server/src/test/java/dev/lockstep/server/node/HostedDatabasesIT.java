@@ -1,0 +1,136 @@
+package dev.lockstep.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.protocol.ServerMessage.Executed;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.ProtocolClient;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.runtime.Databases;
+import dev.lockstep.server.node.runtime.HostedDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node founds, joins, reopens and deletes copies of databases, without a catalog. */
+final class HostedDatabasesIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @TempDir Path data;
+
+  @Test
+  void joinedCopyGetsTheModeAndTheRows() throws Exception {
+    List<NodeConfig> configs = TestNodes.configs(data, 2);
+    try (LockstepNode one = start(configs.get(0));
+        LockstepNode two = start(configs.get(1))) {
+      HostedDatabase founded = one.databases().found("billing", "id1", true, null);
+      fill(one, "billing", 7);
+      HostedDatabase joined = two.databases().join("billing", "id1", founded.members().all());
+
+      await()
+          .atMost(PATIENCE)
+          .until(() -> "n1,n2".equals(founded.latest().status().values().get("members.voters")));
+      assertValue(two, "billing", 7);
+      assertThat(joined.latest().replica().settings().standardMode()).isTrue();
+      assertThat(joined.members().identity().incarnation())
+          .isNotEqualTo(two.databases().first().members().identity().incarnation());
+    }
+  }
+
+  @Test
+  void nameReturnsOnlyAfterItsCopyIsDeleted() throws Exception {
+    try (LockstepNode node = start(TestNodes.single(data))) {
+      Databases databases = node.databases();
+      HostedDatabase old = databases.found("billing", "id1", false, null);
+      fill(node, "billing", 1);
+      assertThat(databases.found("billing", "id1", false, null)).isSameAs(old);
+      assertThatThrownBy(() -> databases.found("billing", "id2", false, null))
+          .hasMessageContaining("another database named billing");
+
+      databases.delete("id1");
+      databases.found("billing", "id2", false, null);
+
+      fill(node, "billing", 2);
+      assertValue(node, "billing", 2);
+      assertThat(old.config().dataDirectory()).doesNotExist();
+      assertThatThrownBy(
+              () ->
+                  AdminClient.open(
+                      old.config().login(), "127.0.0.1", node.clientPort(), "", 60_000))
+          .hasMessageContaining("no database of that name and id");
+    }
+  }
+
+  @Test
+  void copyThatDoesNotOpenStopsNoOther() throws Exception {
+    NodeConfig config = TestNodes.single(data);
+    Path damaged;
+    try (LockstepNode node = start(config)) {
+      damaged =
+          node.databases().found("broken", "id1", false, null).latest().replica().currentFile();
+      node.databases().found("billing", "id2", false, null);
+      fill(node, "billing", 3);
+    }
+    Files.writeString(damaged, "no database".repeat(1_000));
+    Path leftover =
+        Files.createDirectory(config.dataDirectory().resolve("node.databases/id3.partial"));
+
+    try (LockstepNode node = start(config);
+        ProtocolClient client = new ProtocolClient(node.clientPort())) {
+      assertValue(node, "billing", 3);
+      assertThat(node.databases().named("broken").orElseThrow().problem())
+          .contains("cannot open broken");
+      assertThat(((Failure) client.ask(ProtocolClient.helloOf("broken"))).sqlState())
+          .isEqualTo("57P03");
+    }
+    assertThat(leftover).doesNotExist();
+    assertThat(config.dataDirectory().resolve("node.properties")).content().contains("format=2");
+  }
+
+  private static LockstepNode start(NodeConfig config) throws NodeStartException {
+    LockstepNode node = LockstepNode.start(config);
+    node.databases().route((hello, hosted) -> null);
+    return node;
+  }
+
+  private static void fill(LockstepNode node, String database, int value) throws IOException {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                node.databases().first().latest().replica().format() == Command.FORMAT_VERSION
+                    && node.databases()
+                        .named(database)
+                        .orElseThrow()
+                        .latest()
+                        .log()
+                        .status()
+                        .leads());
+    try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), database)) {
+      client.openSession();
+      assertThat(client.execute("CREATE TABLE t (v INTEGER)")).isInstanceOf(Executed.class);
+      assertThat(client.execute("INSERT INTO t VALUES (" + value + ")"))
+          .isInstanceOf(Executed.class);
+    }
+  }
+
+  private static void assertValue(LockstepNode node, String database, long value) {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .untilAsserted(
+            () -> {
+              try (ProtocolClient client = new ProtocolClient(node.clientPort())) {
+                client.hello(database);
+                assertThat(client.query("SELECT v FROM t")).containsExactly(List.of(value));
+              }
+            });
+  }
+}
