@@ -185,7 +185,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <test>StarterIT</test>
+                  <test>StarterIT,ProceduresIT</test>
                   <reportsDirectory>${project.build.directory}/failsafe-reports-spring-boot-3</reportsDirectory>
                   <summaryFile>${project.build.directory}/failsafe-reports-spring-boot-3/failsafe-summary.xml</summaryFile>
                   <systemPropertyVariables>
