@@ -24,6 +24,7 @@ import dev.lockstep.server.state.StoredVoids;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ final class BatchApplier {
   private long lastChangeIndex;
   private Users users;
   private DatabaseSettings settings;
+  private DatabaseCatalog databases;
   private boolean hasFeeds;
   private MemberList members;
   private Set<Long> voided;
@@ -141,6 +143,7 @@ final class BatchApplier {
     this.hasFeeds = !connection.feeds().feeds().isEmpty();
     this.users = connection.cluster().readUsers();
     this.settings = DatabaseSettings.read(connection.writer().connection());
+    this.databases = DatabaseCatalog.read(connection.writer().connection());
     this.members = connection.cluster().readMembers();
     this.format = connection.readFormat();
     this.feedProgress = feedProgress;
@@ -206,6 +209,10 @@ final class BatchApplier {
   /** The settings as of the last commit. */
   DatabaseSettings settings() {
     return settings;
+  }
+
+  DatabaseCatalog databases() {
+    return databases;
   }
 
   /** Returns the cluster's members as of the last commit. */
@@ -335,6 +342,7 @@ final class BatchApplier {
       // Reload users and privileges too, because GRANT and similar statements count as DDL.
       users = connection.cluster().readUsers();
       settings = DatabaseSettings.read(connection.writer().connection());
+      databases = DatabaseCatalog.read(connection.writer().connection());
       format = connection.readFormat();
       deferringTables = connection.schema().deferringTables();
       hasFeeds = !connection.feeds().feeds().isEmpty();

@@ -45,6 +45,7 @@ import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.StateSnapshot;
 import dev.lockstep.sql.file.SqliteBackup;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -285,6 +286,11 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** The settings of the database, as of the last commit. */
   public DatabaseSettings settings() {
     return writer.settings();
+  }
+
+  /** The further databases, as of the last commit. Only the first database lists any. */
+  public DatabaseCatalog databases() {
+    return writer.databases();
   }
 
   /**

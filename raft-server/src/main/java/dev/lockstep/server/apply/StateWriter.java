@@ -18,6 +18,7 @@ import dev.lockstep.server.state.WalCheckpoints;
 import dev.lockstep.server.state.snapshot.SnapshotInstall;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,6 +75,7 @@ final class StateWriter {
 
   private volatile Users users = Users.NONE;
   private volatile DatabaseSettings settings;
+  private volatile DatabaseCatalog databases = DatabaseCatalog.EMPTY;
   private volatile boolean hasFeeds;
 
   /**
@@ -159,6 +161,10 @@ final class StateWriter {
     return settings;
   }
 
+  DatabaseCatalog databases() {
+    return databases;
+  }
+
   long lastChangeIndex() {
     return lastChangeIndex;
   }
@@ -207,6 +213,7 @@ final class StateWriter {
   private void seeApplied() {
     users = applier.users();
     settings = applier.settings();
+    databases = applier.databases();
     hasFeeds = applier.hasFeeds();
     members = applier.members();
     voided = applier.voided();

@@ -27,6 +27,7 @@ import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
@@ -544,6 +545,9 @@ public final class ScriptRunner {
     run.script().hasTemporaryObjects |= TemporaryObjects.createsMarker(sql);
     if (AccessTable.mustRemove(sql)) {
       return removeUser(statement, run);
+    }
+    if (DatabaseCatalog.isChange(sql) && connection.hasAgreedOn(DatabaseCatalog.FORMAT)) {
+      DatabaseCatalog.createTable(connection.writer());
     }
     if (DatabaseSettings.isChange(sql) && connection.hasAgreedOn(DatabaseSettings.FORMAT)) {
       connection.defining();

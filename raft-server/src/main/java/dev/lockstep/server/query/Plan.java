@@ -31,6 +31,7 @@ import dev.lockstep.sql.statement.Explanation;
 import dev.lockstep.sql.statement.NodeValues;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.statement.WaitClause;
+import dev.lockstep.sql.syntax.DatabaseCommand;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementSplitter;
@@ -362,6 +363,15 @@ public record Plan(
     return statements.size() == 1 && statements.get(0).analyzed().usesNamedLocks();
   }
 
+  /** Returns the plan's only statement if it creates, moves or drops a database, or else null. */
+  public DatabaseCommand databaseCommand() {
+    return statements.size() == 1 ? databaseCommand(statements.get(0).analyzed()) : null;
+  }
+
+  private static DatabaseCommand databaseCommand(AnalyzedStatement statement) {
+    return statement.access() == null ? null : statement.access().database();
+  }
+
   /** Returns the WAIT clause of the plan's only query, or null. */
   public WaitClause waitClause() {
     return statements.size() == 1 ? statements.get(0).analyzed().waitClause() : null;
@@ -461,6 +471,12 @@ public record Plan(
           "a savepoint needs a transaction: call setAutoCommit(false) first",
           index);
     }
+    if (databaseCommand(statement) != null && purpose == Purpose.TRANSACTION) {
+      throw refused(
+          SqlState.ACTIVE_TRANSACTION.code(),
+          statement.access() + " cannot run inside a transaction block: use autocommit",
+          index);
+    }
     if (isVacuum(statement) && purpose == Purpose.TRANSACTION) {
       throw refused(
           SqlState.ACTIVE_TRANSACTION.code(), "cannot VACUUM from within a transaction", index);
@@ -529,6 +545,12 @@ public record Plan(
   }
 
   private static void checkNotAlone(AnalyzedStatement statement) throws RefusedException {
+    if (databaseCommand(statement) != null) {
+      throw refused(
+          SqlState.ACTIVE_TRANSACTION.code(),
+          statement.access() + " must be the only statement",
+          0);
+    }
     if (isVacuum(statement)) {
       throw refused(SqlState.ACTIVE_TRANSACTION.code(), "VACUUM must be the only statement", 0);
     }

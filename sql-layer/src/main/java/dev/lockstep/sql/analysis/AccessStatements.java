@@ -16,6 +16,7 @@ import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Privilege;
 import dev.lockstep.sql.syntax.AccessCommand;
+import dev.lockstep.sql.syntax.DatabaseCommand;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.SqlParser;
@@ -54,8 +55,7 @@ public final class AccessStatements {
   static boolean isMeantBy(StatementShape shape) {
     return switch (shape.word(0)) {
       case "GRANT", "REVOKE" -> true;
-      case "CREATE", "DROP" -> isUser(shape.word(1));
-      case "ALTER" -> isUser(shape.word(1)) || shape.word(1).equals("DATABASE");
+      case "CREATE", "DROP", "ALTER" -> isUser(shape.word(1)) || shape.word(1).equals("DATABASE");
       default -> false;
     };
   }
@@ -91,7 +91,9 @@ public final class AccessStatements {
   static AnalyzedStatement analyze(Connection connection, StatementShape shape)
       throws StatementException, SQLException {
     StatementTree tree = new SqlParser(shape.sql(), Dialect.EXTENDED).parseStatement();
-    if (tree instanceof AccessCommand.CreateUser create) {
+    if (tree instanceof DatabaseCommand command) {
+      return database(command, shape);
+    } else if (tree instanceof AccessCommand.CreateUser create) {
       return create(create);
     } else if (tree instanceof AccessCommand.AlterUser alter) {
       return alter(alter.name(), alter.options());
@@ -105,6 +107,16 @@ public final class AccessStatements {
       return tableRights(rights, connection);
     }
     return setting((AccessCommand.Setting) tree);
+  }
+
+  /** The leader carries the command out, because it must ask the nodes. The SQL only fails. */
+  private static AnalyzedStatement database(DatabaseCommand command, StatementShape shape) {
+    String title = shape.word(0) + " DATABASE ";
+    String error =
+        new InvalidValueException(SqlState.NOT_SUPPORTED.code(), title + "must be sent alone")
+            .raisingSql();
+    return statement(
+        "SELECT " + error, new AccessChange(title + command.name(), null, null, false, command));
   }
 
   private static AnalyzedStatement setting(AccessCommand.Setting setting)

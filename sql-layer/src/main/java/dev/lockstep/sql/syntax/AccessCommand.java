@@ -2,8 +2,19 @@ package dev.lockstep.sql.syntax;
 
 import java.util.List;
 
-/** A statement on users, privileges or settings. Unquoted names of users are in lower case. */
-public sealed interface AccessCommand extends StatementTree {
+/**
+ * A statement on users, privileges, settings or databases. Unquoted names of users are in lower
+ * case.
+ */
+public sealed interface AccessCommand extends StatementTree
+    permits AccessCommand.CreateUser,
+        AccessCommand.AlterUser,
+        AccessCommand.DropUser,
+        AccessCommand.Membership,
+        AccessCommand.CreateRight,
+        AccessCommand.TableRights,
+        AccessCommand.Setting,
+        DatabaseCommand {
   /** CREATE USER or CREATE ROLE. */
   record CreateUser(boolean ifNotExists, String name, UserOptions options)
       implements AccessCommand {}

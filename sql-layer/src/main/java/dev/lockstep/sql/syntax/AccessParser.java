@@ -32,10 +32,14 @@ final class AccessParser {
   static boolean isNext(TokenCursor tokens) {
     return tokens.atAny("GRANT", "REVOKE")
         || tokens.at("ALTER", "DATABASE")
+        || DatabaseParser.isNext(tokens)
         || (tokens.atAny("CREATE", "ALTER", "DROP") && USER.contains(tokens.peek(1)));
   }
 
   AccessCommand command() throws StatementException {
+    if (DatabaseParser.isNext(tokens)) {
+      return new DatabaseParser(tokens).command();
+    }
     String verb = SqlNames.upper(tokens.next());
     if (tokens.endsInsideQuotes()) {
       throw Refusal.of(Refusal.SYNTAX, verb + ": a quote is not closed");
@@ -114,7 +118,7 @@ final class AccessParser {
   }
 
   private AccessCommand rights(boolean grants) throws StatementException {
-    // The names of databases and schemas are ignored, because there is only one of each.
+    // The names of databases and schemas are ignored, because a connection has one of each.
     if (tokens.accept("CREATE")) {
       if (tokens.accept("ON")) {
         require(tokens.acceptAny("DATABASE", "SCHEMA"), "SCHEMA");

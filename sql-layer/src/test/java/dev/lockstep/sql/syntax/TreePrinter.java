@@ -625,6 +625,27 @@ final class TreePrinter {
 
   private void addAccess() {
     add(
+        DatabaseCommand.Create.class,
+        n ->
+            join(
+                "CREATE DATABASE",
+                when(n.ifNotExists(), "IF NOT EXISTS"),
+                name(n.name()),
+                names("ON NODES (%s)", n.nodes()),
+                when(n.sqlMode() != null, "SQL_MODE " + n.sqlMode()),
+                when(n.upload() != null, "UPLOAD " + textOrNull(n.upload()))));
+    add(
+        DatabaseCommand.Move.class,
+        n -> join("ALTER DATABASE", name(n.name()), names("SET NODES (%s)", n.nodes())));
+    add(
+        DatabaseCommand.Drop.class,
+        n ->
+            join(
+                "DROP DATABASE",
+                when(n.ifExists(), "IF EXISTS"),
+                name(n.name()),
+                when(n.force(), "(FORCE)")));
+    add(
         AccessCommand.CreateUser.class,
         n ->
             join(

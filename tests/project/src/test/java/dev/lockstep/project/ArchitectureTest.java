@@ -230,6 +230,7 @@ final class ArchitectureTest {
       "store",
       "backup",
       "metrics",
+      "placement",
       "history",
       "crash",
       "request",

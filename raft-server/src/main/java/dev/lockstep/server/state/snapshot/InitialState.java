@@ -15,6 +15,7 @@ import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -24,8 +25,8 @@ import java.sql.Statement;
 import java.util.List;
 
 /**
- * Converts a database file into the initial state of a new cluster. The members, client sessions
- * and named locks of any previous cluster are dropped.
+ * Converts a database file into the initial state of a new cluster. The members, client sessions,
+ * named locks and further databases of any previous cluster are dropped.
  */
 public final class InitialState {
   /**
@@ -35,7 +36,11 @@ public final class InitialState {
   private static final long FIRST_TERM = 1;
 
   private static final List<String> NOT_INHERITED =
-      List.of("sqlite_lockstep_session", "sqlite_lockstep_lock", "sqlite_lockstep_member");
+      List.of(
+          "sqlite_lockstep_session",
+          "sqlite_lockstep_lock",
+          "sqlite_lockstep_member",
+          DatabaseCatalog.TABLE);
 
   private InitialState() {}
 

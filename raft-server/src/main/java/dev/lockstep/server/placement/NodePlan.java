@@ -1,0 +1,123 @@
+package dev.lockstep.server.placement;
+
+import dev.lockstep.server.placement.CopyReport.Flag;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry.State;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What one node does about its own copies. The node's catalog may be outdated or empty, so a copy
+ * that may hold data is deleted only for a tombstone or for its committed removal from the group.
+ *
+ * @param own this node's report, made while none of its actions for that database was running
+ * @param founded the databases that this process has tried to found
+ */
+public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> founded) {
+  /** Whether any step could depend on what other nodes report. */
+  public boolean needsSurvey() {
+    return catalog.live().stream()
+        .anyMatch(
+            entry -> {
+              CopyReport copy = own.copies().get(entry.id());
+              return copy == null
+                  ? isWanted(entry)
+                  : !isWanted(entry)
+                      || !copy.is(Flag.HEALTHY)
+                      || copy.is(Flag.JOINING)
+                      || copy.is(Flag.REMOVED);
+            });
+  }
+
+  /** Returns at most one step for each database. */
+  public List<Action> next(Survey survey) {
+    List<Action> actions = new ArrayList<>();
+    for (CopyReport copy : own.copies().values()) {
+      catalog
+          .withId(copy.id())
+          .flatMap(entry -> withCopy(entry, copy, survey))
+          .ifPresent(actions::add);
+    }
+    boolean receives = own.copies().values().stream().anyMatch(copy -> isArriving(copy, survey));
+    for (DatabaseEntry entry : catalog.live()) {
+      Action action = holdsName(entry) ? null : withoutCopy(entry, survey);
+      // Data arrives for one database at a time. New databases do not wait for that.
+      boolean moves = action instanceof Action.Join && entry.admitsClients();
+      if (action != null && !(moves && receives)) {
+        actions.add(action);
+        receives |= moves;
+      }
+    }
+    return actions;
+  }
+
+  private Optional<Action> withCopy(DatabaseEntry entry, CopyReport copy, Survey survey) {
+    if (entry.state() == State.DROPPED) {
+      return Optional.of(new Action.Delete(entry.id()));
+    } else if (entry.admitsClients() && !copy.is(Flag.ADMITTED)) {
+      return Optional.of(new Action.Admit(entry.id()));
+    }
+    return survey
+        .leader(entry.id())
+        .filter(leader -> isObsolete(entry, copy, leader.group()))
+        .map(leader -> new Action.Delete(entry.id()));
+  }
+
+  private boolean isObsolete(DatabaseEntry entry, CopyReport copy, CopyReport.Group group) {
+    String listed = group.members().get(own.node());
+    if (copy.is(Flag.REMOVED)) {
+      // While the copy is listed, its vote may be needed to complete the removal.
+      return listed == null;
+    } else if (copy.incarnation().equals(listed)
+        || !copy.group().clusterId().equals(group.clusterId())) {
+      // After "lockstep recover" elsewhere, this copy may have rows that the new group lacks.
+      return false;
+    } else if (copy.is(Flag.JOINING)) {
+      // The copy has never voted. It is useless if it is unwanted, or can no longer get in.
+      return !isWanted(entry)
+          || listed != null
+          || Collections.disjoint(copy.group().members().keySet(), group.members().keySet());
+    }
+    return group.version() > copy.group().version();
+  }
+
+  /** Returns null if there is nothing to do now. */
+  private Action withoutCopy(DatabaseEntry entry, Survey survey) {
+    if (entry.state() == State.CREATING
+        && entry.origin().founderStart().equals(own.start())
+        && !founded.contains(entry.id())) {
+      return new Action.Found(entry.id(), entry.name(), entry.origin());
+    }
+    CopyReport leader = survey.leader(entry.id()).orElse(null);
+    if (leader == null || !isWanted(entry)) {
+      return null;
+    }
+    // Raft knows members by address. An empty copy must not inherit the vote of a lost one.
+    return leader.group().members().containsKey(own.node())
+        ? new Action.Remove(entry.id(), leader, own.node())
+        : new Action.Join(entry.id(), leader);
+  }
+
+  private boolean isArriving(CopyReport copy, Survey survey) {
+    return catalog.withId(copy.id()).filter(this::isWanted).isPresent()
+        && survey
+            .leader(copy.id())
+            .map(CopyReport::group)
+            .filter(group -> group.clusterId().equals(copy.group().clusterId()))
+            .filter(group -> !group.voters().contains(own.node()))
+            .isPresent();
+  }
+
+  /** Whether the node has this database, or a dropped one of the same name. */
+  private boolean holdsName(DatabaseEntry entry) {
+    return own.copies().values().stream().anyMatch(copy -> copy.name().equals(entry.name()));
+  }
+
+  private boolean isWanted(DatabaseEntry entry) {
+    return entry.nodes().contains(own.node());
+  }
+}

@@ -1,0 +1,67 @@
+package dev.lockstep.sql.runtime.stored;
+
+import java.util.List;
+
+/**
+ * A row of the {@link DatabaseCatalog}.
+ *
+ * @param id random, and never used again
+ * @param nodes the nodes that should have a copy; the first is the preferred leader
+ * @param copies how many nodes the database gets, as soon as the cluster has enough
+ * @param avoided the incarnation of a node that is being removed and must not be chosen, or ""
+ * @param problem why the creation was given up, or ""
+ */
+public record DatabaseEntry(
+    String id,
+    String name,
+    State state,
+    List<String> nodes,
+    int copies,
+    String avoided,
+    Origin origin,
+    String problem) {
+  public DatabaseEntry {
+    nodes = List.copyOf(nodes);
+  }
+
+  /** Where a database is in its life. */
+  public enum State {
+    /** No client is admitted, so the attempt can still be given up. */
+    CREATING,
+    /** Exactly the wanted nodes vote. */
+    READY,
+    MOVING,
+    /** A tombstone. It stays for ever, because a node may return with a copy at any time. */
+    DROPPED
+  }
+
+  /**
+   * How a database begins.
+   *
+   * @param founder the node that makes the first copy
+   * @param founderStart the id of the founder's process. No later process may found the database,
+   *     because it cannot know whether it has lost an earlier copy
+   * @param pinned whether the statement has named the nodes
+   * @param upload the token of a file on the founder, or "" for an empty database
+   */
+  public record Origin(
+      String founder, String founderStart, boolean pinned, boolean standardMode, String upload) {}
+
+  public boolean admitsClients() {
+    return state == State.READY || state == State.MOVING;
+  }
+
+  public DatabaseEntry in(State next) {
+    return new DatabaseEntry(id, name, next, nodes, copies, avoided, origin, problem);
+  }
+
+  public DatabaseEntry movingTo(List<String> wanted, int wantedCopies, String newAvoided) {
+    return new DatabaseEntry(
+        id, name, State.MOVING, wanted, wantedCopies, newAvoided, origin, problem);
+  }
+
+  /** Returns the tombstone of a creation that has failed. */
+  public DatabaseEntry abandoned(String why) {
+    return new DatabaseEntry(id, name, State.DROPPED, nodes, copies, avoided, origin, why);
+  }
+}

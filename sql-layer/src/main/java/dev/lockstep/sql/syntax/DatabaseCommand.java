@@ -1,0 +1,24 @@
+package dev.lockstep.sql.syntax;
+
+import java.util.List;
+
+/** A statement that creates, moves or drops a database. Unquoted names are in lower case. */
+public sealed interface DatabaseCommand extends AccessCommand {
+  String name();
+
+  /**
+   * CREATE DATABASE.
+   *
+   * @param nodes empty if the cluster chooses them
+   * @param sqlMode {@code standard} or {@code sqlite}; null for the mode of the first database
+   * @param upload {@code node/token} of an uploaded file; null for an empty database
+   */
+  record Create(boolean ifNotExists, String name, List<String> nodes, String sqlMode, String upload)
+      implements DatabaseCommand {}
+
+  /** ALTER DATABASE name SET NODES. */
+  record Move(String name, List<String> nodes) implements DatabaseCommand {}
+
+  /** DROP DATABASE. */
+  record Drop(boolean ifExists, String name, boolean force) implements DatabaseCommand {}
+}

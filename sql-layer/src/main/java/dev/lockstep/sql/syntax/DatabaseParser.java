@@ -1,0 +1,146 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Parses CREATE DATABASE, ALTER DATABASE name SET NODES, and DROP DATABASE. */
+final class DatabaseParser {
+  /** An option of PostgreSQL, with the values that describe what Lockstep does anyway. */
+  private record Harmless(String values, String remedy) {}
+
+  private static final Harmless LOCALE =
+      new Harmless("c|posix|c\\.utf-?8", "texts are sorted by code point, as in the locale 'C'");
+
+  private static final Map<String, Harmless> HARMLESS =
+      Map.ofEntries(
+          Map.entry("ENCODING", new Harmless("utf-?8|unicode", "the encoding is always UTF8")),
+          Map.entry(
+              "TEMPLATE",
+              new Harmless("template[01]", "copy a database with 'lockstep restore --into'")),
+          Map.entry("LOCALE", LOCALE),
+          Map.entry("LC_COLLATE", LOCALE),
+          Map.entry("LC_CTYPE", LOCALE),
+          Map.entry("LOCALE_PROVIDER", new Harmless("libc|builtin", LOCALE.remedy())),
+          Map.entry("STRATEGY", new Harmless("wal_log|file_copy", "leave it out")),
+          Map.entry("TABLESPACE", new Harmless("pg_default", "choose the place with ON NODES")),
+          Map.entry("ALLOW_CONNECTIONS", new Harmless("true|on", "leave it out")),
+          Map.entry("IS_TEMPLATE", new Harmless("false|off", "leave it out")),
+          Map.entry("CONNECTION LIMIT", new Harmless("-1", "databases share the limit of a node")),
+          Map.entry(
+              "OWNER",
+              new Harmless(
+                  "default",
+                  "each database has its own users; connect to it and run CREATE USER")));
+
+  private final TokenCursor tokens;
+
+  DatabaseParser(TokenCursor tokens) {
+    this.tokens = tokens;
+  }
+
+  static boolean isNext(TokenCursor tokens) {
+    return tokens.at("CREATE", "DATABASE")
+        || tokens.at("DROP", "DATABASE")
+        || (tokens.at("ALTER", "DATABASE")
+            && !tokens.peek(2).equals("SET")
+            && tokens.type(3) != null);
+  }
+
+  DatabaseCommand command() throws StatementException {
+    String verb = tokens.peek();
+    tokens.skip(2);
+    DatabaseCommand command =
+        switch (verb) {
+          case "CREATE" -> create();
+          case "DROP" -> drop();
+          default -> move();
+        };
+    tokens.expectEnd();
+    return command;
+  }
+
+  private DatabaseCommand create() throws StatementException {
+    boolean ifNotExists = tokens.accept("IF", "NOT", "EXISTS");
+    String name = name();
+    List<String> nodes = List.of();
+    Map<String, String> options = new HashMap<>();
+    while (!tokens.atEnd()) {
+      tokens.accept("WITH");
+      if (nodes.isEmpty() && tokens.accept("ON", "NODES")) {
+        nodes = nodes();
+      } else {
+        option(options);
+      }
+    }
+    String mode = options.containsKey("SQL_MODE") ? SqlNames.lower(options.get("SQL_MODE")) : null;
+    if (mode != null && !mode.equals("standard") && !mode.equals("sqlite")) {
+      throw Refusal.of(
+          SqlState.INVALID_PARAMETER_VALUE, "sql_mode can be standard or sqlite, not " + mode);
+    }
+    return new DatabaseCommand.Create(ifNotExists, name, nodes, mode, options.get("UPLOAD"));
+  }
+
+  private void option(Map<String, String> options) throws StatementException {
+    tokens.require(tokens.type() == SqlToken.Type.WORD);
+    String option =
+        tokens.accept("CONNECTION", "LIMIT") ? "CONNECTION LIMIT" : SqlNames.upper(tokens.next());
+    Harmless harmless = HARMLESS.get(option);
+    if (harmless == null && !option.equals("SQL_MODE") && !option.equals("UPLOAD")) {
+      throw Refusal.of(Refusal.SYNTAX, "option \"" + SqlNames.lower(option) + "\" not recognized");
+    }
+    tokens.accept("=");
+    String value = (tokens.accept("-") ? "-" : "") + tokens.next();
+    if (options.put(option, value) != null) {
+      throw Refusal.of(Refusal.SYNTAX, "conflicting or redundant options");
+    }
+    if (harmless != null && !SqlNames.lower(value).matches("default|" + harmless.values())) {
+      throw Refusal.of(
+          SqlState.NOT_SUPPORTED,
+          "CREATE DATABASE with %s %s is not supported: %s"
+              .formatted(option, value, harmless.remedy()));
+    }
+  }
+
+  private DatabaseCommand move() throws StatementException {
+    String name = name();
+    if (tokens.accept("SET", "NODES")) {
+      return new DatabaseCommand.Move(name, nodes());
+    } else if (tokens.atAny("RENAME", "OWNER")) {
+      throw Refusal.of(
+          SqlState.NOT_SUPPORTED,
+          tokens.at("RENAME")
+              ? "a database cannot be renamed: copy it with 'lockstep restore --into'"
+              : "a database has no owner: connect to it and run CREATE USER");
+    }
+    throw Refusal.of(
+        Refusal.SYNTAX,
+        "write ALTER DATABASE SET name = value, or ALTER DATABASE name SET NODES (a, b, c)");
+  }
+
+  private DatabaseCommand drop() throws StatementException {
+    boolean ifExists = tokens.accept("IF", "EXISTS");
+    String name = name();
+    boolean force = tokens.accept("WITH") || tokens.at("(");
+    if (force) {
+      tokens.expect("(", "FORCE", ")");
+    }
+    return new DatabaseCommand.Drop(ifExists, name, force);
+  }
+
+  /** Reads the ids of nodes, which keep their case. */
+  private List<String> nodes() throws StatementException {
+    return tokens.listInParentheses(tokens::anyName);
+  }
+
+  private String name() throws StatementException {
+    boolean quoted = tokens.type() == SqlToken.Type.QUOTED;
+    tokens.require(quoted || tokens.type() == SqlToken.Type.WORD);
+    return quoted ? tokens.next() : SqlNames.lower(tokens.next());
+  }
+}
