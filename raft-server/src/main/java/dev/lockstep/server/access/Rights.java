@@ -1,5 +1,6 @@
 package dev.lockstep.server.access;
 
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.statement.Privilege;
 import dev.lockstep.sql.statement.RequiredRights;
 import java.util.Map;
@@ -40,8 +41,12 @@ public record Rights(int database, Map<String, Integer> tables) {
     for (Map.Entry<String, Integer> table : required.tables().entrySet()) {
       int missing = table.getValue() & ~(database | tables.getOrDefault(table.getKey(), 0));
       if (missing != 0) {
-        return "permission denied for table "
-            + table.getKey()
+        String object =
+            Privilege.EXECUTE.in(missing)
+                ? table.getKey().replaceFirst(RoutineView.ROUTINE_PREFIX, "routine ")
+                : "table " + table.getKey();
+        return "permission denied for "
+            + object
             + ": "
             + Privilege.describe(missing)
             + " is needed";

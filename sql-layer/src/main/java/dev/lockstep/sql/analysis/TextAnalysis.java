@@ -178,6 +178,8 @@ public final class TextAnalysis implements AutoCloseable {
       throws StatementException, SQLException {
     if (!schema.isStandard()) {
       return nextPiece(piece, isLast);
+    } else if (written.defineRoutine(piece)) {
+      return schema.takeStatements();
     }
     Hints hints =
         Hints.mayBeIn(piece)

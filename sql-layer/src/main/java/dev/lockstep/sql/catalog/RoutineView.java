@@ -21,7 +21,7 @@ public record RoutineView(String name, String definition, String comment, boolea
   public static final String TRIGGER_PREFIX = "lockstep_trigger_";
 
   private static final String MARK = FormatGate.mark("a stored routine");
-  private static final int TOKENS = 16;
+  private static final int TOKENS = 20;
 
   public static String nameOf(String routine) {
     return ROUTINE_PREFIX + SqlNames.lower(routine);
@@ -53,11 +53,22 @@ public record RoutineView(String name, String definition, String comment, boolea
             words.unquoted(5),
             words.are(9, "NULL") ? null : words.unquoted(9),
             words.unquoted(13).equals("1"));
-    return view.sql().equals(sql) ? view : null;
+    return sql.startsWith(view.head()) ? view : null;
   }
 
-  /** Returns the stored definition. */
+  /**
+   * Returns the stored definition. Its last column tells replicas, which do not parse the trigger,
+   * whose changes they must queue.
+   */
   public String sql() {
+    boolean firesAfter = isTrigger() && isEnabled && !trigger().isBefore();
+    return head()
+        + ", "
+        + (firesAfter ? Words.string(trigger().table()) : "NULL")
+        + " AS after_table";
+  }
+
+  private String head() {
     return "CREATE VIEW %s AS SELECT %s %s AS definition, %s AS comment, %s AS enabled"
         .formatted(
             SqlNames.quoted(name),

@@ -1,7 +1,5 @@
 package dev.lockstep.sql.catalog;
 
-import dev.lockstep.sql.statement.Privilege;
-import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.SqlNames;
@@ -56,14 +54,6 @@ public final class Routines {
   /** Returns the view of a trigger, or null. */
   public RoutineView view(String table, String trigger) {
     return views.get(RoutineView.nameOf(table, trigger));
-  }
-
-  /** Returns what a caller needs for a routine itself, apart from the rights for its statements. */
-  public RequiredRights rightsToCall(String routine) {
-    RoutineView view = view(routine);
-    return view == null || view.isEnabled()
-        ? RequiredRights.NOTHING
-        : new RequiredRights(Map.of(view.name(), Privilege.EXECUTE.bit()), 0);
   }
 
   /**

@@ -56,6 +56,7 @@ public enum Privilege {
       case "INSERT" -> INSERT.bit;
       case "UPDATE" -> UPDATE.bit;
       case "DELETE" -> DELETE.bit;
+      case "EXECUTE" -> EXECUTE.bit;
       default -> 0;
     };
   }

@@ -5,7 +5,8 @@ package dev.lockstep.sql.text;
  *
  * <p>The rules are those of SQLite's {@code sqlite3_complete()}: a semicolon ends a statement, but
  * CREATE TRIGGER ends only at {@code ; END ;}. The END of a CASE never follows a semicolon. A
- * trigger of PostgreSQL, which has EXECUTE and no BEGIN, ends like any other statement.
+ * trigger of PostgreSQL, which has EXECUTE and no BEGIN, ends like any other statement. A routine
+ * with BEGIN ATOMIC ends like a trigger of SQLite.
  */
 public final class StatementBoundary {
   private int words;
@@ -15,6 +16,8 @@ public final class StatementBoundary {
   private boolean executes;
   private boolean afterSemicolon;
   private boolean afterEnd;
+  private boolean routine;
+  private boolean afterBegin;
 
   /** Takes the next token, and returns whether it is a semicolon that ends a statement. */
   public boolean endsAt(SqlToken token, String text) {
@@ -24,6 +27,7 @@ public final class StatementBoundary {
       begins |= trigger && token.isWord(text, "BEGIN");
       executes |= trigger && token.isWord(text, "EXECUTE");
       recogniseTrigger(token, text);
+      recogniseAtomicBody(token, text);
       return false;
     } else if (trigger && !afterEnd && (begins || !executes)) {
       afterSemicolon = true;
@@ -34,8 +38,20 @@ public final class StatementBoundary {
     trigger = false;
     begins = false;
     executes = false;
+    routine = false;
     afterEnd = false;
     return true;
+  }
+
+  private void recogniseAtomicBody(SqlToken token, String text) {
+    if (afterBegin && token.isWord(text, "ATOMIC")) {
+      trigger = true;
+      begins = true;
+      // The body may be empty.
+      afterSemicolon = true;
+    }
+    routine |= create && (token.isWord(text, "FUNCTION") || token.isWord(text, "PROCEDURE"));
+    afterBegin = routine && token.isWord(text, "BEGIN");
   }
 
   /** Whether the next token will be the first of a statement. */

@@ -72,6 +72,7 @@ final class ArchitectureTest {
       "runtime.feed",
       // What the stages hand each other.
       "syntax",
+      "syntax.routine",
       "catalog",
       "types",
       "statement",

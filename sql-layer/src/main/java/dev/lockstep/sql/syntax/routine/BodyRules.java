@@ -29,7 +29,11 @@ record BodyRules(Routine.Kind kind, RoutineType returns, boolean returnsSet, boo
           "DELETE",
           "MERGE",
           "CALL" -> {}
-      case "EXECUTE" -> throw dynamicSql();
+      case "EXECUTE" -> {
+        if (kind != Routine.Kind.DO) {
+          throw dynamicSql();
+        }
+      }
       case "OPEN", "FETCH", "MOVE", "CLOSE" -> throw cursors();
       case "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE", "START", "ABORT" ->
           throw Refusal.unsupported(

@@ -32,10 +32,7 @@ record TriggerParser(RoutineTokens tokens) {
         columns = tokens.list(tokens::name);
       }
     } while (tokens.accept("OR"));
-    refuse(
-        isBefore && events.contains(Event.DELETE),
-        "BEFORE DELETE triggers with a function",
-        "use AFTER DELETE");
+
     tokens.expect("ON");
     String table = tokens.objectName();
     refuse(tokens.at("REFERENCING"), "transition tables", "use OLD and NEW, FOR EACH ROW");

@@ -25,21 +25,15 @@ public final class MissingFeatures {
   private static final List<Feature> STATEMENTS =
       List.of(
           new Feature(
-              "^(GRANT|REVOKE) .* ON (SCHEMA|SEQUENCE|FUNCTION|ALL (SEQUENCES|FUNCTIONS))",
-              "rights on schemas, sequences and functions are not supported; use GRANT CREATE, and"
-                  + " grant SELECT and UPDATE on a sequence as on a table"),
+              "^(GRANT|REVOKE) .* ON (SCHEMA|SEQUENCE|ALL SEQUENCES)",
+              "rights on schemas and sequences are not supported; use GRANT CREATE, and grant"
+                  + " SELECT and UPDATE on a sequence as on a table"),
           new Feature(
-              DEFINE + "(FUNCTION|PROCEDURE|ROUTINE|AGGREGATE)|^CALL",
-              "stored routines are not supported; write the statements into a trigger or the"
-                  + " application"),
+              DEFINE + "AGGREGATE",
+              "aggregates cannot be defined; pass the result of array_agg to a function"),
           new Feature(
-              "^DO",
-              "DO blocks are not supported; write plain statements, with IF EXISTS or IF NOT"
-                  + " EXISTS"),
-          new Feature(
-              DEFINE + "(CONSTRAINT |EVENT )?TRIGGER .* EXECUTE (FUNCTION|PROCEDURE)",
-              "trigger functions are not supported; write the statements into the trigger, between"
-                  + " BEGIN and END"),
+              DEFINE + "EVENT TRIGGER",
+              "event triggers are not supported; write their statements into the migration"),
           new Feature(
               DEFINE + "POLICY|" + TABLE + "ROW LEVEL SECURITY",
               "row security is not supported; filter in the application, or grant rights on a"
@@ -55,7 +49,8 @@ public final class MissingFeatures {
               "inheritance is not supported; list the columns in each table"),
           new Feature(
               TABLE + "(ENABLE|DISABLE) (\\w+ )?TRIGGER",
-              "triggers cannot be disabled; drop the trigger and create it again"),
+              "ENABLE TRIGGER and DISABLE TRIGGER need an ALTER TABLE without other actions, and"
+                  + " without REPLICA"),
           new Feature(
               "^DROP SCHEMA (IF EXISTS )?PUBLIC",
               "the schema public cannot be dropped; drop its tables, as Flyway's clean does"),

@@ -32,7 +32,7 @@ final class ObjectHints {
 
   /** The kinds of object that cannot be created. */
   private static final String ABSENT =
-      "FUNCTION|PROCEDURE|ROUTINE|AGGREGATE|MATERIALIZED VIEW|POLICY|RULE|CAST|OPERATOR|COLLATION"
+      "AGGREGATE|MATERIALIZED VIEW|POLICY|RULE|CAST|OPERATOR|COLLATION"
           + "|PUBLICATION|EVENT TRIGGER|FOREIGN TABLE|TEXT SEARCH \\w+";
 
   private ObjectHints() {}

@@ -3,6 +3,7 @@ package dev.lockstep.sql.translate.information;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.error.StatementException;
@@ -45,6 +46,7 @@ final class DescribedSchema {
   private boolean isOfTheUser(StoredDefinition object) throws SQLException {
     if (object.name().startsWith("sqlite_")
         || object.name().startsWith(UserTypes.VIEW_PREFIX)
+        || RoutineView.parse(object.sql()) != null
         || TemporaryObjects.isMarker(object.name())) {
       return false;
     }

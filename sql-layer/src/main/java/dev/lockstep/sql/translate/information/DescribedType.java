@@ -1,10 +1,13 @@
 package dev.lockstep.sql.translate.information;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
 import java.util.List;
 
 /**
@@ -12,7 +15,7 @@ import java.util.List;
  *
  * @param internalName such as {@code int4}, or {@code _int4} for an array
  */
-record DescribedType(String internalName, ColumnType type) {
+public record DescribedType(String internalName, ColumnType type) {
   static final List<String> BUILT_IN =
       List.of(
           ("bool int2 int4 int8 float4 float8 numeric text varchar bpchar date time timestamp"
@@ -27,6 +30,17 @@ record DescribedType(String internalName, ColumnType type) {
     ColumnType type = ColumnType.of(declaration);
     return new DescribedType(
         internalName(type, SqlNames.lower(StoredTypeName.shown(declaration))), type);
+  }
+
+  /** Describes a type in a routine's signature, where it may also be a domain or a table's row. */
+  public static DescribedType ofRoutine(String written, Catalog catalog) throws SQLException {
+    Words words = Words.of(written);
+    String name = SqlNames.lower(words.unquoted(0));
+    String dimension = written.endsWith("]") || words.are(words.size() - 1, "ARRAY") ? "_" : "";
+    if (catalog.types().contains(name) || catalog.isUsed(name)) {
+      return new DescribedType(dimension + name, ColumnType.ANY);
+    }
+    return of(written.replace("\"", "").replaceFirst("(?i)\\sARRAY\\b", "[]"));
   }
 
   private static String internalName(ColumnType type, String declared) {
@@ -73,6 +87,9 @@ record DescribedType(String internalName, ColumnType type) {
           "xml",
           "oid",
           "point",
+          "record",
+          "trigger",
+          "void",
           "tsvector" ->
           internalName;
       default -> internalName.startsWith("_") ? "ARRAY" : USER_DEFINED;

@@ -170,6 +170,9 @@ public final class InformationSchema extends TreeWalker<RuntimeException> {
               case "views" -> RelationViews.views(schema);
               case "columns" -> RelationViews.columns(schema);
               case "sequences" -> RelationViews.sequences(schema);
+              case "routines" -> new RoutineViews(schema.catalog()).routines();
+              case "parameters" -> new RoutineViews(schema.catalog()).parameters();
+              case "triggers" -> new RoutineViews(schema.catalog()).triggers();
               case "table_constraints" -> ConstraintViews.all(schema);
               case "key_column_usage" -> ConstraintViews.keyColumns(schema);
               case "referential_constraints" -> ConstraintViews.references(schema);

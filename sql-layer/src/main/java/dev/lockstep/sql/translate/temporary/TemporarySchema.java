@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.temporary;
 
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -145,6 +146,13 @@ public final class TemporarySchema {
   }
 
   private void checkReferences(StoredDefinition definition) throws StatementException {
+    RoutineView view = RoutineView.parse(definition.sql());
+    if (view != null
+        && view.isTrigger()
+        && marked.contains(SqlNames.lower(view.trigger().table()))) {
+      throw Refusal.unsupported(
+          "a temporary table cannot have a trigger function; use an ordinary table");
+    }
     Set<String> used = UsedTables.of(definition.sql());
     boolean isTemporary = marked.contains(SqlNames.lower(definition.table()));
     boolean outlivesUsed = !isTemporary && !Collections.disjoint(used, marked);

@@ -4,7 +4,9 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.hint.Hints;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -48,6 +50,11 @@ record SchemaPatch(TextChanges texts, Workspace workspace) {
   /** Adds a statement without effect, because each definition needs one for its result. */
   void doNothing() throws StatementException, SQLException {
     workspace.addVerbatim("DROP INDEX IF EXISTS " + scratchName());
+  }
+
+  /** Adds a statement whose only effect is a warning. */
+  void warn(String warning) {
+    workspace.add(new Hints("", List.of(warning)).addedTo(List.of()));
   }
 
   private String scratchName() throws StatementException, SQLException {

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 
 /** Writes the views of {@link UserTypes}, and finds the uses of a type. */
 record TypeStore(SchemaPatch patch) {
-  private static final Set<String> BUILT_IN =
+  static final Set<String> BUILT_IN =
       Set.of(
           "bigint",
           "bool",

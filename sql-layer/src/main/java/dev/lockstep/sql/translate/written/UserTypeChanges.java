@@ -23,6 +23,7 @@ final class UserTypeChanges {
   private final SchemaPatch patch;
   private final Definer steps;
   private final TypeStore store;
+  private final RoutineDependencies routines;
   private final EnumChanges enums;
   private final DomainChanges domains;
 
@@ -30,6 +31,7 @@ final class UserTypeChanges {
     this.patch = patch;
     this.steps = steps;
     this.store = new TypeStore(patch);
+    this.routines = new RoutineDependencies(new RoutineStore(patch.workspace()), steps);
     this.enums = new EnumChanges(store, patch.workspace(), steps);
     this.domains = new DomainChanges(store, patch.workspace(), steps);
   }
@@ -84,6 +86,9 @@ final class UserTypeChanges {
     } else {
       throw noSuchType(name);
     }
+    if (action instanceof TypeAction.RenameType rename) {
+      routines.renameType(name, rename.newName());
+    }
   }
 
   private static StatementException noSuchType(String name) {
@@ -100,6 +105,7 @@ final class UserTypeChanges {
       patch.doNothing();
       return;
     }
+    routines.dropType(name, cascades);
     EnumType type = types.enumType(name);
     for (Domain domain : store.domainsUsing(name)) {
       require(cascades && !SqlNames.same(name, domain.name()), name, "domain " + domain.name());

@@ -33,6 +33,8 @@ public final class WrittenSchema {
   private final TextChanges texts;
   private final UserTypeChanges types;
   private final Numbering numbering;
+  private final RoutineChanges routines;
+  private final RoutineDependencies dependencies;
 
   /**
    * Begins a request.
@@ -45,11 +47,22 @@ public final class WrittenSchema {
     SchemaPatch patch = new SchemaPatch(texts, workspace);
     this.types = new UserTypeChanges(patch, this::define);
     this.numbering = new Numbering(patch, this::define);
+    this.routines = new RoutineChanges(patch);
+    this.dependencies = new RoutineDependencies(new RoutineStore(workspace), this::defineRoutine);
   }
 
   /** Returns the {@link WrittenTexts} updates for the statements since the last call. */
   public List<String> takeUpdates() {
     return texts.takeUpdates();
+  }
+
+  /** Adds a statement on routines or function triggers. Returns false for any other statement. */
+  public boolean defineRoutine(String sql) throws StatementException, SQLException {
+    try {
+      return routines.define(sql);
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
   }
 
   /** Adds the translation of a DDL statement of the standard mode to the workspace. */
@@ -60,8 +73,13 @@ public final class WrittenSchema {
       return;
     }
     texts.addOlderTables();
+    dependencies.before(definition);
+    Rename rename = dependencies.renameIn(definition, sql);
     if (!types.define(sql, definition)) {
       numbering.define(sql, definition, text -> defineObject(text, definition));
+    }
+    if (rename != null) {
+      dependencies.follow(rename);
     }
   }
 

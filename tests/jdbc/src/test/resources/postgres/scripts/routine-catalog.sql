@@ -1,0 +1,102 @@
+-- Definitions of routines
+CREATE TABLE item (id int PRIMARY KEY, name varchar(20), price numeric(10,2), note text)
+CREATE TYPE mood AS ENUM ('good', 'bad')
+CREATE FUNCTION plus(a int, b integer DEFAULT 1) RETURNS int LANGUAGE sql IMMUTABLE STRICT
+  PARALLEL SAFE COST 10 AS 'SELECT a + b'
+CREATE FUNCTION public.half(double precision) RETURNS float8 RETURN $1 / 2
+CREATE FUNCTION names(m mood, ids bigint[]) RETURNS TABLE (n item.name%TYPE, k int) LANGUAGE sql
+  BEGIN ATOMIC SELECT name, CASE WHEN id > 0 THEN 1 END FROM item; END
+CREATE FUNCTION items() RETURNS SETOF item AS $x$ SELECT * FROM item $x$ LANGUAGE 'sql' STABLE
+CREATE PROCEDURE pay(who int, INOUT at timestamp with time zone, rest OUT numeric)
+  SECURITY DEFINER SET search_path = public, pg_temp LANGUAGE plpgsql AS $$ BEGIN rest := 1; END $$
+CREATE FUNCTION touch() RETURNS trigger AS 'BEGIN NEW.note = ''$$;''; RETURN NEW; END' LANGUAGE plpgsql
+SELECT routine_name, routine_type, data_type, type_udt_name, external_language, is_deterministic,
+  is_null_call, security_type FROM information_schema.routines WHERE routine_schema = 'public'
+  ORDER BY 1
+SELECT routine_name, ordinal_position, parameter_mode, parameter_name, p.data_type, p.udt_name,
+  parameter_default FROM information_schema.routines r JOIN information_schema.parameters p
+  ON p.specific_name = r.specific_name WHERE routine_schema = 'public' ORDER BY 1, 2
+SELECT routine_definition FROM information_schema.routines WHERE routine_name = 'touch'
+SELECT table_name FROM information_schema.tables WHERE table_schema = 'public'
+fails 42723: CREATE FUNCTION plus(int4, int) RETURNS int RETURN 1
+refused 0AL01: CREATE OR REPLACE FUNCTION plus(text) RETURNS int RETURN 1
+refused 0AL01: CREATE FUNCTION lower(int) RETURNS int RETURN 1
+fails 42P13: CREATE OR REPLACE FUNCTION plus(a int, b int = 1) RETURNS bigint RETURN 1
+fails 42P13: CREATE OR REPLACE FUNCTION plus(x int, b int = 1) RETURNS int RETURN 1
+fails 42P13: CREATE OR REPLACE FUNCTION plus(a int, b int) RETURNS int RETURN 1
+fails 42809: CREATE OR REPLACE PROCEDURE plus(a int, b int = 1) LANGUAGE sql AS 'SELECT 1'
+fails 42704: CREATE FUNCTION f(a nothing) RETURNS int RETURN 1
+fails 42703: CREATE FUNCTION f(a item.nothing%TYPE) RETURNS int RETURN 1
+fails 42P13: CREATE FUNCTION f(a int = 1, b int) RETURNS int RETURN 1
+fails 42P13: CREATE FUNCTION f(a int, a int) RETURNS int RETURN 1
+fails 42P13: CREATE FUNCTION f() RETURNS int AS 'SELECT 1'
+fails 42P13: CREATE FUNCTION f() LANGUAGE sql AS 'SELECT 1'
+fails 3F000: CREATE FUNCTION other.f() RETURNS int RETURN 1
+fails 42601: CREATE FUNCTION f() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN; END'
+fails 42804: CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS 'BEGIN RETURN 1; END'
+fails 42804: CREATE FUNCTION f() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN NEXT 1; END'
+fails 42601: CREATE PROCEDURE f() LANGUAGE plpgsql AS 'BEGIN EXIT; END'
+fails 42601: CREATE PROCEDURE f() LANGUAGE plpgsql AS $$BEGIN RAISE '% %', 1; END$$
+fails 42704: CREATE PROCEDURE f() LANGUAGE plpgsql AS 'BEGIN EXCEPTION WHEN nothing THEN END'
+CREATE OR REPLACE FUNCTION plus(a int, b int = 2) RETURNS integer RETURN a + b
+ALTER FUNCTION plus(int, int) IMMUTABLE SECURITY DEFINER
+ALTER ROUTINE plus RENAME TO added
+warns: ALTER FUNCTION added OWNER TO CURRENT_USER
+COMMENT ON FUNCTION added(a int, b int) IS 'It''s a sum'
+REVOKE ALL ON FUNCTION added(int, int), half FROM PUBLIC
+GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA public TO PUBLIC
+SELECT is_deterministic, security_type FROM information_schema.routines WHERE routine_name = 'added'
+fails 42883: DROP FUNCTION plus
+fails 42883: DROP FUNCTION added(int)
+fails 42883: DROP PROCEDURE added
+fails 42809: DROP PROCEDURE added(int, int)
+warns: DROP FUNCTION IF EXISTS added(text), other.f
+DROP FUNCTION added(int4, int4), half(float8)
+DROP PROCEDURE pay(int, timestamptz, numeric)
+
+-- Signatures follow their types
+ALTER TYPE mood RENAME TO temper
+fails 2BP01: DROP TYPE temper
+DROP TYPE temper CASCADE
+
+-- Triggers
+CREATE TABLE other (id int, note text)
+CREATE TRIGGER t BEFORE INSERT OR UPDATE OF name ON public.item FOR EACH ROW
+  WHEN (NEW.price > 0) EXECUTE FUNCTION public.touch()
+CREATE TRIGGER t BEFORE UPDATE ON other FOR EACH ROW EXECUTE PROCEDURE touch('a', 1)
+fails 42710: CREATE TRIGGER t BEFORE UPDATE ON other FOR EACH ROW EXECUTE FUNCTION touch()
+CREATE OR REPLACE TRIGGER t AFTER UPDATE ON other FOR EACH ROW EXECUTE FUNCTION touch('b')
+fails 42P01: CREATE TRIGGER u AFTER UPDATE ON missing FOR EACH ROW EXECUTE FUNCTION touch()
+fails 42883: CREATE TRIGGER u AFTER UPDATE ON item FOR EACH ROW EXECUTE FUNCTION missing()
+fails 42P17: CREATE TRIGGER u AFTER UPDATE ON item FOR EACH ROW EXECUTE FUNCTION items()
+fails 42703: CREATE TRIGGER u AFTER UPDATE OF x ON item FOR EACH ROW EXECUTE FUNCTION touch()
+fails 42P17: CREATE TRIGGER u AFTER INSERT ON item FOR EACH ROW WHEN (OLD.id > 0)
+  EXECUTE FUNCTION touch()
+refused 0AL01: CREATE TRIGGER u AFTER INSERT ON item EXECUTE FUNCTION touch()
+COMMENT ON TRIGGER t ON item IS 'Stamps'
+ALTER TRIGGER t ON other RENAME TO "U"
+ALTER TABLE item RENAME TO article
+ALTER TABLE article RENAME price TO cost
+ALTER TABLE article RENAME name TO title
+ALTER TABLE article ALTER id TYPE bigint, ADD COLUMN code text UNIQUE
+ALTER FUNCTION touch() RENAME TO stamp
+ALTER TABLE ONLY article DISABLE TRIGGER t
+INSERT INTO article (id, cost) VALUES (1, 1) RETURNING note
+ALTER TABLE article ENABLE TRIGGER ALL
+fails 42704: ALTER TABLE article DISABLE TRIGGER missing
+SELECT trigger_name, event_manipulation, event_object_table, action_order, action_statement,
+  action_timing FROM information_schema.triggers ORDER BY 3, 2
+fails 2BP01: DROP FUNCTION stamp
+fails 2BP01: ALTER TABLE article DROP COLUMN code, DROP COLUMN cost
+fails 2BP01: ALTER TABLE article DROP COLUMN title
+ALTER TABLE article DROP COLUMN title CASCADE
+fails 42704: DROP TRIGGER t ON article
+CREATE TRIGGER t BEFORE INSERT ON article FOR EACH ROW EXECUTE FUNCTION stamp()
+DROP TRIGGER IF EXISTS t ON article
+CREATE TRIGGER t BEFORE INSERT ON article FOR EACH ROW EXECUTE FUNCTION stamp()
+fails 2BP01: DROP TABLE article
+DROP TABLE article CASCADE
+SELECT trigger_name FROM information_schema.triggers
+DROP FUNCTION stamp CASCADE
+SELECT trigger_name FROM information_schema.triggers
+SELECT routine_name FROM information_schema.routines WHERE routine_schema = 'public'
