@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.protocol.Notice;
 import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
@@ -179,7 +180,9 @@ class LockstepStatement implements Statement, SelfWrapper {
     try {
       Execution execution = connection.execute(this, request);
       if (!execution.warning().isEmpty()) {
-        warn(new SQLWarning(execution.warning(), DriverSqlState.WARNING.code()));
+        List<Notice> notices = Notice.split(execution.warning());
+// Each warning is put in front of the chain.
+for (int i = notices.size() - 1; i >= 0; i--) { warn(new SQLWarning(notices.get(i).message(), notices.get(i).sqlState())); }
       }
       return execution;
     } catch (SQLException e) {

@@ -123,7 +123,7 @@ final class LocalQuery {
       // stack; if not, the node reports the authoritative error.
       return Optional.empty();
     }
-    if (statement.writes()
+    if (statement.writes() || statement.program() != null
         || statement.ofTheNode()
         || statement.usesChanges()
         || statement.usesLastInsertRowid()

@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
@@ -392,7 +393,8 @@ final class CommandApplier {
     if (hasOutdatedTriggers(command)) {
       return new OverBudget(0);
     }
-    SqliteWriter writer = connection.writer();
+    script.fuel().fill(Fuel.of(command));
+SqliteWriter writer = connection.writer();
     if (OperationBudget.applies(connection)) {
       writer.limitOperations(
           pending.isCounted() ? OperationBudget.of(command) : OperationBudget.unchecked(command));
@@ -402,7 +404,8 @@ final class CommandApplier {
           command instanceof ExecuteCommand execute
               ? execute(execute, script, session, clock)
               : certify((TransactionCommand) command, pending.index(), script);
-      if (!writer.isOverLimit()) {
+      if (script.fuel().isExhausted() && command instanceof ExecuteCommand) { return new OverBudget(Fuel.of(command)); }
+if (!writer.isOverLimit()) {
         return result;
       }
     } catch (Interrupted e) {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
@@ -139,7 +140,7 @@ final class PendingCommand {
   Set<String> changingTexts() {
     return statements().stream()
         .filter(statement -> statement.kind() == StatementCommand.Kind.CHANGE)
-        .map(statement -> statement.call().sql())
+        .flatMap(statement -> RoutineProgram.textsIn(statement.call().sql()).stream())
         .collect(Collectors.toSet());
   }
 

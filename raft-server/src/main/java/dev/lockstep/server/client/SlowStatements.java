@@ -1,5 +1,6 @@
 package dev.lockstep.server.client;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Hello;
@@ -223,7 +224,7 @@ final class SlowStatements {
           break;
         }
         for (AnalyzedStatement statement : analysis.statements()) {
-          explain(reader, statement.sql(), steps);
+          for (String text : RoutineProgram.textsIn(statement.sql())) { explain(reader, text, steps); }
         }
       }
     } catch (SQLException e) {

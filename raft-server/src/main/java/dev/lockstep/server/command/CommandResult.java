@@ -1,5 +1,6 @@
 package dev.lockstep.server.command;
 
+import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
@@ -32,7 +33,7 @@ public sealed interface CommandResult {
    *     format 4
    */
   record Executed(List<StatementResult> results, String warning) implements CommandResult {
-    private static final int WARNING_CHARS_MAX = 1_000;
+    private static final int WARNING_CHARS_MAX = Notice.TEXT_CHARACTERS_MAX;
 
     public Executed {
       results = List.copyOf(results);
@@ -142,7 +143,7 @@ public sealed interface CommandResult {
    * sequence number, but only after a trial run.
    *
    * <p>In log format 2, the cause is an exceeded limit on SQLite operations. From format 3 on, it
-   * is a change of triggers or views ({@link Command#triggerDigest}).
+   * is a change of triggers or views ({@link Command#triggerDigest}), or a program without fuel.
    *
    * @param operationsMax the exceeded limit, or 0 if the command did not run
    */

@@ -18,7 +18,7 @@ import java.util.List;
  * @param waitsForLock whether the leader retries if another session holds a named lock; in that
  *     case the command has no effect and its sequence number can be reused
  * @param operationsMax the budget of SQLite operations, derived from the leader's trial run; 0 for
- *     the default
+ *     the default. From format 4 on, it is the fuel of programs
  * @param foreignKeys whether foreign keys are enforced
  * @param triggerDigest see {@link Command#triggerDigest}
  */

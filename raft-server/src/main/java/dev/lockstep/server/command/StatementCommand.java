@@ -1,5 +1,6 @@
 package dev.lockstep.server.command;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
@@ -188,8 +189,11 @@ public record StatementCommand(
     return kind == Kind.DEFINITION && WrittenTexts.isUpdate(call.sql());
   }
 
-  /** Returns the oldest log format in which replicas can run this statement. */
-  int format() {
+  /** Whether the text is a {@link RoutineProgram}, and no SQL. */
+public boolean isProgram() { return RoutineProgram.isProgram(call.sql()); }
+
+/** Returns the oldest log format in which replicas can run this statement. */
+  int format() { if (isProgram()) { return RoutineProgram.FORMAT; }
     if (updatesWrittenTexts()) {
       return WrittenTexts.FORMAT;
     }

@@ -19,7 +19,7 @@ import java.util.List;
  * @param seenIndex ignored, and 0 in new entries. Nodes that read at most format 2 skip queries of
  *     tables that were not written after this index; 0 makes them run every step
  * @param operationsMax a larger budget of SQLite operations for a transaction that proved expensive
- *     before its commit, or 0 for the default budget
+ *     before its commit, or 0 for the default budget. From format 4 on, it is the fuel of programs
  * @param foreignKeys whether foreign keys are enforced
  * @param triggerDigest see {@link Command#triggerDigest}
  */

@@ -37,6 +37,11 @@ public final class ScriptContext {
 
   private Digest difference = Digest.ZERO;
 
+private final Fuel fuel = new Fuel();
+
+/** Null unless the leader wants to lock what a program touches. */
+private PartObserver observer;
+
   public ScriptContext(long clockMillis, long seed, SessionValues values) {
     this.clockMillis = clockMillis;
     this.seed = seed;
@@ -54,7 +59,14 @@ public final class ScriptContext {
     return aside;
   }
 
-  long clockMillis() {
+  public Fuel fuel() { return fuel; }
+
+/** Sets who watches the statements of programs; null for nobody. */
+public void observeParts(PartObserver newObserver) { observer = newObserver; }
+
+PartObserver observer() { return observer; }
+
+long clockMillis() {
     return clockMillis;
   }
 

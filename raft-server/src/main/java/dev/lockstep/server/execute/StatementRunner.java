@@ -1,5 +1,8 @@
 package dev.lockstep.server.execute;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.protocol.Notice;
+import com.google.common.base.Ascii;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
@@ -57,11 +60,7 @@ public final class StatementRunner {
    */
   private static final int LARGE_BYTES = 16 << 10;
 
-  /**
-   * The size limit for one row of a streamed result. It is part of the log format, because all
-   * replicas must reject the same rows.
-   */
-  private static final int ROW_BYTES_MAX = 33 << 20;
+  private static final int NOTICES_MAX = 100;
 
   private final SchemaAccess schema;
   private final ScriptConnection connection;
@@ -102,8 +101,7 @@ public final class StatementRunner {
       };
 
   /** Creates a runner that executes only queries, on a read-only connection. */
-  public StatementRunner(SqliteReader reader, SchemaAccess schema) {
-    this(reader, schema, null, null, null);
+  public StatementRunner(SqliteReader reader) { this(reader, new ReaderSchema(reader), null, null, null);
   }
 
   /** Creates a runner that executes any statement, on the write connection. */
@@ -142,6 +140,11 @@ public final class StatementRunner {
     private int statement = -1;
     private int row;
     private String warning = "";
+private String notices = "";
+private int noticeCount;
+
+/** The number of the statement within its program, or -1 outside programs. */
+private long part = -1;
 
     private Run(ScriptContext script, int resultBytesMax, long totalChanges, boolean careful) {
       this.script = script;
@@ -166,9 +169,31 @@ public final class StatementRunner {
       }
     }
 
-    String warning() {
-      return warning;
-    }
+    /** Adds a notice to the result, unless it has too many. */
+void notice(Notice notice) {
+if (noticeCount < NOTICES_MAX && notices.length() < Notice.TEXT_CHARACTERS_MAX) {
+ noticeCount++;
+ notices = Ascii.truncate(Notice.join(notices, notice.text()), Notice.TEXT_CHARACTERS_MAX, "…");
+}
+}
+
+/** Returns the warnings, followed by the notices. */
+public String warning() { return Notice.join(warning, notices); }
+
+/** Begins the run of one statement of a program, whose rows do not go to the client. */
+Run forPart(long number) {
+Run inner = new Run(script, ProgramMemory.ROWS_BYTES_MAX, totalChangesBefore, careful);
+inner.part = number;
+return inner;
+}
+
+boolean isPart() { return part >= 0; }
+
+int bytesLeft() { return resultBytesMax - bytes; }
+
+void returned(int moreBytes) { bytes += moreBytes; }
+
+StatementRefused resultTooLarge() { return isPart() ? ProgramMemory.exceeded() : StatementRefused.resultTooLarge(resultBytesMax); }
 
     ScriptContext script() {
       return script;
@@ -215,7 +240,8 @@ public final class StatementRunner {
 
   public StatementResult run(StatementCommand command, Run run)
       throws SQLException, StatementRefused, RowidCheckNeeded {
-    run.advance();
+    if (command.isProgram()) { return runProgram(command, run, this::run, null); }
+run.advance();
     if (command.kind() == Kind.CHANGE) {
       return runChange(command, run);
     }
@@ -240,6 +266,31 @@ public final class StatementRunner {
   }
 
   /**
+ * Runs a program once for each row of parameters. Each run counts as one statement.
+ *
+ * @param savepoints null if the program only reads
+ */
+StatementResult runProgram(StatementCommand command, Run run, ProgramStatements.Runner runner, BlockSavepoints savepoints) throws SQLException, StatementRefused, RowidCheckNeeded {
+run.advance();
+RoutineProgram program = RoutineProgram.parse(command.call().sql());
+SessionValues values = run.script.values();
+run.script.setValues(values.with(CurrentValues.before(command, values.taken())));
+ReturnedRows returned = new ReturnedRows(command, run, sink);
+long[] updateCounts = new long[command.call().parameterRows().size()];
+int row = 0;
+for (Object[] parameters : command.call().parameterRows()) {
+ run.row = row;
+ run.script.nextStatement();
+ ProgramStatements parts = new ProgramStatements(command, run, runner, savepoints);
+ StatementResult result = new Interpreter(program, parts, connection, run).run(parameters);
+ updateCounts[row++] = result.updateCounts()[0];
+ if (result.rows() != null && command.rows() != Rows.NONE) { returned.add(result.rows()); }
+}
+StatementResult.RowSet rows = returned.toRowSet();
+return rows != null && command.kind() == Kind.QUERY ? StatementResult.ofRows(rows) : new StatementResult(updateCounts, rows);
+}
+
+/**
    * Makes {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()} return this
    * client's values on the shared SQLite connection. This is skipped if the statement cannot call
    * them, because setting {@code changes()} to n takes a dummy write of n rows.
@@ -326,21 +377,20 @@ public final class StatementRunner {
     List<Object[]> parameterRows = command.call().parameterRows();
     boolean query = command.kind() == Kind.QUERY;
     long[] updateCounts = new long[query ? 0 : parameterRows.size()];
-    ReturnedRows returned = command.rows() == Rows.NONE ? null : new ReturnedRows(command, run);
+    ReturnedRows returned = command.rows() == Rows.NONE ? null : new ReturnedRows(command, run, sink);
     connection.setZone(offsets(command.zone()));
     Iterator<Object[]> rows = parameterRows.iterator();
     for (int i = 0; rows.hasNext(); i++) {
       run.row = i;
       Object[] parameters = rows.next();
       PreparedStatement statement = connection.prepare(command.call().sql());
-      connection.beginStatement(
-          run.script.clockMillis(), run.script.seed(), run.script.nextStatement());
+      beginStatement(run);
       checkCount(statement, parameters);
       connection.checkTransaction();
       connection.countOperations(true);
       connection.deferCaptureErrors(command.kind() == Kind.CHANGE);
       try {
-        execute(statement, parameters, returned);
+        execute(command.call().sql(), statement, parameters, returned);
         InvalidValueException refusal = connection.captureError();
         if (refusal != null) {
           throw new StatementRefused(refusal.sqlState(), refusal.getMessage());
@@ -366,14 +416,21 @@ public final class StatementRunner {
     return new StatementResult(updateCounts, returned == null ? null : returned.toRowSet());
   }
 
-  private static LongToIntFunction offsets(ZoneOffsets zone) {
+  private void beginStatement(Run run) {
+ScriptContext script = run.script;
+int number = run.isPart() ? script.statementsRun() - 1 : script.nextStatement();
+connection.beginStatement(script.clockMillis(), script.seed(), number);
+if (run.isPart()) { connection.beginPart(run.part); }
+}
+
+private static LongToIntFunction offsets(ZoneOffsets zone) {
     if (zone == null) {
       return null;
     }
     return zone.equals(ZoneOffsets.LEFT_OUT) ? ScriptConnection.UNKNOWN_ZONE : zone::at;
   }
 
-  private static void execute(
+  private void execute(String sql,
       PreparedStatement statement, Object[] parameters, ReturnedRows returned)
       throws SQLException, StatementRefused {
     boolean onRow = Stepping.start(statement, parameters);
@@ -384,7 +441,7 @@ public final class StatementRunner {
       if (returned == null) {
         drain(statement);
       } else if (Stepping.columnCount(statement) > 0) {
-        returned.add(statement, onRow);
+        returned.add(columns(statement, sql), statement, onRow);
       }
     } finally {
       Stepping.reset(statement);
@@ -485,84 +542,5 @@ public final class StatementRunner {
     return new Column(info.label(), info.table(), info.declaredType());
   }
 
-  /**
-   * Collects the rows that a statement returns. If the statement runs as a batch with several sets
-   * of parameters, the rows of all executions form one result.
-   */
-  private final class ReturnedRows {
-    private final StatementCommand command;
-    private final Run run;
-    private final WireWriter out;
-    private List<Column> columns = List.of();
-    private long count;
-
-    /** The digest of the rows streamed to the sink; null if the rows are buffered. */
-    private final RowsDigest digest;
-
-    ReturnedRows(StatementCommand command, Run run) {
-      this.command = command;
-      this.run = run;
-      this.digest = command.rows() == Rows.ANY_SIZE ? new RowsDigest() : null;
-      this.out =
-          new WireWriter(64, digest == null ? run.resultBytesMax - run.bytes : ROW_BYTES_MAX);
-    }
-
-    void add(PreparedStatement statement, boolean hasRow) throws SQLException, StatementRefused {
-      columns = columns(statement, command.call().sql());
-      int width = columns.size();
-      if (digest != null) {
-        sink.begin(columns);
-      }
-      try {
-        for (boolean onRow = hasRow; onRow; onRow = Stepping.next(statement)) {
-          if (command.maxRows() > 0 && count >= command.maxRows()) {
-            // A query can stop at maxRows. A write with RETURNING must be read to the end to take
-            // full effect.
-            if (command.kind() == Kind.QUERY) {
-              return;
-            }
-            continue;
-          }
-          if (count == Limits.ROWS_MAX && digest == null) {
-            throw StatementRefused.resultTooLarge(run.resultBytesMax);
-          }
-          RowEncoder.encodeRow(statement, width, out);
-          count++;
-          if (digest != null) {
-            passOn();
-          }
-        }
-      } catch (ProtocolException e) {
-        throw digest == null
-            ? StatementRefused.resultTooLarge(run.resultBytesMax)
-            : StatementRefused.rowTooLarge(ROW_BYTES_MAX);
-      }
-    }
-
-    private void passOn() throws StatementRefused {
-      digest.add(new RowBatch(1, out.buffer(), 0, out.size()));
-      sink.add(out.buffer(), out.size());
-      out.reset();
-    }
-
-    /**
-     * Builds the statement's result. If the rows were streamed instead of buffered, the result
-     * contains only their count and hash.
-     */
-    StatementResult.RowSet toRowSet() throws StatementRefused {
-      if (digest != null) {
-        sink.end();
-        RowsSeen seen = digest.seen();
-        out.writeLong(seen.count());
-        out.writeLong(seen.digest().high());
-        out.writeLong(seen.digest().low());
-      }
-      run.bytes += out.size();
-      return new StatementResult.RowSet(
-          command.rows() == Rows.GENERATED_KEYS,
-          columns,
-          new RowBatch(digest == null ? (int) count : 0, out.buffer(), 0, out.size()),
-          0);
-    }
-  }
+  
 }

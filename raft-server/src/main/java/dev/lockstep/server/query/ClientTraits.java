@@ -1,5 +1,6 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -59,7 +60,12 @@ public final class ClientTraits {
                 + " property localtime=UTC the driver wants no more");
   }
 
-  private boolean isAgreed() {
+  /** Returns a query of this client that stays out of the log. */
+StatementCommand query(StatementCall call, long maxRows) {
+return new StatementCommand(call, StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, maxRows, offsets);
+}
+
+private boolean isAgreed() {
     return database.replica().format() >= StatementCommand.ZONE_FORMAT;
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
@@ -92,14 +93,14 @@ public final class ModeAnswers {
     if (!pending.isEmpty()) {
       warning += (warning.isEmpty() ? "" : "; ") + ModeWarnings.deliver(pending);
     }
-    if (!answer.warning().isEmpty()) {
-      warning = answer.warning() + (warning.isEmpty() ? "" : "; ") + warning;
+    int notices = Notice.startIn(answer.warning());
+if (notices > 0) { warning = answer.warning().substring(0, notices) + (warning.isEmpty() ? "" : "; ") + warning;
     }
     return new Executed(
         answer.appliedIndex(),
         answer.wrote(),
         results,
-        warning.substring(0, Math.min(warning.length(), WARNING_CHARACTERS_MAX)));
+        Notice.join(warning.substring(0, Math.min(warning.length(), WARNING_CHARACTERS_MAX)), answer.warning().substring(notices).stripLeading()));
   }
 
   private static StatementResult typed(StatementResult result, List<ColumnInfo> analyzed) {

@@ -1,5 +1,8 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.server.execute.ReadOnlyCall;
+import dev.lockstep.protocol.Notice;
+import com.google.common.base.Ascii;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
@@ -24,7 +27,10 @@ import java.util.Objects;
 /** The results and cursors of a request while it executes. */
 public final class OpenResults implements AutoCloseable {
   private Plan plan;
-  private final List<QueryCursor> cursors = new ArrayList<>(1);
+  private String notices = "";
+
+/** The cursor of each result; null for that of a program, which is complete. */
+private final List<QueryCursor> cursors = new ArrayList<>(1);
   private final List<StatementResult> results = new ArrayList<>(1);
   private final MemoryBudget budget;
   private final RowsMemory memory;
@@ -78,7 +84,7 @@ public final class OpenResults implements AutoCloseable {
     RowsDigest digest = new RowsDigest();
     digest.add(first.batch());
     take(cursor, fetched.rows().count() - first.batch().rowCount(), digest);
-    return digest.seen().equals(fetched.rows()) && (!fetched.complete() || cursor.exhausted());
+    return digest.seen().equals(fetched.rows()) && (!fetched.complete() || !hasMore(cursor));
   }
 
   /** Reads all remaining rows, up to the result size limit of a read-write transaction. */
@@ -97,7 +103,7 @@ public final class OpenResults implements AutoCloseable {
       StatementResult.RowSet rows = result.rows();
       if (rows != null) {
         RowBatch batch = rows.batch();
-        while (!cursors.get(i).exhausted() && batch.byteCount() < bytes) {
+        while (hasMore(cursors.get(i)) && batch.byteCount() < bytes) {
           batch = batch.followedBy(cursors.get(i).next(0, memory, true));
         }
         result =
@@ -128,7 +134,17 @@ public final class OpenResults implements AutoCloseable {
     }
   }
 
-  private StatementResult first(QueryCursor cursor, Execute execute)
+  /** Adds the result of a program. */
+void add(ReadOnlyCall call) {
+if (call.result().rows() != null) { memory.take(call.result().rows().batch().byteCount()); }
+results.add(call.result());
+cursors.add(null);
+notices = Ascii.truncate(Notice.join(notices, call.notices()), Notice.TEXT_CHARACTERS_MAX, "…");
+}
+
+private static boolean hasMore(QueryCursor cursor) { return cursor != null && !cursor.exhausted(); }
+
+private StatementResult first(QueryCursor cursor, Execute execute)
       throws SQLException, RefusedException {
     if (!cursor.hasRows()) {
       return StatementResult.ofCounts(0);
@@ -148,7 +164,7 @@ public final class OpenResults implements AutoCloseable {
     if (results.isEmpty()) {
       results.add(StatementResult.ofCounts(0));
     }
-    return new ServerMessage.Executed(index, false, results);
+    return new ServerMessage.Executed(index, false, results, notices);
   }
 
   /**
@@ -167,7 +183,7 @@ public final class OpenResults implements AutoCloseable {
 
   private void take(QueryCursor cursor, long count, RowsDigest digest) throws SQLException {
     long left = count;
-    while (left > 0 && !cursor.exhausted()) {
+    while (left > 0 && hasMore(cursor)) {
       try (RowsMemory memory = new RowsMemory(budget)) {
         RowBatch batch = cursor.next((int) Math.min(left, Limits.ROWS_MAX), memory, false);
         digest.add(batch);
@@ -187,7 +203,7 @@ public final class OpenResults implements AutoCloseable {
     int result = 0;
     for (Iterator<QueryCursor> each = cursors.iterator(); each.hasNext(); result++) {
       QueryCursor cursor = each.next();
-      if (cursor.exhausted()) {
+      if (!hasMore(cursor)) {
         continue;
       }
       long id = open.add(cursor);
@@ -207,12 +223,12 @@ public final class OpenResults implements AutoCloseable {
     }
     return kept.isEmpty()
         ? executed
-        : new ServerMessage.Executed(executed.appliedIndex(), false, numbered);
+        : new ServerMessage.Executed(executed.appliedIndex(), false, numbered, notices);
   }
 
   @Override
   public void close() {
     memory.close();
-    cursors.forEach(QueryCursor::close);
+    for (QueryCursor cursor : cursors) { if (cursor != null) { cursor.close(); } }
   }
 }

@@ -1,5 +1,8 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.server.execute.ReadOnlyCall;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
@@ -37,11 +40,12 @@ public final class QueryRunner {
   /** Supplies the clock and random seed for the statements of a read-only transaction. */
   public interface StatementClock {
     /**
-     * Advances to the transaction's next statement, and returns an action that prepares the SQLite
-     * connection for it. The action sets the time and the random seed. Run the action before each
-     * attempt to execute the statement.
-     */
-    Runnable next(SqliteReader reader);
+     * Advances the transaction by some statements, and returns the clock of the first. */
+Tick next(int statements);
+}
+
+/** What the time and the random numbers of a statement depend on. */
+public record Tick(long clockMillis, long seed, int statement) {
   }
 
   /**
@@ -78,8 +82,12 @@ public final class QueryRunner {
     for (Plan.Statement statement : plan.statements()) {
       permissions.check(statement.analyzed(), results.statement(), reader, state.schemaVersion());
       showSystem(statement.analyzed().systemRead(), lease);
-      Runnable fixClock = clock == null ? () -> {} : clock.next(reader);
       StatementCall call = statement.call();
+Tick tick = clock == null ? null : clock.next(call.parameterRows().size());
+if (statement.analyzed().program() != null) {
+ results.add(runProgram(execute, call, reader, results, tick));
+ continue;
+}
       List<ColumnInfo> columns =
           plan.schemaVersion() == state.schemaVersion() ? statement.analyzed().columns() : null;
       String counted = typed == null ? call.sql() : typed;
@@ -88,7 +96,7 @@ public final class QueryRunner {
           results.room(),
           List.of(call.sql()),
           () -> {
-            fixClock.run();
+            if (tick != null) { reader.fixClock(tick.clockMillis(), tick.seed(), tick.statement()); }
             results.add(
                 QueryCursor.open(lease, call, columns, counted, alone, execute.maxRows()), execute);
             return null;
@@ -97,7 +105,17 @@ public final class QueryRunner {
     return results.executed(state.index());
   }
 
-  /**
+  private ReadOnlyCall runProgram(Execute execute, StatementCall call, SqliteReader reader, OpenResults results, Tick given) throws SQLException {
+Tick tick = given != null ? given : new Tick(System.currentTimeMillis(), database.nextSeed(), 0);
+SessionValues values = database.replica().valuesOf(execute.session());
+return reader.within(results.room(), List.of(call.sql()), () -> {
+ ScriptContext script = new ScriptContext(tick.clockMillis(), tick.seed(), values);
+ script.setStatementsRun(tick.statement());
+ return ReadOnlyCall.run(reader, traits.query(call, execute.maxRows()), script);
+});
+}
+
+/**
    * Makes the system tables visible on the leased SQLite connection, if the query needs them. That
    * connection is never reused afterwards, because other queries would see those tables too.
    */

@@ -322,7 +322,7 @@ public final class ReadOnlyTransactions {
     if (stepped.executed() == null || !step.fetched().isEmpty()) {
       return false;
     }
-    Digest whole = new StepDigest().of(new CommandResult.Executed(results.whole()));
+    Digest whole = new StepDigest().of(new CommandResult.Executed(results.whole(), stepped.executed().warning()));
     return new Fingerprint(whole.high(), whole.low()).equals(step.seen());
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.server.query.QueryRunner;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.Receipt;
@@ -57,13 +58,10 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Counts one more statement of this transaction, and returns an action to run before that
-   * statement. The action gives the SQLite connection the transaction's timestamp and random seed,
-   * so that a replay gets the same times and random values.
-   */
-  Runnable nextClock(SqliteReader reader) {
-    int statement = statements++;
-    return () -> reader.fixClock(clockMillis, seed, statement);
+   * Counts more statements of this transaction, and returns the clock of the first. With it, a replay gets the same times and random values. */
+QueryRunner.Tick nextClock(int count) {
+statements += count;
+return new QueryRunner.Tick(clockMillis, seed, statements - count);
   }
 
   /**

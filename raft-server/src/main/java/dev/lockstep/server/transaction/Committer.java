@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.ExecutedEntry;
 import dev.lockstep.server.apply.WriterAccess;
@@ -116,7 +117,10 @@ final class Committer {
     return steps.schema.triggerDigest();
   }
 
-  LeaderSteps leaderSteps() {
+  /** Returns the fuel for the entry, or 0 if no program has run. */
+long fuel() { return Fuel.afterRun(steps.fuel()); }
+
+LeaderSteps leaderSteps() {
     return leaderSteps;
   }
 
@@ -158,7 +162,7 @@ final class Committer {
             start.clockMillis(),
             start.seed(),
             /* seenIndex= */ 0,
-            hasBudget ? OperationBudget.afterSteps(steps.operations()) : 0,
+            hasBudget ? OperationBudget.afterSteps(steps.operations()) : fuel(),
             start.foreignKeys(),
             script,
             steps.schema.triggerDigest());

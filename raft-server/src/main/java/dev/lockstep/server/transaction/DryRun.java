@@ -23,10 +23,11 @@ import java.util.function.BooleanSupplier;
  *
  * @param result the write's result if the verdict is {@code SHORT} or {@code REFUSED}, otherwise
  *     null
+ * @param fuel the fuel that the programs of a short write have used
  */
-public record DryRun(Verdict verdict, CommandResult result) {
-  public static final DryRun BUSY = new DryRun(Verdict.WRITER_BUSY, null);
-  private static final DryRun TIMED_OUT = new DryRun(Verdict.LONG, null);
+public record DryRun(Verdict verdict, CommandResult result, long fuel) {
+  public static final DryRun BUSY = new DryRun(Verdict.WRITER_BUSY, null, 0);
+  private static final DryRun TIMED_OUT = new DryRun(Verdict.LONG, null, 0);
 
   /** A write that runs longer than this counts as long. */
   private static final long NANOS_MAX = BlockingBudget.SHORT_NANOS;
@@ -131,9 +132,9 @@ public record DryRun(Verdict verdict, CommandResult result) {
       access.rollback();
     }
     if (result == ValueLimit.EXCEEDED || script.takeRefusal()) {
-      return new DryRun(Verdict.REFUSED, result);
+      return new DryRun(Verdict.REFUSED, result, 0);
     }
-    return timeIsOver.getAsBoolean() ? TIMED_OUT : new DryRun(Verdict.SHORT, result);
+    return timeIsOver.getAsBoolean() ? TIMED_OUT : new DryRun(Verdict.SHORT, result, script.fuel().used());
   }
 
   /**

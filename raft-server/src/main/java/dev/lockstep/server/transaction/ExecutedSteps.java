@@ -390,7 +390,10 @@ final class ExecutedSteps {
     onlyPlainReads = false;
   }
 
-  /** Discards the recorded requests to free their memory. */
+  /** Returns the fuel that the steps have used. */
+long fuel() { long fuel = 0; for (ExecutedStep step : steps) { fuel += step.fuel; } return fuel; }
+
+/** Discards the recorded requests to free their memory. */
   void drop() {
     steps = new ArrayList<>();
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
@@ -47,11 +48,8 @@ final class SchemaRecheck implements StatementCheck {
     compiler = compiler == null ? new SqliteCompiler(connection.writer().connection()) : compiler;
     try {
       // DDL counts as plain, also where a translated ALTER TABLE checks its rows with a PRAGMA.
-      compiler.recheck(
-          sql,
-          statement.plain()
-              && statement.kind() != Kind.DEFINITION
-              && connection.hasAgreedOn(Mark.FORMAT));
+      boolean plain = statement.plain() && statement.kind() != Kind.DEFINITION && connection.hasAgreedOn(Mark.FORMAT);
+for (String text : RoutineProgram.textsIn(sql)) { compiler.recheck(text, plain); }
     } catch (StatementException e) {
       hasRefused = true;
       throw e;

@@ -51,37 +51,7 @@ final class SnapshotReader implements AutoCloseable {
     this.reader = SqliteReader.open(file);
   }
 
-  /**
-   * Answers the statement runner's questions about the schema for a read-only connection. Rejects
-   * DDL. To be safe, always reports that the schema may call functions that depend on the client's
-   * session.
-   */
-  private final class Unchanging implements SchemaAccess {
-    @Override
-    public boolean hasAgreedOn(int format) throws SQLException {
-      return StateConnection.readFormat(reader.connection()) >= format;
-    }
-
-    @Override
-    public boolean schemaUsesSession() {
-      return true;
-    }
-
-    @Override
-    public String referringToShadowTable() {
-      return null;
-    }
-
-    @Override
-    public void defining() {
-      throw new IllegalStateException("a definition on a reader");
-    }
-
-    @Override
-    public boolean isBeingDefined() {
-      return false;
-    }
-  }
+  
 
   /** The result of a step's queries, with its digest. */
   record Answer(CommandResult result, Digest seen) {}
@@ -103,7 +73,7 @@ final class SnapshotReader implements AutoCloseable {
     int version = reader.begin();
     if (statements == null || version != schemaVersion) {
       // Create a new runner, because the old one has cached result columns for the previous schema.
-      statements = new StatementRunner(reader, new Unchanging());
+      statements = new StatementRunner(reader);
       schemaVersion = version;
     }
     index = Stepping.queryLong(reader.prepare("SELECT applied_index FROM sqlite_lockstep_state"));
@@ -165,7 +135,7 @@ final class SnapshotReader implements AutoCloseable {
       for (StatementCommand statement : step) {
         results.add(statements.run(statement, run));
       }
-      return new CommandResult.Executed(results);
+      return new CommandResult.Executed(results, run.warning());
     } catch (StatementRefused e) {
       return ScriptRunner.failed(e, run);
     } catch (RowidCheckNeeded e) {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.execute.Fuel;
 import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
@@ -249,7 +250,7 @@ final class SnapshotWorkspace implements Workspace {
 
   private boolean givesSameResult(ExecutedStep step, SnapshotReader reader) throws SQLException {
     context.counters.count(Event.REPLAYED_STEP);
-    ScriptContext script = scriptAt(step.firstStatement);
+    ScriptContext script = scriptAt(step.firstStatement); script.fuel().fill(Fuel.afterRun(step.fuel));
     long began = ProcessorTime.coarseNanos();
     SnapshotReader.Answer now =
         reader.run(
@@ -300,7 +301,7 @@ final class SnapshotWorkspace implements Workspace {
     ExecutedStep taken =
         new ExecutedStep(
             new Step(tried, result.seen()), steps.nextStatement(), step.ranges(), reads);
-    taken.ranAt = snapshot.index();
+    taken.ranAt = snapshot.index(); taken.fuel = script.fuel().used();
     long nanos = ProcessorTime.coarseNanos() - began;
     steps.add(taken, step.bytes(), script.statementsRun(), nanos);
     queryNanos += nanos;

@@ -68,13 +68,13 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
         : PragmaRules.isOfTheContent(StatementShape.of(sql));
   }
 
-  /** Whether the statement is a SELECT or VALUES, with or without WITH. */
+  /** Whether the statement is a SELECT or VALUES, with or without WITH, or a program of them. */
   static boolean isSelect(StatementCommand statement) {
     String sql = statement.call().sql();
     return statement.kind() == Kind.QUERY
         && (sql.regionMatches(true, 0, "SELECT", 0, 6)
             || sql.regionMatches(true, 0, "WITH", 0, 4)
-            || sql.regionMatches(true, 0, "VALUES", 0, 6));
+            || sql.regionMatches(true, 0, "VALUES", 0, 6) || statement.isProgram());
   }
 
   static boolean writes(StatementCommand statement) {

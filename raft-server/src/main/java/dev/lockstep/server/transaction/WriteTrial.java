@@ -154,7 +154,8 @@ public final class WriteTrial implements AutoCloseable {
    * @param proposer receives the command's log entry, and returns whether the log accepted it
    */
   public void propose(Predicate<byte[]> proposer) throws TransactionLostException {
-    long operationsMax =
+    long fuel = transaction.committer().fuel();
+long operationsMax = fuel > 0 ? fuel :
         Math.max(
             OperationBudget.untried(command), OperationBudget.afterTrial(transaction.operations()));
     ExecuteCommand tried =

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
@@ -443,7 +444,7 @@ final class WriterSession {
     if (writer.isStopRequested()) {
       throw new Interrupted();
     }
-    script.setStatementsRun(step.firstStatement);
+    script.setStatementsRun(step.firstStatement); script.fuel().fill(Fuel.afterRun(step.fuel));
     // Limit the number of SQLite bytecode operations for this rerun. Other transactions may have
     // changed the data since the first run, so the statements could now take far longer or never
     // finish.
@@ -455,7 +456,7 @@ final class WriterSession {
       // Replicas number the statements by counting them, so the count must be the same too.
       if (runner.digestOf(result).equals(step.step.seen())
           && script.statementsRun() == steps.statementAfter(number)) {
-        steps.ranAgain(step, runner.stepOperations());
+        steps.ranAgain(step, runner.stepOperations()); step.fuel = Math.max(step.fuel, script.fuel().used());
         ran.set(number);
         return result;
       }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
@@ -182,7 +183,7 @@ abstract class WriterWorkspace implements Workspace {
     long began = ProcessorTime.coarseNanos();
     while (true) {
       List<StatementCommand> statements = step.large().form(step.statements());
-      script.setStatementsRun(steps.nextStatement());
+      script.setStatementsRun(steps.nextStatement()); script.fuel().fill(Fuel.UNLIMITED);
       CommandResult result;
       try {
         numbers.beforeStep(runner, statements);
@@ -207,7 +208,7 @@ abstract class WriterWorkspace implements Workspace {
         Step digested = new Step(statements, runner.digestOf(result));
         long cpuNanos = ProcessorTime.coarseNanos() - began;
         ExecutedStep taken = new ExecutedStep(digested, steps.nextStatement(), ranges, reads);
-        taken.operations = runner.stepOperations();
+        taken.operations = runner.stepOperations(); taken.fuel = script.fuel().used();
         return new Run(result, taken, script.statementsRun(), cpuNanos);
       }
     }

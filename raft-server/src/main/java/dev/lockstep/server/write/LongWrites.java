@@ -67,7 +67,7 @@ final class LongWrites {
 
   private final KeyFloors floors;
   private final Followers followers;
-  private final ThreadPoolExecutor thread;
+  private final ThreadPoolExecutor thread; private final Overruns overruns = new Overruns();
   private final Set<LongWrite> open = ConcurrentHashMap.newKeySet();
 
   /**
@@ -153,7 +153,9 @@ final class LongWrites {
         .forEach(write -> write.returned.outcome().end(why));
   }
 
-  void close() {
+  Overruns overruns() { return overruns; }
+
+void close() {
     thread.shutdown();
   }
 
@@ -206,7 +208,7 @@ final class LongWrites {
     @Override
     public void returned(Request request, CommandResult why) {
       release.run();
-      if (why instanceof OverBudget) {
+      if (why instanceof OverBudget over) { if (over.operationsMax() > 0 && plan.hasProgram()) { overruns.note(plan, true); }
         returned(request);
       } else {
         refusals.returned(request, why);

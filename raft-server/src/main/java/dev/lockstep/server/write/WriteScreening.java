@@ -1,5 +1,6 @@
 package dev.lockstep.server.write;
 
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.CommandResult;
@@ -49,7 +50,7 @@ final class WriteScreening {
    * write needs no test run, unless the schema has changed since it was planned.
    */
   boolean isPlain(Plan plan) {
-    return plan.isPlainlyShort() && !limitOf(plan).isLower();
+    return plan.isPlainlyShort() && !limitOf(plan).isLower() && !longWrites.overruns().contains(plan);
   }
 
   private ValueLimit limitOf(Plan plan) {
@@ -57,13 +58,13 @@ final class WriteScreening {
   }
 
   /**
-   * Returns whether the write is known to finish quickly, so that it can be proposed to the Raft
-   * log directly. May do a dry run to find out. Slower writes must go through {@link LongWrites}.
+   * Returns the write with its fuel if it is known to finish quickly, so that it can be proposed to the Raft
+   * log directly. May do a dry run to find out. Returns null for slower writes, which must go through {@link LongWrites}.
    *
    * @param schema the committed schema, read before this call
    * @param mayBlock false on an event loop
    */
-  boolean isShort(
+  ExecuteCommand ifShort(
       Request request, Plan plan, ExecuteCommand write, SchemaStamp schema, boolean mayBlock)
       throws RefusedException {
     // The checks below are reliable only on the leader, so reject the write on any other node. It
@@ -71,10 +72,10 @@ final class WriteScreening {
     // then append a write that was never properly checked.
     database.requireLeader();
     if (plan.isVacuum()) {
-      return true;
+      return write;
     }
     if (isPlain(plan) && (plan.schemaVersion() == schema.version() || plan.usesNamedLocks())) {
-      return true;
+      return write;
     }
     // A dry run only pretends to take named locks, so a statement that uses them may behave
     // differently when it is applied. If such a statement is also recursive, skip the dry run and
@@ -83,10 +84,10 @@ final class WriteScreening {
         plan.usesNamedLocks()
             ? plan.loops() == Loops.RECURSIVE
             : longWrites.comesFirst(plan, write);
-    return mayBlock && !isLong && passesDryRun(request, plan, write);
+    return mayBlock && !isLong ? afterDryRun(request, plan, write) : null;
   }
 
-  private boolean passesDryRun(Request request, Plan plan, ExecuteCommand write)
+  private ExecuteCommand afterDryRun(Request request, Plan plan, ExecuteCommand write)
       throws RefusedException {
     DryRun run = dryRun(plan, write);
     while (run.verdict() == DryRun.Verdict.WRITER_BUSY) {
@@ -99,7 +100,10 @@ final class WriteScreening {
     if (run.verdict() == DryRun.Verdict.REFUSED) {
       throw new RefusedException(Failures.failure((CommandResult.Failed) run.result()));
     }
-    return run.verdict() == DryRun.Verdict.SHORT;
+    if (run.verdict() != DryRun.Verdict.SHORT) { return null; }
+if (run.fuel() == 0) { return write; }
+longWrites.overruns().note(plan, run.fuel() > Fuel.initial(write));
+return write.withOperationsMax(Fuel.afterRun(run.fuel()));
   }
 
   /**

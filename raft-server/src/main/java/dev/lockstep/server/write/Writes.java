@@ -1,5 +1,6 @@
 package dev.lockstep.server.write;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -200,7 +201,8 @@ public final class Writes implements AutoCloseable {
     ExecuteCommand command =
         command(execute, plan, statements, foreignKeys, false)
             .withTriggerDigest(schema.triggerDigest());
-    boolean isShort = screening.isShort(request, plan, command, schema, mayBlock);
+    ExecuteCommand screened = screening.ifShort(request, plan, command, schema, mayBlock);
+boolean isShort = screened != null;
     if (plan.usesNamedLocks()) {
       RefusedException.throwIfAny(isShort ? null : NamedLockRequest.TAKES_LONG);
       ViewGuard views = new ViewGuard(plan, schema);
@@ -226,11 +228,11 @@ public final class Writes implements AutoCloseable {
     PendingWrite.Proposer proposer =
         longWrites.proposerOf(command, plan, outcomes, () -> floors.settle(inserts));
     if (inserts.isEmpty()) {
-      proposals.propose(request, command, proposer);
+      proposals.propose(request, screened, proposer);
       return;
     }
     synchronized (drawing) {
-      proposals.propose(request, floors.apply(inserts, command), proposer);
+      proposals.propose(request, floors.apply(inserts, screened), proposer);
     }
   }
 
@@ -249,7 +251,10 @@ public final class Writes implements AutoCloseable {
               "conversions, REGEXP and gen_random_uuid() are available when all members run a"
                   + " version that has them"));
     }
-    if (database.replica().format() < FunctionFamilies.FORMAT) {
+    if (database.replica().format() < RoutineProgram.FORMAT && plan.hasProgram()) {
+throw new RefusedException(Failures.formatNotAgreed("routines and DO are available when all members run a version that has them"));
+}
+if (database.replica().format() < FunctionFamilies.FORMAT) {
       for (Plan.Statement each : plan.statements()) {
         String feature = FormatGate.newFeatureIn(each.call().sql());
         if (feature != null) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.analysis.AnalysisConnection.Task;
 import dev.lockstep.sql.analysis.AnalysisConnection.Versioned;
 import dev.lockstep.sql.error.StatementException;
@@ -105,7 +106,7 @@ public final class StatementAnalyzer implements AutoCloseable {
 
   /** Returns the statement's required privileges if cached, or null. Safe on event loops. */
   public RequiredRights requiredIfKnown(AnalyzedStatement statement) {
-    return cache.get(Fact.RIGHTS, statement.sql());
+    return statement.program() == null ? cache.get(Fact.RIGHTS, statement.sql()) : statement.program().required(this::requiredIfKnown);
   }
 
   /**
@@ -116,7 +117,11 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public RequiredRights required(AnalyzedStatement statement)
       throws StatementException, SQLException {
-    return find(
+    if (statement.program() != null) {
+// A program's text does not show with whose rights it runs, so only its parts are cached.
+return statement.program().<StatementException, SQLException>required(this::required);
+}
+return find(
             cache,
             Fact.RIGHTS,
             statement.sql(),
@@ -148,7 +153,7 @@ public final class StatementAnalyzer implements AutoCloseable {
         (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML)
             && !statement.usesLastInsertRowid()
             && !statement.usesChanges()
-            && !statement.ofTheNode()
+            && !statement.ofTheNode() && statement.program() == null
             && statement.sql().length() <= RowAccesses.CHARACTERS_MAX;
     return ofRowsAlone ? cache.get(Fact.ROW_ACCESS, statement.sql()) : RowAccess.UNKNOWN;
   }
@@ -229,7 +234,7 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public TableUse tableUse(String sql, int schemaVersion) throws SQLException {
     AnalysisCache present = cache;
-    if (present.schemaVersion() != schemaVersion || sql.length() > TableUse.CHARACTERS_MAX) {
+    if (present.schemaVersion() != schemaVersion || (sql.length() > TableUse.CHARACTERS_MAX && !RoutineProgram.isProgram(sql))) {
       return TableUse.UNKNOWN;
     }
     return findOrElse(

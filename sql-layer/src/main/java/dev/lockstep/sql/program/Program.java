@@ -1,5 +1,6 @@
 package dev.lockstep.sql.program;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.DateCalls;
@@ -141,9 +142,7 @@ public final class Program {
    * Whether any of the queries uses SQLite's merge sort. An ORDER BY with a LIMIT does not use it.
    */
   public static boolean anySorts(Connection connection, List<String> texts) throws SQLException {
-    for (String text : texts) {
-      try {
-        if (explain(connection, text).sorts) {
+    for (String text : texts.stream().flatMap(sql -> RoutineProgram.textsIn(sql).stream()).toList()) { try { if (explain(connection, text).sorts) {
           return true;
         }
       } catch (SQLException e) {

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import java.util.stream.Stream;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.RecentPrograms;
 import dev.lockstep.sql.runtime.feed.Feed;
@@ -49,7 +51,15 @@ public record TableUse(Set<String> reads, Set<String> writes) {
   /** Like {@link #of(String, Connection)}, but reuses the bytecode of a recent compilation. */
   public static TableUse of(String sql, Connection connection, RecentPrograms programs)
       throws SQLException {
-    StatementShape shape = StatementShape.of(sql);
+    if (RoutineProgram.isProgram(sql)) {
+TableUse all = new TableUse(Set.of(), Set.of());
+for (String text : RoutineProgram.textsIn(sql)) {
+ TableUse part = of(text, connection, programs);
+ all = new TableUse(union(all.reads, part.reads), union(all.writes, part.writes));
+}
+return all;
+}
+StatementShape shape = StatementShape.of(sql);
     return switch (shape.kind()) {
       case QUERY, DML -> of(programs.of(sql), connection);
       case DDL -> ofDefinition(shape, connection);
@@ -58,7 +68,11 @@ public record TableUse(Set<String> reads, Set<String> writes) {
     };
   }
 
-  private static TableUse ofDefinition(StatementShape shape, Connection connection)
+  private static Set<String> union(Set<String> some, Set<String> others) {
+return some == null || others == null ? null : Stream.concat(some.stream(), others.stream()).collect(Collectors.toUnmodifiableSet());
+}
+
+private static TableUse ofDefinition(StatementShape shape, Connection connection)
       throws SQLException {
     boolean unique = shape.word(1).equals("UNIQUE");
     return shape.word(0).equals("CREATE") && shape.word(unique ? 2 : 1).equals("INDEX")

@@ -181,8 +181,9 @@ public record AnalyzedStatement(
     if (keys.isEmpty()) {
       return this;
     }
-    return copy()
-        .sql(sql + " RETURNING " + names(keys))
+    String clause = " RETURNING " + names(keys);
+ProgramFacts changed = program == null ? null : program.withReturning(clause);
+return copy().sql(changed == null ? sql + clause : changed.code().text()).program(changed)
         .columns(keys)
         .returnsGeneratedKeys(true)
         .insertTarget(null)

@@ -1,5 +1,10 @@
 package dev.lockstep.sql.statement;
 
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.HashSet;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.program.StatementCost.Loops;
@@ -31,7 +36,7 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
   }
 
   /**
-   * Returns the statement that runs the program. It is DDL if a part is, DML if a part writes or
+   * Returns the statement that runs the program. It is DML if a part writes or
    * locks rows, and otherwise a query. {@link AnalyzedStatement#withMode} adds the conversions of
    * its parameters and the types of its columns.
    */
@@ -53,16 +58,51 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
         .build();
   }
 
-  private StatementBuilder builder() {
+  /** Returns these facts after a RETURNING clause was added to the {@link Op.Answer}. */
+ProgramFacts withReturning(String clause) {
+ Set<String> answers = new HashSet<>();
+ RoutineProgram changed = code.map(op -> {
+   if (!(op instanceof Op.Answer answer)) { return op; }
+   Op.Sql sql = answer.sql();
+   answers.add(sql.text());
+   return new Op.Answer(op.line(), new Op.Sql(sql.effect(), sql.text() + clause, sql.arguments()));
+ });
+ List<Part> all = new ArrayList<>(parts);
+ for (Part part : parts) {
+   AnalyzedStatement write = part.statement();
+   if (answers.contains(write.sql())) {
+     all.add(new Part(write.withSql(write.sql() + clause), part.asCaller(), part.bounded()));
+   }
+ }
+ return new ProgramFacts(changed, all, rights);
+}
+
+/** Finds the rights for one SQL statement, or null if they are not known. */
+public interface RightsSource<A extends Exception, B extends Exception> {
+  RequiredRights of(AnalyzedStatement statement) throws A, B;
+}
+
+/** Returns all rights that the caller needs, or null if those of a part are not known. */
+public <A extends Exception, B extends Exception> RequiredRights required(RightsSource<A, B> source) throws A, B {
+ Map<String, Integer> tables = new HashMap<>(rights.tables());
+ int database = rights.database();
+ for (Part part : parts) {
+   RequiredRights more = part.asCaller() ? source.of(part.statement()) : RequiredRights.NOTHING;
+   if (more == null) { return null; }
+   more.tables().forEach((table, mask) -> tables.merge(table, mask, (a, b) -> a | b));
+   database |= more.database();
+ }
+ return new RequiredRights(tables, database);
+}
+
+private StatementBuilder builder() {
     String text = code.text();
     // A malformed program must fail here, and not on the replicas.
     RoutineProgram.parse(text);
     List<AnalyzedStatement> all = parts.stream().map(Part::statement).toList();
-    boolean defines =
-        code.statements().stream().anyMatch(sql -> sql.effect() == Op.Effect.DEFINITION);
-    boolean writes = defines || all.stream().anyMatch(each -> each.writes() || each.lock() != null);
+    boolean writes = all.stream().anyMatch(each -> each.writes() || each.lock() != null);
     StatementKind kind = writes ? StatementKind.DML : StatementKind.QUERY;
-    return new StatementBuilder(text, defines ? StatementKind.DDL : kind)
+    return new StatementBuilder(text, kind)
         .program(this)
         .writes(writes)
         .parameterCount(code.parameters())

@@ -85,7 +85,10 @@ final class OperationCount extends ProgressHandler {
     interrupted = false;
   }
 
-  @Override
+  /** Whether a stop was requested, or the time is over. */
+boolean mustStop() { return stopRequested || (timeIsOver != null && timeIsOver.getAsBoolean()); }
+
+@Override
   protected int progress() {
     if (paused) {
       return 0;
@@ -95,8 +98,7 @@ final class OperationCount extends ProgressHandler {
     }
     boolean stops =
         (counting && isOver())
-            || stopRequested
-            || (timeIsOver != null && timeIsOver.getAsBoolean());
+            || mustStop();
     interrupted |= stops;
     return stops ? 1 : 0;
   }

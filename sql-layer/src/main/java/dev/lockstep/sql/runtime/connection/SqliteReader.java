@@ -332,7 +332,11 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
             : places.check(offsets, begin(), true));
   }
 
-  @Override
+  @Override public void beginPart(long part) { context.beginPart(part); }
+
+@Override public boolean mustStop() { return progress.isInterrupted(); }
+
+@Override
   public void setLastInsertRowid(long lastInsertRowid) {
     context.setSession(lastInsertRowid, context.changes(), context.totalChanges());
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
@@ -318,7 +319,11 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     context.begin(clockMillis, seed, statementNumber);
   }
 
-  @Override
+  @Override public void beginPart(long part) { context.beginPart(part); }
+
+@Override public boolean mustStop() { return operations.mustStop(); }
+
+@Override
   public void setZone(LongToIntFunction offsets) throws SQLException {
     if (offsets == null || offsets == UNKNOWN_ZONE) {
       context.setZone(offsets);
@@ -578,6 +583,11 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
    * Whether a statement or its triggers may write a virtual table; false if it does not compile.
    */
   public boolean mayWriteVirtualTable(String sql) throws SQLException {
+for (String text : RoutineProgram.textsIn(sql)) { if (writesVirtualTable(text)) { return true; } }
+return false;
+}
+
+private boolean writesVirtualTable(String sql) throws SQLException {
     try {
       return Program.explain(connection, sql).writesVirtualTable();
     } catch (SQLException failure) {

@@ -52,14 +52,12 @@ public final class TakenNumbers {
     return new TakenNumbers(without(name, now, SEQUENCES_MAX), now, name, null, value, false);
   }
 
-  private TakenNumbers without(String name, long now, int depth) {
-    if (depth == 0 || time != now || insert != null) {
+  /** Leaves out a statement's number of a sequence, or of an INSERT that a program repeats. */
+private TakenNumbers without(String name, long now, int depth) {
+    if (depth == 0 || time != now) {
       return this;
     }
-    return sequence.equals(name)
-        ? earlier
-        : new TakenNumbers(
-            earlier.without(name, now, depth - 1), time, sequence, null, number, false);
+    return name.equals(insert == null ? sequence : insert) ? earlier : new TakenNumbers(earlier.without(name, now, depth - 1), time, sequence, insert, number, repeatsRowid);
   }
 
   /** Adds a number that was taken between a statement and its predecessor. */
@@ -69,7 +67,8 @@ public final class TakenNumbers {
 
   /** Adds the last rowid after a write that has changed rows and may be an INSERT. */
   public TakenNumbers withRowid(int statement, String sql, long rowid, boolean isRepeated) {
-    return new TakenNumbers(this, 2L * statement + 1, null, sql, rowid, isRepeated);
+    long now = 2L * statement + 1;
+return new TakenNumbers(without(sql, now, SEQUENCES_MAX), now, null, sql, rowid, isRepeated);
   }
 
   /** Returns the latest number of any of the sequences, or null if that is unknown. */

@@ -20,8 +20,7 @@ public sealed interface Op {
   /** What an SQL statement does. */
   enum Effect {
     QUERY,
-    CHANGE,
-    DEFINITION
+    CHANGE
   }
 
   /**
@@ -138,6 +137,5 @@ public sealed interface Op {
   /** Raises a caught error again. */
   record Reraise(int line, int error) implements Op {}
 
-  /** Fails with 55L01, which no handler catches, so that the statement is translated again. */
-  record Stale(int line) implements Op {}
+  
 }

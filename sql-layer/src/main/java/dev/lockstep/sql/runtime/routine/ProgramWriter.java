@@ -60,8 +60,7 @@ final class ProgramWriter {
       line("ENDTRY", line);
     } else if (any instanceof Op.Reraise op) {
       line("RERAISE", line, op.error());
-    } else if (any instanceof Op.Stale) {
-      line("STALE", line);
+    
     } else {
       throw new IllegalArgumentException("no encoding for " + any);
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.runtime.routine;
 
+import java.util.function.UnaryOperator;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,6 +19,8 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
 
   /** The first log format with programs. */
   public static final int FORMAT = 4;
+
+private static final ProgramCache CACHE = new ProgramCache();
 
   /** A column of the result. */
   public record Column(String label, String declaredType) {}
@@ -44,12 +48,12 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
   }
 
   /**
-   * Reads a program's text.
+   * Reads a program's text, or finds the program in a cache.
    *
    * @throws IllegalArgumentException if the text is malformed, or an operand is out of range
    */
   public static RoutineProgram parse(String text) {
-    return new ProgramReader(text).program();
+    return CACHE.get(text);
   }
 
   /** Returns the encoding: one instruction per line, with its SQL unchanged. */
@@ -57,7 +61,21 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
     return ProgramWriter.write(this);
   }
 
-  /** Returns the SQL of all instructions. */
+  /** Returns the distinct SQL texts inside a program, or else the statement itself. */
+public static List<String> textsIn(String sql) {
+ return isProgram(sql) ? parse(sql).statements().stream().map(Op.Sql::text).distinct().toList() : List.of(sql);
+}
+
+/** Returns a copy in which each instruction is replaced by another. */
+public RoutineProgram map(UnaryOperator<Op> mapper) {
+ List<Routine> mapped = new ArrayList<>();
+ for (Routine each : routines) {
+  mapped.add(new Routine(each.name(), each.registers(), each.code().stream().map(mapper).toList()));
+ }
+ return new RoutineProgram(parameters, columns, mapped);
+}
+
+/** Returns the SQL of all instructions. */
   public List<Op.Sql> statements() {
     return routines.stream()
         .flatMap(routine -> routine.code().stream())

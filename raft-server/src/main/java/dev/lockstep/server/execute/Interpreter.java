@@ -1,0 +1,225 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.sql.runtime.routine.RaisedStates;
+import dev.lockstep.server.state.SessionValues;
+import java.sql.SQLException;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.protocol.Notice;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.protocol.Column;
+import java.util.List;
+import dev.lockstep.sql.error.SqlState;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+import dev.lockstep.server.execute.CallFrame.Cursor;
+
+/**
+ * Runs a {@link RoutineProgram} once, as {@link Op} describes. It computes nothing itself: all
+ * expressions are SQL. Only a {@link RoutineError} reaches the program's handlers.
+ */
+final class Interpreter {
+
+  private static final int DEPTH_MAX = 32;
+
+  private final RoutineProgram program;
+  private final ProgramStatements statements;
+  private final ScriptConnection connection;
+  private final StatementRunner.Run run;
+  private final Fuel fuel;
+  private final ProgramMemory memory = new ProgramMemory();
+
+  /** The innermost call. */
+  private CallFrame frame;
+
+  /** The result of the {@link Op.Answer}, or null. */
+  private StatementResult answer;
+
+  private SessionValues afterAnswer;
+
+  Interpreter(RoutineProgram program, ProgramStatements statements, ScriptConnection connection, StatementRunner.Run run) {
+    this.program = program;
+    this.statements = statements;
+    this.connection = connection;
+    this.run = run;
+    this.fuel = run.script().fuel();
+  }
+
+  /** Returns the program's rows, if it has columns, and one update count. */
+  StatementResult run(Object[] parameters) throws SQLException, StatementRefused, RowidCheckNeeded {
+    RowBatch emitted;
+    try {
+      emitted = invoke(0, parameters).emitted();
+    } catch (RoutineError e) {
+      throw e.uncaught();
+    }
+    if (answer != null) {
+      // As in SQLite, the writes of triggers change neither last_insert_rowid() nor changes().
+      SessionValues now = run.script().values();
+      run.script().setValues(new SessionValues(afterAnswer.lastInsertRowid(), afterAnswer.changes(), now.totalChanges(), now.taken()));
+      return new StatementResult(new long[] {countOf(answer)}, answer.rows());
+    }
+    List<Column> columns = program.columns().stream().map(each -> new Column(each.label(), "", each.declaredType())).toList();
+    return new StatementResult(new long[1], columns.isEmpty() ? null : new StatementResult.RowSet(false, columns, emitted, 0));
+  }
+
+  /** Runs a routine, and returns its finished call. */
+  private CallFrame invoke(int routine, Object[] arguments) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+    CallFrame called = new CallFrame(program.routines().get(routine), frame, memory);
+    if (called.depth > DEPTH_MAX) {
+      throw new RoutineError(SqlState.STATEMENT_TOO_COMPLEX.code(), "stack depth limit exceeded: calls nest " + DEPTH_MAX + " deep at most");
+    }
+    if (arguments.length > called.routine.registers()) { throw CallFrame.malformed(); }
+    frame = called;
+    try {
+      for (int i = 0; i < arguments.length; i++) { frame.set(i, arguments[i]); }
+      runToEnd();
+      return called;
+    } finally {
+      called.release();
+      frame = called.caller;
+    }
+  }
+
+  private void runToEnd() throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+    List<Op> code = frame.routine.code();
+    while (frame.next < code.size()) {
+      if (connection.mustStop()) {
+        throw new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT);
+      }
+      fuel.use(1);
+      Op op = code.get(frame.next++);
+      frame.line = op.line();
+      try {
+        execute(op);
+      } catch (RoutineError e) {
+        e.locate(frame);
+        handle(e);
+      }
+    }
+    while (frame.blocks.poll() != null) { statements.keepBlock(); }
+  }
+
+  private void execute(Op any) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+    if (any instanceof Op.Run op) {
+      runInto(op);
+    } else if (any instanceof Op.Copy op) {
+      frame.set(op.into(), frame.get(op.from()));
+    } else if (any instanceof Op.Load op) {
+      frame.set(op.into(), op.value());
+    } else if (any instanceof Op.Jump op) {
+      frame.next = op.target();
+    } else if (any instanceof Op.JumpUnless op) {
+      boolean holds = frame.get(op.condition()) instanceof Number number && number.doubleValue() != 0;
+      frame.next = holds ? frame.next : op.target();
+    } else if (any instanceof Op.Open op) {
+      StatementResult result = execute(op.sql(), 0);
+      frame.set(op.cursor(), cursorOf(result));
+      frame.set(op.count(), countOf(result));
+    } else if (any instanceof Op.Next op && frame.get(op.cursor()) instanceof Cursor cursor) {
+      next(op, cursor.next());
+    } else if (any instanceof Op.Charge op) {
+      statements.probe(op.sql(), frame.values(op.sql().arguments()));
+    } else if (any instanceof Op.Answer op) {
+      answer = execute(op.sql(), 0);
+      afterAnswer = run.script().values();
+    } else if (any instanceof Op.Call op) {
+      CallFrame called = invoke(op.routine(), frame.values(op.arguments()));
+      frame.setAll(op.into(), called.returned);
+      frame.set(op.cursor(), called.emittedAsCursor());
+    } else if (any instanceof Op.Return op) {
+      frame.returned = frame.values(op.values());
+      frame.next = frame.routine.code().size();
+    } else if (any instanceof Op.Emit op) {
+      Object[] row = frame.values(op.values());
+      fuel.use(RowEncoder.bytesOf(row) >> 10);
+      frame.emit(row);
+    } else if (any instanceof Op.Raise op) {
+      raise(op);
+    } else if (any instanceof Op.Try op) {
+      statements.beginBlock();
+      frame.blocks.push(op);
+    } else if (any instanceof Op.EndTry && !frame.blocks.isEmpty()) {
+      frame.blocks.pop();
+      statements.keepBlock();
+    } else if (any instanceof Op.Reraise op && frame.get(op.error()) instanceof RoutineError error) {
+      throw error;
+    } else {
+      throw CallFrame.malformed();
+    }
+  }
+
+  private StatementResult execute(Op.Sql sql, long rowsMax) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+    return statements.execute(sql, frame.values(sql.arguments()), rowsMax);
+  }
+
+  private void runInto(Op.Run op) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+    long rowsMax = switch (op.expect()) {
+      case ANY -> 0;
+      case FIRST -> 1;
+      case AT_MOST_ONE, ONE -> 2;
+    };
+    StatementResult result = execute(op.sql(), rowsMax);
+    Cursor rows = cursorOf(result);
+    Object[] first = rows.next();
+    if (first == null && op.expect() == Op.Expect.ONE) {
+      throw new RoutineError("P0002", "query returned no rows");
+    }
+    if (op.expect() != Op.Expect.ANY && rows.next() != null) {
+      throw new RoutineError("P0003", "query returned more than one row");
+    }
+    frame.setAll(op.into(), first == null ? CallFrame.NO_VALUES : first);
+    frame.set(op.count(), countOf(result));
+  }
+
+  private void next(Op.Next op, Object[] row) throws StatementRefused {
+    if (row == null) { frame.next = op.exit(); } else { frame.setAll(op.into(), row); }
+  }
+
+  private static Cursor cursorOf(StatementResult result) {
+    StatementResult.RowSet rows = result.rows();
+    return rows == null ? new Cursor(RowBatch.EMPTY, 0) : new Cursor(rows.batch(), rows.columns().size());
+  }
+
+  private static long countOf(StatementResult result) {
+    if (result.updateCounts().length > 0) { return result.updateCounts()[0]; }
+    return result.rows() == null ? 0 : result.rows().batch().rowCount();
+  }
+
+  private void raise(Op.Raise op) throws StatementRefused, RoutineError {
+    String state = frame.text(op.state(), op.notice() ? "00000" : RaisedStates.DEFAULT);
+    if (!RaisedStates.isValid(state)) {
+      throw new RoutineError(SqlState.UNDEFINED_OBJECT.code(), "unrecognized exception condition \"" + state + "\"");
+    }
+    String message = frame.text(op.message(), state);
+    if (!op.notice()) {
+      throw new RoutineError(state, 0, message, line("Detail", op.detail()) + line("Hint", op.hint()));
+    }
+    run.notice(new Notice(state, message));
+  }
+
+  private String line(String label, int register) throws StatementRefused {
+    String text = frame.text(register, null);
+    return text == null ? "" : "\n  " + label + ": " + text;
+  }
+
+  /** Undoes the current routine's blocks until one has a handler for the error, or throws it. */
+  private void handle(RoutineError error) throws SQLException, StatementRefused, RoutineError {
+    while (!frame.blocks.isEmpty()) {
+      Op.Try block = frame.blocks.pop();
+      if (!statements.undoBlock()) { throw error.uncaught(); }
+      for (Op.Handler handler : block.handlers()) {
+        if (error.isCaughtBy(handler)) {
+          frame.set(block.error(), error);
+          frame.set(block.state(), error.state());
+          frame.set(block.message(), error.getMessage());
+          frame.next = handler.target();
+          return;
+        }
+      }
+    }
+    throw error;
+  }
+}
