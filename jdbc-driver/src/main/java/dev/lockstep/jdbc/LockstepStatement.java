@@ -1,6 +1,5 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.protocol.Notice;
 import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
@@ -10,6 +9,7 @@ import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import java.nio.charset.StandardCharsets;
@@ -181,8 +181,10 @@ class LockstepStatement implements Statement, SelfWrapper {
       Execution execution = connection.execute(this, request);
       if (!execution.warning().isEmpty()) {
         List<Notice> notices = Notice.split(execution.warning());
-// Each warning is put in front of the chain.
-for (int i = notices.size() - 1; i >= 0; i--) { warn(new SQLWarning(notices.get(i).message(), notices.get(i).sqlState())); }
+        // Each warning is put in front of the chain.
+        for (int i = notices.size() - 1; i >= 0; i--) {
+          warn(new SQLWarning(notices.get(i).message(), notices.get(i).sqlState()));
+        }
       }
       return execution;
     } catch (SQLException e) {

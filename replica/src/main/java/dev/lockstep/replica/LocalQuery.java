@@ -123,7 +123,8 @@ final class LocalQuery {
       // stack; if not, the node reports the authoritative error.
       return Optional.empty();
     }
-    if (statement.writes() || statement.program() != null
+    if (statement.writes()
+        || statement.program() != null
         || statement.ofTheNode()
         || statement.usesChanges()
         || statement.usesLastInsertRowid()

@@ -1,13 +1,13 @@
 package dev.lockstep.protocol;
 
-import java.util.regex.Pattern;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * A message of a routine to its client. Notices follow the warning of an answer, each on a new line,
- * so that a client which does not split them can still show them.
+ * A message of a routine to its client. Notices follow the warning of an answer, each on a new
+ * line, so that a client which does not split them can still show them.
  */
 public record Notice(String sqlState, String message) {
 

@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
@@ -26,6 +25,7 @@ import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.compare.EntryEffects;
 import dev.lockstep.server.confirm.Votes;
 import dev.lockstep.server.execute.BudgetExceeded;
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.ScriptContext;
@@ -394,7 +394,7 @@ final class CommandApplier {
       return new OverBudget(0);
     }
     script.fuel().fill(Fuel.of(command));
-SqliteWriter writer = connection.writer();
+    SqliteWriter writer = connection.writer();
     if (OperationBudget.applies(connection)) {
       writer.limitOperations(
           pending.isCounted() ? OperationBudget.of(command) : OperationBudget.unchecked(command));
@@ -404,8 +404,10 @@ SqliteWriter writer = connection.writer();
           command instanceof ExecuteCommand execute
               ? execute(execute, script, session, clock)
               : certify((TransactionCommand) command, pending.index(), script);
-      if (script.fuel().isExhausted() && command instanceof ExecuteCommand) { return new OverBudget(Fuel.of(command)); }
-if (!writer.isOverLimit()) {
+      if (script.fuel().isExhausted() && command instanceof ExecuteCommand) {
+        return new OverBudget(Fuel.of(command));
+      }
+      if (!writer.isOverLimit()) {
         return result;
       }
     } catch (Interrupted e) {

@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
@@ -18,6 +17,7 @@ import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package dev.lockstep.server.client;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Hello;
@@ -15,6 +14,7 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.sql.ResultSet;
@@ -224,7 +224,9 @@ final class SlowStatements {
           break;
         }
         for (AnalyzedStatement statement : analysis.statements()) {
-          for (String text : RoutineProgram.textsIn(statement.sql())) { explain(reader, text, steps); }
+          for (String text : RoutineProgram.textsIn(statement.sql())) {
+            explain(reader, text, steps);
+          }
         }
       }
     } catch (SQLException e) {

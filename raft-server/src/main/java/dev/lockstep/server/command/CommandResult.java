@@ -1,8 +1,8 @@
 package dev.lockstep.server.command;
 
-import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementResult;

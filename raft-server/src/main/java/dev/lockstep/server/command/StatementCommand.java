@@ -1,6 +1,5 @@
 package dev.lockstep.server.command;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
@@ -9,6 +8,7 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.sql.rows.KeyDigests;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.util.ArrayList;
@@ -190,10 +190,15 @@ public record StatementCommand(
   }
 
   /** Whether the text is a {@link RoutineProgram}, and no SQL. */
-public boolean isProgram() { return RoutineProgram.isProgram(call.sql()); }
+  public boolean isProgram() {
+    return RoutineProgram.isProgram(call.sql());
+  }
 
-/** Returns the oldest log format in which replicas can run this statement. */
-  int format() { if (isProgram()) { return RoutineProgram.FORMAT; }
+  /** Returns the oldest log format in which replicas can run this statement. */
+  int format() {
+    if (isProgram()) {
+      return RoutineProgram.FORMAT;
+    }
     if (updatesWrittenTexts()) {
       return WrittenTexts.FORMAT;
     }

@@ -1,23 +1,23 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.server.state.StateConnection;
-import java.util.Deque;
-import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.protocol.Values;
-import java.sql.PreparedStatement;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import java.sql.SQLException;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
-import java.util.Map;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * The savepoints of a program's blocks with handlers. Undoing a block keeps its sequences advanced,
- * because a variable may still hold one of their numbers. If the program fails, the savepoint of its
- * script removes those that are left.
+ * because a variable may still hold one of their numbers. If the program fails, the savepoint of
+ * its script removes those that are left.
  */
 final class BlockSavepoints {
 
@@ -54,8 +54,11 @@ final class BlockSavepoints {
 
   /** Notes a write, which may be the translated query for a sequence's next number. */
   void wrote(String sql, StatementResult result) {
-    SequenceUpdate.Query query = open.isEmpty() || result.rows() == null ? null : SequenceUpdate.queryOf(sql);
-    if (query == null || result.rows().batch().rowCount() == 0) { return; }
+    SequenceUpdate.Query query =
+        open.isEmpty() || result.rows() == null ? null : SequenceUpdate.queryOf(sql);
+    if (query == null || result.rows().batch().rowCount() == 0) {
+      return;
+    }
     if (query.counter() == null) {
       queried.counts().merge(query.sequence(), 1L, Long::sum);
     } else if (Values.read(result.rows().batch().reader()) instanceof Long key) {
@@ -69,7 +72,9 @@ final class BlockSavepoints {
     try {
       connection.writer().control("ROLLBACK TO " + NAME);
     } catch (SQLException e) {
-      if (connection.inTransaction()) { throw e; }
+      if (connection.inTransaction()) {
+        throw e;
+      }
       connection.writer().forgetRollbacks();
       return false;
     }
@@ -77,7 +82,9 @@ final class BlockSavepoints {
     keep();
     for (Map.Entry<String, Long> now : taken().counts().entrySet()) {
       long count = now.getValue() - before.counts().getOrDefault(now.getKey(), 0L);
-      if (count > 0) { advance(SequenceUpdate.ofRange(now.getKey()), count); }
+      if (count > 0) {
+        advance(SequenceUpdate.ofRange(now.getKey()), count);
+      }
     }
     for (Map.Entry<String, Long> now : queried.keys().entrySet()) {
       if (!now.getValue().equals(before.keys().get(now.getKey()))) {
@@ -98,13 +105,17 @@ final class BlockSavepoints {
       PreparedStatement update = connection.writer().prepare(sql);
       try {
         boolean onRow = Stepping.start(update, argument);
-        while (onRow) { onRow = Stepping.next(update); }
+        while (onRow) {
+          onRow = Stepping.next(update);
+        }
       } finally {
         Stepping.reset(update);
       }
     } catch (SQLException e) {
       // The block may have failed just because there is no such sequence.
-      if (!SqlErrors.classify(e).isStatementError()) { throw e; }
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
     }
   }
 }

@@ -1,18 +1,18 @@
 package dev.lockstep.server.execute;
 
-import java.util.ArrayList;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.Values;
+import dev.lockstep.protocol.WireReader;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.ArrayDeque;
-import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.protocol.RowBatch;
-import dev.lockstep.protocol.ProtocolException;
-import dev.lockstep.sql.runtime.routine.Op;
-import java.util.List;
-import dev.lockstep.protocol.Values;
+import java.util.ArrayList;
 import java.util.Deque;
-import dev.lockstep.protocol.WireReader;
-import dev.lockstep.sql.error.SqlState;
+import java.util.List;
 
 /** The state of one call of a routine: its registers, open blocks and emitted rows. */
 final class CallFrame {
@@ -33,7 +33,9 @@ final class CallFrame {
 
     /** Returns the next row, or null. */
     Object[] next() {
-      if (left == 0) { return null; }
+      if (left == 0) {
+        return null;
+      }
       left--;
       return Values.readRow(in, width);
     }
@@ -73,18 +75,24 @@ final class CallFrame {
     this.memory = memory;
   }
 
-  Object get(int register) { return register == Op.NONE ? null : registers[register]; }
+  Object get(int register) {
+    return register == Op.NONE ? null : registers[register];
+  }
 
   /** Returns a register that must hold one of SQLite's values. */
   Object value(int register) throws StatementRefused {
     Object value = get(register);
-    if (value instanceof Cursor || value instanceof RoutineError) { throw malformed(); }
+    if (value instanceof Cursor || value instanceof RoutineError) {
+      throw malformed();
+    }
     return value;
   }
 
   Object[] values(List<Integer> from) throws StatementRefused {
     Object[] values = new Object[from.size()];
-    for (int i = 0; i < values.length; i++) { values[i] = value(from.get(i)); }
+    for (int i = 0; i < values.length; i++) {
+      values[i] = value(from.get(i));
+    }
     return values;
   }
 
@@ -104,7 +112,9 @@ final class CallFrame {
 
   /** Stores values, and NULL for those that are missing. */
   void setAll(List<Integer> into, Object[] values) throws StatementRefused {
-    for (int i = 0; i < into.size(); i++) { set(into.get(i), i < values.length ? values[i] : null); }
+    for (int i = 0; i < into.size(); i++) {
+      set(into.get(i), i < values.length ? values[i] : null);
+    }
   }
 
   private void hold(long more) throws StatementRefused {
@@ -113,8 +123,12 @@ final class CallFrame {
   }
 
   private static long bytesOf(Object value) {
-    if (value instanceof String text) { return text.length(); }
-    if (value instanceof Cursor cursor) { return cursor.bytes; }
+    if (value instanceof String text) {
+      return text.length();
+    }
+    if (value instanceof Cursor cursor) {
+      return cursor.bytes;
+    }
     return value instanceof byte[] blob ? blob.length : 0;
   }
 
@@ -123,8 +137,12 @@ final class CallFrame {
       emitted = new WireWriter(64, ProgramMemory.ROWS_BYTES_MAX);
       emittedWidth = row.length;
     }
-    if (row.length != emittedWidth) { throw malformed(); }
-    if (++emittedCount > Limits.ROWS_MAX) { throw ProgramMemory.exceeded(); }
+    if (row.length != emittedWidth) {
+      throw malformed();
+    }
+    if (++emittedCount > Limits.ROWS_MAX) {
+      throw ProgramMemory.exceeded();
+    }
     int before = emitted.size();
     try {
       Values.writeRow(emitted, row);
@@ -135,12 +153,18 @@ final class CallFrame {
   }
 
   RowBatch emitted() {
-    return emitted == null ? RowBatch.EMPTY : new RowBatch(emittedCount, emitted.buffer(), 0, emitted.size());
+    return emitted == null
+        ? RowBatch.EMPTY
+        : new RowBatch(emittedCount, emitted.buffer(), 0, emitted.size());
   }
 
-  Cursor emittedAsCursor() { return new Cursor(emitted(), emittedWidth); }
+  Cursor emittedAsCursor() {
+    return new Cursor(emitted(), emittedWidth);
+  }
 
-  void release() { memory.release(bytes); }
+  void release() {
+    memory.release(bytes);
+  }
 
   /** Names this routine and its callers, each with its current line. */
   String stack() {

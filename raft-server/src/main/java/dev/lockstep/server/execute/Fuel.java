@@ -7,8 +7,8 @@ import dev.lockstep.server.command.TransactionCommand;
 
 /**
  * Bounds the work of a script's programs by a count that is the same on every replica. Each
- * instruction costs one, and so does each row and each KiB that passes between a program and SQLite.
- * Runs that can be cancelled have no limit, and only measure.
+ * instruction costs one, and so does each row and each KiB that passes between a program and
+ * SQLite. Runs that can be cancelled have no limit, and only measure.
  */
 public final class Fuel {
 
@@ -53,14 +53,22 @@ public final class Fuel {
     used = 0;
   }
 
-  public long used() { return used; }
+  public long used() {
+    return used;
+  }
 
   /** Forgets the work of an attempt that is repeated. */
-  void rewind(long usedBefore) { used = usedBefore; }
+  void rewind(long usedBefore) {
+    used = usedBefore;
+  }
 
-  long left() { return limit - used; }
+  long left() {
+    return limit - used;
+  }
 
-  public boolean isExhausted() { return used > limit; }
+  public boolean isExhausted() {
+    return used > limit;
+  }
 
   void use(long amount) throws StatementRefused {
     used += amount;

@@ -1,20 +1,20 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.runtime.routine.RaisedStates;
-import dev.lockstep.server.state.SessionValues;
-import java.sql.SQLException;
-import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
-import dev.lockstep.protocol.RowBatch;
-import dev.lockstep.sql.runtime.routine.Op;
-import dev.lockstep.protocol.Notice;
-import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.protocol.Column;
-import java.util.List;
+import dev.lockstep.protocol.Notice;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.execute.CallFrame.Cursor;
+import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.runtime.routine.RaisedStates;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import java.sql.SQLException;
+import java.util.List;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
-import dev.lockstep.server.execute.CallFrame.Cursor;
 
 /**
  * Runs a {@link RoutineProgram} once, as {@link Op} describes. It computes nothing itself: all
@@ -39,7 +39,11 @@ final class Interpreter {
 
   private SessionValues afterAnswer;
 
-  Interpreter(RoutineProgram program, ProgramStatements statements, ScriptConnection connection, StatementRunner.Run run) {
+  Interpreter(
+      RoutineProgram program,
+      ProgramStatements statements,
+      ScriptConnection connection,
+      StatementRunner.Run run) {
     this.program = program;
     this.statements = statements;
     this.connection = connection;
@@ -58,23 +62,41 @@ final class Interpreter {
     if (answer != null) {
       // As in SQLite, the writes of triggers change neither last_insert_rowid() nor changes().
       SessionValues now = run.script().values();
-      run.script().setValues(new SessionValues(afterAnswer.lastInsertRowid(), afterAnswer.changes(), now.totalChanges(), now.taken()));
+      run.script()
+          .setValues(
+              new SessionValues(
+                  afterAnswer.lastInsertRowid(),
+                  afterAnswer.changes(),
+                  now.totalChanges(),
+                  now.taken()));
       return new StatementResult(new long[] {countOf(answer)}, answer.rows());
     }
-    List<Column> columns = program.columns().stream().map(each -> new Column(each.label(), "", each.declaredType())).toList();
-    return new StatementResult(new long[1], columns.isEmpty() ? null : new StatementResult.RowSet(false, columns, emitted, 0));
+    List<Column> columns =
+        program.columns().stream()
+            .map(each -> new Column(each.label(), "", each.declaredType()))
+            .toList();
+    return new StatementResult(
+        new long[1],
+        columns.isEmpty() ? null : new StatementResult.RowSet(false, columns, emitted, 0));
   }
 
   /** Runs a routine, and returns its finished call. */
-  private CallFrame invoke(int routine, Object[] arguments) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+  private CallFrame invoke(int routine, Object[] arguments)
+      throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
     CallFrame called = new CallFrame(program.routines().get(routine), frame, memory);
     if (called.depth > DEPTH_MAX) {
-      throw new RoutineError(SqlState.STATEMENT_TOO_COMPLEX.code(), "stack depth limit exceeded: calls nest " + DEPTH_MAX + " deep at most");
+      throw new RoutineError(
+          SqlState.STATEMENT_TOO_COMPLEX.code(),
+          "stack depth limit exceeded: calls nest " + DEPTH_MAX + " deep at most");
     }
-    if (arguments.length > called.routine.registers()) { throw CallFrame.malformed(); }
+    if (arguments.length > called.routine.registers()) {
+      throw CallFrame.malformed();
+    }
     frame = called;
     try {
-      for (int i = 0; i < arguments.length; i++) { frame.set(i, arguments[i]); }
+      for (int i = 0; i < arguments.length; i++) {
+        frame.set(i, arguments[i]);
+      }
       runToEnd();
       return called;
     } finally {
@@ -99,10 +121,13 @@ final class Interpreter {
         handle(e);
       }
     }
-    while (frame.blocks.poll() != null) { statements.keepBlock(); }
+    while (frame.blocks.poll() != null) {
+      statements.keepBlock();
+    }
   }
 
-  private void execute(Op any) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+  private void execute(Op any)
+      throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
     if (any instanceof Op.Run op) {
       runInto(op);
     } else if (any instanceof Op.Copy op) {
@@ -112,7 +137,8 @@ final class Interpreter {
     } else if (any instanceof Op.Jump op) {
       frame.next = op.target();
     } else if (any instanceof Op.JumpUnless op) {
-      boolean holds = frame.get(op.condition()) instanceof Number number && number.doubleValue() != 0;
+      boolean holds =
+          frame.get(op.condition()) instanceof Number number && number.doubleValue() != 0;
       frame.next = holds ? frame.next : op.target();
     } else if (any instanceof Op.Open op) {
       StatementResult result = execute(op.sql(), 0);
@@ -144,23 +170,27 @@ final class Interpreter {
     } else if (any instanceof Op.EndTry && !frame.blocks.isEmpty()) {
       frame.blocks.pop();
       statements.keepBlock();
-    } else if (any instanceof Op.Reraise op && frame.get(op.error()) instanceof RoutineError error) {
+    } else if (any instanceof Op.Reraise op
+        && frame.get(op.error()) instanceof RoutineError error) {
       throw error;
     } else {
       throw CallFrame.malformed();
     }
   }
 
-  private StatementResult execute(Op.Sql sql, long rowsMax) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+  private StatementResult execute(Op.Sql sql, long rowsMax)
+      throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
     return statements.execute(sql, frame.values(sql.arguments()), rowsMax);
   }
 
-  private void runInto(Op.Run op) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
-    long rowsMax = switch (op.expect()) {
-      case ANY -> 0;
-      case FIRST -> 1;
-      case AT_MOST_ONE, ONE -> 2;
-    };
+  private void runInto(Op.Run op)
+      throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+    long rowsMax =
+        switch (op.expect()) {
+          case ANY -> 0;
+          case FIRST -> 1;
+          case AT_MOST_ONE, ONE -> 2;
+        };
     StatementResult result = execute(op.sql(), rowsMax);
     Cursor rows = cursorOf(result);
     Object[] first = rows.next();
@@ -175,27 +205,37 @@ final class Interpreter {
   }
 
   private void next(Op.Next op, Object[] row) throws StatementRefused {
-    if (row == null) { frame.next = op.exit(); } else { frame.setAll(op.into(), row); }
+    if (row == null) {
+      frame.next = op.exit();
+    } else {
+      frame.setAll(op.into(), row);
+    }
   }
 
   private static Cursor cursorOf(StatementResult result) {
     StatementResult.RowSet rows = result.rows();
-    return rows == null ? new Cursor(RowBatch.EMPTY, 0) : new Cursor(rows.batch(), rows.columns().size());
+    return rows == null
+        ? new Cursor(RowBatch.EMPTY, 0)
+        : new Cursor(rows.batch(), rows.columns().size());
   }
 
   private static long countOf(StatementResult result) {
-    if (result.updateCounts().length > 0) { return result.updateCounts()[0]; }
+    if (result.updateCounts().length > 0) {
+      return result.updateCounts()[0];
+    }
     return result.rows() == null ? 0 : result.rows().batch().rowCount();
   }
 
   private void raise(Op.Raise op) throws StatementRefused, RoutineError {
     String state = frame.text(op.state(), op.notice() ? "00000" : RaisedStates.DEFAULT);
     if (!RaisedStates.isValid(state)) {
-      throw new RoutineError(SqlState.UNDEFINED_OBJECT.code(), "unrecognized exception condition \"" + state + "\"");
+      throw new RoutineError(
+          SqlState.UNDEFINED_OBJECT.code(), "unrecognized exception condition \"" + state + "\"");
     }
     String message = frame.text(op.message(), state);
     if (!op.notice()) {
-      throw new RoutineError(state, 0, message, line("Detail", op.detail()) + line("Hint", op.hint()));
+      throw new RoutineError(
+          state, 0, message, line("Detail", op.detail()) + line("Hint", op.hint()));
     }
     run.notice(new Notice(state, message));
   }
@@ -209,7 +249,9 @@ final class Interpreter {
   private void handle(RoutineError error) throws SQLException, StatementRefused, RoutineError {
     while (!frame.blocks.isEmpty()) {
       Op.Try block = frame.blocks.pop();
-      if (!statements.undoBlock()) { throw error.uncaught(); }
+      if (!statements.undoBlock()) {
+        throw error.uncaught();
+      }
       for (Op.Handler handler : block.handlers()) {
         if (error.isCaughtBy(handler)) {
           frame.set(block.error(), error);

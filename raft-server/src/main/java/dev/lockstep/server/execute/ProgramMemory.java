@@ -1,6 +1,5 @@
 package dev.lockstep.server.execute;
 
-
 /** Limits the values and rows that a running program holds. The count is the same on all nodes. */
 final class ProgramMemory {
 
@@ -14,12 +13,18 @@ final class ProgramMemory {
 
   void take(long more) throws StatementRefused {
     bytes += more;
-    if (bytes > BYTES_MAX) { throw exceeded(); }
+    if (bytes > BYTES_MAX) {
+      throw exceeded();
+    }
   }
 
-  void release(long fewer) { bytes -= fewer; }
+  void release(long fewer) {
+    bytes -= fewer;
+  }
 
   static StatementRefused exceeded() {
-    return new StatementRefused(StatementRefused.TOO_LARGE, "the call holds too many rows or too large values in memory: work on fewer at once");
+    return new StatementRefused(
+        StatementRefused.TOO_LARGE,
+        "the call holds too many rows or too large values in memory: work on fewer at once");
   }
 }

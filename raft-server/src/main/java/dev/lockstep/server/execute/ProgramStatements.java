@@ -1,24 +1,25 @@
 package dev.lockstep.server.execute;
 
-import java.util.Arrays;
-import java.sql.SQLException;
-import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.RowBatch;
-import dev.lockstep.sql.runtime.routine.Op;
-import java.util.List;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.Values;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
 
 /** Executes the SQL of one run of a program, and charges it to the fuel. */
 final class ProgramStatements {
 
   /** Runs a statement with all the checks that a client's statement passes. */
   interface Runner {
-    StatementResult run(StatementCommand part, StatementRunner.Run run) throws SQLException, StatementRefused, RowidCheckNeeded;
+    StatementResult run(StatementCommand part, StatementRunner.Run run)
+        throws SQLException, StatementRefused, RowidCheckNeeded;
   }
 
   private final StatementCommand call;
@@ -33,7 +34,8 @@ final class ProgramStatements {
   /** How many statements have run. Probes do not count, so that they shift no random numbers. */
   private long parts;
 
-  ProgramStatements(StatementCommand call, StatementRunner.Run run, Runner runner, BlockSavepoints savepoints) {
+  ProgramStatements(
+      StatementCommand call, StatementRunner.Run run, Runner runner, BlockSavepoints savepoints) {
     this.call = call;
     this.run = run;
     this.runner = runner;
@@ -42,20 +44,29 @@ final class ProgramStatements {
   }
 
   /** Executes a statement, and keeps up to {@code rowsMax} of its rows, or all for 0. */
-  StatementResult execute(Op.Sql sql, Object[] arguments, long rowsMax) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+  StatementResult execute(Op.Sql sql, Object[] arguments, long rowsMax)
+      throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
     fuel.use(RowEncoder.bytesOf(arguments) >> 10);
     StatementCommand part = partOf(sql, arguments, rowsMax);
     PartObserver observer = run.script().observer();
-    if (observer != null) { observer.before(part); }
+    if (observer != null) {
+      observer.before(part);
+    }
     StatementResult result;
     try {
       result = run(part, parts++);
     } catch (RoutineError e) {
-      if (observer != null) { observer.after(false); }
+      if (observer != null) {
+        observer.after(false);
+      }
       throw e;
     }
-    if (observer != null) { observer.after(true); }
-    if (part.kind() == Kind.CHANGE) { savepoints.wrote(sql.text(), result); }
+    if (observer != null) {
+      observer.after(true);
+    }
+    if (part.kind() == Kind.CHANGE) {
+      savepoints.wrote(sql.text(), result);
+    }
     if (result.rows() != null) {
       RowBatch rows = result.rows().batch();
       fuel.use((long) rows.rowCount() + (rows.byteCount() >> 10));
@@ -64,12 +75,15 @@ final class ProgramStatements {
   }
 
   /** Executes an {@link Op.Charge}. */
-  void probe(Op.Sql sql, Object[] arguments) throws SQLException, StatementRefused, RowidCheckNeeded {
+  void probe(Op.Sql sql, Object[] arguments)
+      throws SQLException, StatementRefused, RowidCheckNeeded {
     Object[] withLimit = Arrays.copyOf(arguments, arguments.length + 1);
     withLimit[arguments.length] = fuel.left() + 1;
     try {
       StatementResult.RowSet rows = run(partOf(sql, withLimit, 1), parts).rows();
-      if (rows != null && rows.batch().rowCount() > 0 && Values.read(rows.batch().reader()) instanceof Long count) {
+      if (rows != null
+          && rows.batch().rowCount() > 0
+          && Values.read(rows.batch().reader()) instanceof Long count) {
         fuel.use(Math.max(0, Math.min(count, fuel.left() + 1)));
       }
     } catch (RoutineError ignored) {
@@ -77,14 +91,18 @@ final class ProgramStatements {
     }
   }
 
-  private StatementCommand partOf(Op.Sql sql, Object[] arguments, long rowsMax) throws StatementRefused {
+  private StatementCommand partOf(Op.Sql sql, Object[] arguments, long rowsMax)
+      throws StatementRefused {
     Kind kind = sql.effect() == Op.Effect.CHANGE ? Kind.CHANGE : Kind.QUERY;
-    if ((kind == Kind.CHANGE && savepoints == null) || RoutineProgram.isProgram(sql.text())) { throw CallFrame.malformed(); }
+    if ((kind == Kind.CHANGE && savepoints == null) || RoutineProgram.isProgram(sql.text())) {
+      throw CallFrame.malformed();
+    }
     StatementCall bound = new StatementCall(sql.text(), List.<Object[]>of(arguments));
     return new StatementCommand(bound, kind, Rows.RESULT, rowsMax, call.zone());
   }
 
-  private StatementResult run(StatementCommand part, long number) throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+  private StatementResult run(StatementCommand part, long number)
+      throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
     try {
       return runner.run(part, run.forPart(number));
     } catch (SQLException e) {
@@ -94,10 +112,20 @@ final class ProgramStatements {
     }
   }
 
-  void beginBlock() throws SQLException { if (savepoints != null) { savepoints.begin(); } }
+  void beginBlock() throws SQLException {
+    if (savepoints != null) {
+      savepoints.begin();
+    }
+  }
 
-  void keepBlock() throws SQLException { if (savepoints != null) { savepoints.keep(); } }
+  void keepBlock() throws SQLException {
+    if (savepoints != null) {
+      savepoints.keep();
+    }
+  }
 
   /** See {@link BlockSavepoints#undo}. */
-  boolean undoBlock() throws SQLException { return savepoints == null || savepoints.undo(); }
+  boolean undoBlock() throws SQLException {
+    return savepoints == null || savepoints.undo();
+  }
 }

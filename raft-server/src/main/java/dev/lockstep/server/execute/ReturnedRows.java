@@ -1,26 +1,26 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.runtime.connection.Stepping;
-import java.sql.SQLException;
-import dev.lockstep.protocol.Limits;
-import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.protocol.WireWriter;
-import java.sql.PreparedStatement;
-import dev.lockstep.protocol.RowBatch;
-import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.Column;
-import java.util.List;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.RowsDigest;
+import dev.lockstep.protocol.RowsSeen;
+import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireReader;
-import dev.lockstep.protocol.RowsSeen;
-import dev.lockstep.protocol.RowsDigest;
+import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.sql.runtime.connection.Stepping;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
 
 /**
- * Collects the rows that a statement returns. If the statement runs as a batch with several sets
- * of parameters, the rows of all executions form one result.
+ * Collects the rows that a statement returns. If the statement runs as a batch with several sets of
+ * parameters, the rows of all executions form one result.
  */
 final class ReturnedRows {
 
@@ -48,7 +48,8 @@ final class ReturnedRows {
     this.out = new WireWriter(64, digest == null ? run.bytesLeft() : ROW_BYTES_MAX);
   }
 
-  void add(List<Column> newColumns, PreparedStatement statement, boolean hasRow) throws SQLException, StatementRefused {
+  void add(List<Column> newColumns, PreparedStatement statement, boolean hasRow)
+      throws SQLException, StatementRefused {
     begin(newColumns);
     // A query can stop at maxRows. A write with RETURNING must be read to the end to take full
     // effect.
@@ -87,10 +88,14 @@ final class ReturnedRows {
 
   private void begin(List<Column> newColumns) throws StatementRefused {
     columns = newColumns;
-    if (digest != null) { sink.begin(columns); }
+    if (digest != null) {
+      sink.begin(columns);
+    }
   }
 
-  private boolean isFull() { return command.maxRows() > 0 && count >= command.maxRows(); }
+  private boolean isFull() {
+    return command.maxRows() > 0 && count >= command.maxRows();
+  }
 
   private void added() throws StatementRefused {
     count++;
@@ -108,11 +113,13 @@ final class ReturnedRows {
   }
 
   /**
-   * Builds the statement's result, or returns null if it has no columns. If the rows were streamed instead of buffered, the result
-   * contains only their count and hash.
+   * Builds the statement's result, or returns null if it has no columns. If the rows were streamed
+   * instead of buffered, the result contains only their count and hash.
    */
   StatementResult.RowSet toRowSet() throws StatementRefused {
-    if (columns.isEmpty()) { return null; }
+    if (columns.isEmpty()) {
+      return null;
+    }
     if (digest != null) {
       sink.end();
       RowsSeen seen = digest.seen();
@@ -121,7 +128,10 @@ final class ReturnedRows {
       out.writeLong(seen.digest().low());
     }
     run.returned(out.size());
-    return new StatementResult.RowSet(command.rows() == Rows.GENERATED_KEYS, columns,
-        new RowBatch(digest == null ? (int) count : 0, out.buffer(), 0, out.size()), 0);
+    return new StatementResult.RowSet(
+        command.rows() == Rows.GENERATED_KEYS,
+        columns,
+        new RowBatch(digest == null ? (int) count : 0, out.buffer(), 0, out.size()),
+        0);
   }
 }

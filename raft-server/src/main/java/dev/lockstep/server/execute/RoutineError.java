@@ -1,22 +1,22 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.runtime.routine.RaisedStates;
-import dev.lockstep.sql.runtime.routine.Op;
-import dev.lockstep.sql.error.SqlFailure;
+import com.google.common.base.Ascii;
 import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.runtime.routine.RaisedStates;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.Objects;
-import dev.lockstep.sql.runtime.stored.SequenceUpdate;
-import com.google.common.base.Ascii;
 
 /** An error in a program that a handler may catch. Every replica gets the same one. */
 final class RoutineError extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  private static final int MESSAGE_CHARACTERS_MAX = 8_000;
+  private static final int MESSAGE_CHARACTERS_MAX = 6_000;
 
   private final String state;
   private final int vendorCode;
@@ -27,7 +27,9 @@ final class RoutineError extends Exception {
   /** The lines that name the active routines, or null until they are known. */
   private String where;
 
-  RoutineError(String state, String message) { this(state, 0, message, ""); }
+  RoutineError(String state, String message) {
+    this(state, 0, message, "");
+  }
 
   RoutineError(String state, int vendorCode, String message, String details) {
     super(Ascii.truncate(message, MESSAGE_CHARACTERS_MAX, "…"), null, false, false);
@@ -39,8 +41,8 @@ final class RoutineError extends Exception {
   /**
    * Converts the failure of a statement.
    *
-   * @throws SQLException the failure itself, if another node might not get it. That includes a value
-   *     that is too large, because the leader and readers lower that limit
+   * @throws SQLException the failure itself, if another node might not get it. That includes a
+   *     value that is too large, because the leader and readers lower that limit
    */
   static RoutineError of(SQLException e) throws SQLException {
     SqlFailure failure = SqlErrors.classify(e);
@@ -51,7 +53,10 @@ final class RoutineError extends Exception {
         || error.message().startsWith(OutOfMemoryError.class.getName())) {
       throw e;
     }
-    String state = error.message().equals(SequenceUpdate.AT_ITS_END) ? SqlState.SEQUENCE_LIMIT_EXCEEDED.code() : error.sqlState();
+    String state =
+        error.message().equals(SequenceUpdate.AT_ITS_END)
+            ? SqlState.SEQUENCE_LIMIT_EXCEEDED.code()
+            : error.sqlState();
     return new RoutineError(state, error.vendorCode(), error.message(), "");
   }
 
@@ -67,7 +72,9 @@ final class RoutineError extends Exception {
     return new RoutineError(e.sqlState(), e.vendorCode(), e.getMessage(), "");
   }
 
-  String state() { return state; }
+  String state() {
+    return state;
+  }
 
   boolean isCaughtBy(Op.Handler handler) {
     return handler.prefix().isEmpty()
@@ -87,6 +94,8 @@ final class RoutineError extends Exception {
   StatementRefused uncaught() {
     String told = RaisedStates.forClient(state);
     String raisedAs = told.equals(state) ? "" : "\n  Raised as: " + state;
-    return new StatementRefused(new SqlError(told, vendorCode, getMessage() + details + raisedAs + Objects.toString(where, "")));
+    return new StatementRefused(
+        new SqlError(
+            told, vendorCode, getMessage() + details + raisedAs + Objects.toString(where, "")));
   }
 }

@@ -37,10 +37,10 @@ public final class ScriptContext {
 
   private Digest difference = Digest.ZERO;
 
-private final Fuel fuel = new Fuel();
+  private final Fuel fuel = new Fuel();
 
-/** Null unless the leader wants to lock what a program touches. */
-private PartObserver observer;
+  /** Null unless the leader wants to lock what a program touches. */
+  private PartObserver observer;
 
   public ScriptContext(long clockMillis, long seed, SessionValues values) {
     this.clockMillis = clockMillis;
@@ -59,14 +59,20 @@ private PartObserver observer;
     return aside;
   }
 
-  public Fuel fuel() { return fuel; }
+  public Fuel fuel() {
+    return fuel;
+  }
 
-/** Sets who watches the statements of programs; null for nobody. */
-public void observeParts(PartObserver newObserver) { observer = newObserver; }
+  /** Sets who watches the statements of programs; null for nobody. */
+  public void observeParts(PartObserver newObserver) {
+    observer = newObserver;
+  }
 
-PartObserver observer() { return observer; }
+  PartObserver observer() {
+    return observer;
+  }
 
-long clockMillis() {
+  long clockMillis() {
     return clockMillis;
   }
 

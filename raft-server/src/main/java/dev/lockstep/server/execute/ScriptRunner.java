@@ -105,6 +105,7 @@ public final class ScriptRunner {
             || list.size() > 1
             || list.get(0).call().parameterRows().size() > 1
             || list.get(0).rows() != Rows.NONE
+            || list.get(0).isProgram()
             // DDL needs a savepoint, because later checks may reject it after SQLite has run it.
             || list.get(0).kind() == Kind.DEFINITION;
     return run(list, script, savepoint, resultBytesMax, null, /* commits= */ true);
@@ -146,7 +147,8 @@ public final class ScriptRunner {
           SqlState.RESERVED_NAME.code(),
           "savepoint names with sqlite_lockstep_ are reserved");
     }
-    boolean savepoint = !alone || (kind != Kind.SAVEPOINT && kind != Kind.QUERY);
+    boolean savepoint =
+        !alone || list.get(0).isProgram() || (kind != Kind.SAVEPOINT && kind != Kind.QUERY);
     long before = connection.writer().operations();
     try {
       return run(list, script, savepoint, resultBytesMax, mayTake, /* commits= */ false);
@@ -314,6 +316,7 @@ public final class ScriptRunner {
       throws TransactionAbortedException, Interrupted {
     SessionValues before = script.values();
     int statementsRun = script.statementsRun();
+    long fuelUsed = script.fuel().used();
     try {
       try {
         return runOnce(
@@ -326,6 +329,7 @@ public final class ScriptRunner {
       } catch (RowidCheckNeeded doubt) {
         script.setValues(before);
         script.setStatementsRun(statementsRun);
+        script.fuel().rewind(fuelUsed);
       }
       return runOnce(
           list,
@@ -437,7 +441,7 @@ public final class ScriptRunner {
   }
 
   private StatementResult run(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementRefused, RowidCheckNeeded, Interrupted {
+      throws SQLException, StatementRefused, RowidCheckNeeded {
     if (statement.kind() == Kind.SAVEPOINT) {
       connection.undoing();
     }
@@ -445,8 +449,13 @@ public final class ScriptRunner {
       run.script().drops().forgetUndone();
     }
     try {
-      if (run.script().recheck() != null) {
+      // A program is checked as a whole, so that no handler can catch the refusal.
+      if (run.script().recheck() != null && !run.isPart()) {
         run.script().recheck().check(statement, connection);
+      }
+      if (statement.kind() == Kind.CHANGE && statement.isProgram()) {
+        return statements.runProgram(
+            statement, run, this::run, new BlockSavepoints(connection, numbers));
       }
       return switch (statement.kind()) {
         case CHANGE -> change(statement, run);

@@ -1,16 +1,9 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
-import dev.lockstep.protocol.Notice;
 import com.google.common.base.Ascii;
 import dev.lockstep.protocol.Column;
-import dev.lockstep.protocol.Limits;
-import dev.lockstep.protocol.ProtocolException;
-import dev.lockstep.protocol.RowBatch;
-import dev.lockstep.protocol.RowsDigest;
-import dev.lockstep.protocol.RowsSeen;
+import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
@@ -27,6 +20,7 @@ import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ResultColumns;
@@ -101,7 +95,8 @@ public final class StatementRunner {
       };
 
   /** Creates a runner that executes only queries, on a read-only connection. */
-  public StatementRunner(SqliteReader reader) { this(reader, new ReaderSchema(reader), null, null, null);
+  public StatementRunner(SqliteReader reader) {
+    this(reader, new ReaderSchema(reader), null, null, null);
   }
 
   /** Creates a runner that executes any statement, on the write connection. */
@@ -140,11 +135,11 @@ public final class StatementRunner {
     private int statement = -1;
     private int row;
     private String warning = "";
-private String notices = "";
-private int noticeCount;
+    private String notices = "";
+    private int noticeCount;
 
-/** The number of the statement within its program, or -1 outside programs. */
-private long part = -1;
+    /** The number of the statement within its program, or -1 outside programs. */
+    private long part = -1;
 
     private Run(ScriptContext script, int resultBytesMax, long totalChanges, boolean careful) {
       this.script = script;
@@ -170,30 +165,41 @@ private long part = -1;
     }
 
     /** Adds a notice to the result, unless it has too many. */
-void notice(Notice notice) {
-if (noticeCount < NOTICES_MAX && notices.length() < Notice.TEXT_CHARACTERS_MAX) {
- noticeCount++;
- notices = Ascii.truncate(Notice.join(notices, notice.text()), Notice.TEXT_CHARACTERS_MAX, "…");
-}
-}
+    void notice(Notice notice) {
+      if (noticeCount < NOTICES_MAX && notices.length() < Notice.TEXT_CHARACTERS_MAX) {
+        noticeCount++;
+        notices =
+            Ascii.truncate(Notice.join(notices, notice.text()), Notice.TEXT_CHARACTERS_MAX, "…");
+      }
+    }
 
-/** Returns the warnings, followed by the notices. */
-public String warning() { return Notice.join(warning, notices); }
+    /** Returns the warnings, followed by the notices. */
+    public String warning() {
+      return Notice.join(warning, notices);
+    }
 
-/** Begins the run of one statement of a program, whose rows do not go to the client. */
-Run forPart(long number) {
-Run inner = new Run(script, ProgramMemory.ROWS_BYTES_MAX, totalChangesBefore, careful);
-inner.part = number;
-return inner;
-}
+    /** Begins the run of one statement of a program, whose rows do not go to the client. */
+    Run forPart(long number) {
+      Run inner = new Run(script, ProgramMemory.ROWS_BYTES_MAX, totalChangesBefore, careful);
+      inner.part = number;
+      return inner;
+    }
 
-boolean isPart() { return part >= 0; }
+    boolean isPart() {
+      return part >= 0;
+    }
 
-int bytesLeft() { return resultBytesMax - bytes; }
+    int bytesLeft() {
+      return resultBytesMax - bytes;
+    }
 
-void returned(int moreBytes) { bytes += moreBytes; }
+    void returned(int moreBytes) {
+      bytes += moreBytes;
+    }
 
-StatementRefused resultTooLarge() { return isPart() ? ProgramMemory.exceeded() : StatementRefused.resultTooLarge(resultBytesMax); }
+    StatementRefused resultTooLarge() {
+      return isPart() ? ProgramMemory.exceeded() : StatementRefused.resultTooLarge(resultBytesMax);
+    }
 
     ScriptContext script() {
       return script;
@@ -240,8 +246,10 @@ StatementRefused resultTooLarge() { return isPart() ? ProgramMemory.exceeded() :
 
   public StatementResult run(StatementCommand command, Run run)
       throws SQLException, StatementRefused, RowidCheckNeeded {
-    if (command.isProgram()) { return runProgram(command, run, this::run, null); }
-run.advance();
+    if (command.isProgram()) {
+      return runProgram(command, run, this::run, null);
+    }
+    run.advance();
     if (command.kind() == Kind.CHANGE) {
       return runChange(command, run);
     }
@@ -266,31 +274,40 @@ run.advance();
   }
 
   /**
- * Runs a program once for each row of parameters. Each run counts as one statement.
- *
- * @param savepoints null if the program only reads
- */
-StatementResult runProgram(StatementCommand command, Run run, ProgramStatements.Runner runner, BlockSavepoints savepoints) throws SQLException, StatementRefused, RowidCheckNeeded {
-run.advance();
-RoutineProgram program = RoutineProgram.parse(command.call().sql());
-SessionValues values = run.script.values();
-run.script.setValues(values.with(CurrentValues.before(command, values.taken())));
-ReturnedRows returned = new ReturnedRows(command, run, sink);
-long[] updateCounts = new long[command.call().parameterRows().size()];
-int row = 0;
-for (Object[] parameters : command.call().parameterRows()) {
- run.row = row;
- run.script.nextStatement();
- ProgramStatements parts = new ProgramStatements(command, run, runner, savepoints);
- StatementResult result = new Interpreter(program, parts, connection, run).run(parameters);
- updateCounts[row++] = result.updateCounts()[0];
- if (result.rows() != null && command.rows() != Rows.NONE) { returned.add(result.rows()); }
-}
-StatementResult.RowSet rows = returned.toRowSet();
-return rows != null && command.kind() == Kind.QUERY ? StatementResult.ofRows(rows) : new StatementResult(updateCounts, rows);
-}
+   * Runs a program once for each row of parameters. Each run counts as one statement.
+   *
+   * @param savepoints null if the program only reads
+   */
+  StatementResult runProgram(
+      StatementCommand command,
+      Run run,
+      ProgramStatements.Runner runner,
+      BlockSavepoints savepoints)
+      throws SQLException, StatementRefused, RowidCheckNeeded {
+    run.advance();
+    RoutineProgram program = RoutineProgram.parse(command.call().sql());
+    SessionValues values = run.script.values();
+    run.script.setValues(values.with(CurrentValues.before(command, values.taken())));
+    ReturnedRows returned = new ReturnedRows(command, run, sink);
+    long[] updateCounts = new long[command.call().parameterRows().size()];
+    int row = 0;
+    for (Object[] parameters : command.call().parameterRows()) {
+      run.row = row;
+      run.script.nextStatement();
+      ProgramStatements parts = new ProgramStatements(command, run, runner, savepoints);
+      StatementResult result = new Interpreter(program, parts, connection, run).run(parameters);
+      updateCounts[row++] = result.updateCounts()[0];
+      if (result.rows() != null && command.rows() != Rows.NONE) {
+        returned.add(result.rows());
+      }
+    }
+    StatementResult.RowSet rows = returned.toRowSet();
+    return rows != null && command.kind() == Kind.QUERY
+        ? StatementResult.ofRows(rows)
+        : new StatementResult(updateCounts, rows);
+  }
 
-/**
+  /**
    * Makes {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()} return this
    * client's values on the shared SQLite connection. This is skipped if the statement cannot call
    * them, because setting {@code changes()} to n takes a dummy write of n rows.
@@ -377,7 +394,8 @@ return rows != null && command.kind() == Kind.QUERY ? StatementResult.ofRows(row
     List<Object[]> parameterRows = command.call().parameterRows();
     boolean query = command.kind() == Kind.QUERY;
     long[] updateCounts = new long[query ? 0 : parameterRows.size()];
-    ReturnedRows returned = command.rows() == Rows.NONE ? null : new ReturnedRows(command, run, sink);
+    ReturnedRows returned =
+        command.rows() == Rows.NONE ? null : new ReturnedRows(command, run, sink);
     connection.setZone(offsets(command.zone()));
     Iterator<Object[]> rows = parameterRows.iterator();
     for (int i = 0; rows.hasNext(); i++) {
@@ -417,21 +435,23 @@ return rows != null && command.kind() == Kind.QUERY ? StatementResult.ofRows(row
   }
 
   private void beginStatement(Run run) {
-ScriptContext script = run.script;
-int number = run.isPart() ? script.statementsRun() - 1 : script.nextStatement();
-connection.beginStatement(script.clockMillis(), script.seed(), number);
-if (run.isPart()) { connection.beginPart(run.part); }
-}
+    ScriptContext script = run.script;
+    int number = run.isPart() ? script.statementsRun() - 1 : script.nextStatement();
+    connection.beginStatement(script.clockMillis(), script.seed(), number);
+    if (run.isPart()) {
+      connection.beginPart(run.part);
+    }
+  }
 
-private static LongToIntFunction offsets(ZoneOffsets zone) {
+  private static LongToIntFunction offsets(ZoneOffsets zone) {
     if (zone == null) {
       return null;
     }
     return zone.equals(ZoneOffsets.LEFT_OUT) ? ScriptConnection.UNKNOWN_ZONE : zone::at;
   }
 
-  private void execute(String sql,
-      PreparedStatement statement, Object[] parameters, ReturnedRows returned)
+  private void execute(
+      String sql, PreparedStatement statement, Object[] parameters, ReturnedRows returned)
       throws SQLException, StatementRefused {
     boolean onRow = Stepping.start(statement, parameters);
     if (!onRow && returned == null) {
@@ -541,6 +561,4 @@ private static LongToIntFunction offsets(ZoneOffsets zone) {
   private static Column columnOf(ColumnInfo info) {
     return new Column(info.label(), info.table(), info.declaredType());
   }
-
-  
 }

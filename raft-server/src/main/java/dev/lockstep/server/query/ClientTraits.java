@@ -1,10 +1,10 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SqlModes;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
@@ -61,11 +61,12 @@ public final class ClientTraits {
   }
 
   /** Returns a query of this client that stays out of the log. */
-StatementCommand query(StatementCall call, long maxRows) {
-return new StatementCommand(call, StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, maxRows, offsets);
-}
+  StatementCommand query(StatementCall call, long maxRows) {
+    return new StatementCommand(
+        call, StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, maxRows, offsets);
+  }
 
-private boolean isAgreed() {
+  private boolean isAgreed() {
     return database.replica().format() >= StatementCommand.ZONE_FORMAT;
   }
 

@@ -1,7 +1,7 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Stepped;
@@ -94,13 +94,16 @@ public final class ModeAnswers {
       warning += (warning.isEmpty() ? "" : "; ") + ModeWarnings.deliver(pending);
     }
     int notices = Notice.startIn(answer.warning());
-if (notices > 0) { warning = answer.warning().substring(0, notices) + (warning.isEmpty() ? "" : "; ") + warning;
+    if (notices > 0) {
+      warning = answer.warning().substring(0, notices) + (warning.isEmpty() ? "" : "; ") + warning;
     }
     return new Executed(
         answer.appliedIndex(),
         answer.wrote(),
         results,
-        Notice.join(warning.substring(0, Math.min(warning.length(), WARNING_CHARACTERS_MAX)), answer.warning().substring(notices).stripLeading()));
+        Notice.join(
+            warning.substring(0, Math.min(warning.length(), WARNING_CHARACTERS_MAX)),
+            answer.warning().substring(notices).stripLeading()));
   }
 
   private static StatementResult typed(StatementResult result, List<ColumnInfo> analyzed) {

@@ -1,16 +1,16 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.server.execute.ReadOnlyCall;
-import dev.lockstep.protocol.Notice;
 import com.google.common.base.Ascii;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowsDigest;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.execute.ReadOnlyCall;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
@@ -29,8 +29,9 @@ public final class OpenResults implements AutoCloseable {
   private Plan plan;
   private String notices = "";
 
-/** The cursor of each result; null for that of a program, which is complete. */
-private final List<QueryCursor> cursors = new ArrayList<>(1);
+  /** The cursor of each result; null for that of a program, which is complete. */
+  private final List<QueryCursor> cursors = new ArrayList<>(1);
+
   private final List<StatementResult> results = new ArrayList<>(1);
   private final MemoryBudget budget;
   private final RowsMemory memory;
@@ -135,16 +136,20 @@ private final List<QueryCursor> cursors = new ArrayList<>(1);
   }
 
   /** Adds the result of a program. */
-void add(ReadOnlyCall call) {
-if (call.result().rows() != null) { memory.take(call.result().rows().batch().byteCount()); }
-results.add(call.result());
-cursors.add(null);
-notices = Ascii.truncate(Notice.join(notices, call.notices()), Notice.TEXT_CHARACTERS_MAX, "…");
-}
+  void add(ReadOnlyCall call) {
+    if (call.result().rows() != null) {
+      memory.take(call.result().rows().batch().byteCount());
+    }
+    results.add(call.result());
+    cursors.add(null);
+    notices = Ascii.truncate(Notice.join(notices, call.notices()), Notice.TEXT_CHARACTERS_MAX, "…");
+  }
 
-private static boolean hasMore(QueryCursor cursor) { return cursor != null && !cursor.exhausted(); }
+  private static boolean hasMore(QueryCursor cursor) {
+    return cursor != null && !cursor.exhausted();
+  }
 
-private StatementResult first(QueryCursor cursor, Execute execute)
+  private StatementResult first(QueryCursor cursor, Execute execute)
       throws SQLException, RefusedException {
     if (!cursor.hasRows()) {
       return StatementResult.ofCounts(0);
@@ -229,6 +234,10 @@ private StatementResult first(QueryCursor cursor, Execute execute)
   @Override
   public void close() {
     memory.close();
-    for (QueryCursor cursor : cursors) { if (cursor != null) { cursor.close(); } }
+    for (QueryCursor cursor : cursors) {
+      if (cursor != null) {
+        cursor.close();
+      }
+    }
   }
 }

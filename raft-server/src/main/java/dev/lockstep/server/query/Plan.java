@@ -241,7 +241,21 @@ public record Plan(
    * retention period does not count, because a shorter retention is a way to free space.
    */
   private static boolean mayGrow(AnalyzedStatement statement) {
+    if (statement.program() != null) {
+      return statement.program().parts().stream()
+          .anyMatch(part -> part.statement().writes() && mayGrow(part.statement()));
+    }
     return GROWING.contains(verb(statement)) && !FeedStatement.altersOnlyRetention(statement.sql());
+  }
+
+  /** Whether a statement calls a routine or fires trigger functions. */
+  public boolean hasProgram() {
+    for (Statement statement : statements) {
+      if (statement.analyzed().program() != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether a single uninterruptible SQLite operation of the plan may take hours. */
@@ -523,7 +537,9 @@ public record Plan(
               + " values were given",
           index);
     }
-    if (!statement.writes() && call.parameterRows().size() > 1) {
+    if (!statement.writes()
+        && call.parameterRows().size() > 1
+        && (statement.program() == null || statement.returnsRows())) {
       throw refused(SqlState.TOO_MANY_RESULTS.code(), "a query cannot be a batch", index);
     }
   }

@@ -1,14 +1,14 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.server.execute.ReadOnlyCall;
-import dev.lockstep.server.state.SessionValues;
-import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.execute.ReadOnlyCall;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.SessionState;
+import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.system.SystemContent;
@@ -39,14 +39,12 @@ public final class QueryRunner {
 
   /** Supplies the clock and random seed for the statements of a read-only transaction. */
   public interface StatementClock {
-    /**
-     * Advances the transaction by some statements, and returns the clock of the first. */
-Tick next(int statements);
-}
-
-/** What the time and the random numbers of a statement depend on. */
-public record Tick(long clockMillis, long seed, int statement) {
+    /** Advances the transaction by some statements, and returns the clock of the first. */
+    Tick next(int statements);
   }
+
+  /** What the time and the random numbers of a statement depend on. */
+  public record Tick(long clockMillis, long seed, int statement) {}
 
   /**
    * Executes all statements of the plan in the snapshot of the leased SQLite connection.
@@ -83,11 +81,11 @@ public record Tick(long clockMillis, long seed, int statement) {
       permissions.check(statement.analyzed(), results.statement(), reader, state.schemaVersion());
       showSystem(statement.analyzed().systemRead(), lease);
       StatementCall call = statement.call();
-Tick tick = clock == null ? null : clock.next(call.parameterRows().size());
-if (statement.analyzed().program() != null) {
- results.add(runProgram(execute, call, reader, results, tick));
- continue;
-}
+      Tick tick = clock == null ? null : clock.next(call.parameterRows().size());
+      if (statement.analyzed().program() != null) {
+        results.add(runProgram(execute, call, reader, results, tick));
+        continue;
+      }
       List<ColumnInfo> columns =
           plan.schemaVersion() == state.schemaVersion() ? statement.analyzed().columns() : null;
       String counted = typed == null ? call.sql() : typed;
@@ -96,7 +94,9 @@ if (statement.analyzed().program() != null) {
           results.room(),
           List.of(call.sql()),
           () -> {
-            if (tick != null) { reader.fixClock(tick.clockMillis(), tick.seed(), tick.statement()); }
+            if (tick != null) {
+              reader.fixClock(tick.clockMillis(), tick.seed(), tick.statement());
+            }
             results.add(
                 QueryCursor.open(lease, call, columns, counted, alone, execute.maxRows()), execute);
             return null;
@@ -105,17 +105,23 @@ if (statement.analyzed().program() != null) {
     return results.executed(state.index());
   }
 
-  private ReadOnlyCall runProgram(Execute execute, StatementCall call, SqliteReader reader, OpenResults results, Tick given) throws SQLException {
-Tick tick = given != null ? given : new Tick(System.currentTimeMillis(), database.nextSeed(), 0);
-SessionValues values = database.replica().valuesOf(execute.session());
-return reader.within(results.room(), List.of(call.sql()), () -> {
- ScriptContext script = new ScriptContext(tick.clockMillis(), tick.seed(), values);
- script.setStatementsRun(tick.statement());
- return ReadOnlyCall.run(reader, traits.query(call, execute.maxRows()), script);
-});
-}
+  private ReadOnlyCall runProgram(
+      Execute execute, StatementCall call, SqliteReader reader, OpenResults results, Tick given)
+      throws SQLException {
+    Tick tick =
+        given != null ? given : new Tick(System.currentTimeMillis(), database.nextSeed(), 0);
+    SessionValues values = database.replica().valuesOf(execute.session());
+    return reader.within(
+        results.room(),
+        List.of(call.sql()),
+        () -> {
+          ScriptContext script = new ScriptContext(tick.clockMillis(), tick.seed(), values);
+          script.setStatementsRun(tick.statement());
+          return ReadOnlyCall.run(reader, traits.query(call, execute.maxRows()), script);
+        });
+  }
 
-/**
+  /**
    * Makes the system tables visible on the leased SQLite connection, if the query needs them. That
    * connection is never reused afterwards, because other queries would see those tables too.
    */

@@ -109,7 +109,8 @@ final class UnappliedWrites {
     }
     return examinedIndex >= readIndex
         && !areWritten(tables, readIndex)
-        && (migrated == null || (!queries.hasProgram() && !areWritten(namesIn(queries), readIndex)));
+        && (migrated == null
+            || (!queries.hasProgram() && !areWritten(namesIn(queries), readIndex)));
   }
 
   /** Returns the words of the queries. DDL also affects views and tables that they never open. */
@@ -183,8 +184,10 @@ final class UnappliedWrites {
         continue;
       }
       String sql = statement.call().sql();
-      if (migrated != null && statement.isProgram()) { return false; }
-if (!(migrated == null ? addWrites(useOf(sql).writes(), index) : migrated.add(sql))) {
+      if (migrated != null && statement.isProgram()) {
+        return false;
+      }
+      if (!(migrated == null ? addWrites(useOf(sql).writes(), index) : migrated.add(sql))) {
         return false;
       }
     }

@@ -122,7 +122,9 @@ final class LargeResults {
       Executed executed = step.executed();
       StatementResult result = new StatementResult(executed.results().get(0).updateCounts(), rows);
       return new Stepped(
-          step.receipt(), new Executed(executed.appliedIndex(), false, List.of(result), executed.warning()), null);
+          step.receipt(),
+          new Executed(executed.appliedIndex(), false, List.of(result), executed.warning()),
+          null);
     } finally {
       fitsAnswer = false;
       dropWritten();

@@ -322,7 +322,9 @@ public final class ReadOnlyTransactions {
     if (stepped.executed() == null || !step.fetched().isEmpty()) {
       return false;
     }
-    Digest whole = new StepDigest().of(new CommandResult.Executed(results.whole(), stepped.executed().warning()));
+    Digest whole =
+        new StepDigest()
+            .of(new CommandResult.Executed(results.whole(), stepped.executed().warning()));
     return new Fingerprint(whole.high(), whole.low()).equals(step.seen());
   }
 

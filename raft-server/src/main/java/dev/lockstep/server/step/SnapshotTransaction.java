@@ -1,16 +1,15 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.server.query.QueryRunner;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.query.QueryRunner;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -58,10 +57,12 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Counts more statements of this transaction, and returns the clock of the first. With it, a replay gets the same times and random values. */
-QueryRunner.Tick nextClock(int count) {
-statements += count;
-return new QueryRunner.Tick(clockMillis, seed, statements - count);
+   * Counts more statements of this transaction, and returns the clock of the first. With it, a
+   * replay gets the same times and random values.
+   */
+  QueryRunner.Tick nextClock(int count) {
+    statements += count;
+    return new QueryRunner.Tick(clockMillis, seed, statements - count);
   }
 
   /**

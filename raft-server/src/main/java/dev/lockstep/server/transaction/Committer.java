@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.ExecutedEntry;
 import dev.lockstep.server.apply.WriterAccess;
@@ -9,6 +8,7 @@ import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.ScriptContext;
@@ -118,9 +118,11 @@ final class Committer {
   }
 
   /** Returns the fuel for the entry, or 0 if no program has run. */
-long fuel() { return Fuel.afterRun(steps.fuel()); }
+  long fuel() {
+    return Fuel.afterRun(steps.fuel());
+  }
 
-LeaderSteps leaderSteps() {
+  LeaderSteps leaderSteps() {
     return leaderSteps;
   }
 

@@ -134,7 +134,9 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel) {
     if (result == ValueLimit.EXCEEDED || script.takeRefusal()) {
       return new DryRun(Verdict.REFUSED, result, 0);
     }
-    return timeIsOver.getAsBoolean() ? TIMED_OUT : new DryRun(Verdict.SHORT, result, script.fuel().used());
+    return timeIsOver.getAsBoolean()
+        ? TIMED_OUT
+        : new DryRun(Verdict.SHORT, result, script.fuel().used());
   }
 
   /**

@@ -66,8 +66,8 @@ final class ExecutedStep {
    */
   long operations;
 
-/** The most fuel that a run of this request has used. */
-long fuel;
+  /** The most fuel that a run of this request has used. */
+  long fuel;
 
   /**
    * The table into which this request inserted rows with leader-allocated keys, or null. {@link

@@ -391,9 +391,15 @@ final class ExecutedSteps {
   }
 
   /** Returns the fuel that the steps have used. */
-long fuel() { long fuel = 0; for (ExecutedStep step : steps) { fuel += step.fuel; } return fuel; }
+  long fuel() {
+    long fuel = 0;
+    for (ExecutedStep step : steps) {
+      fuel += step.fuel;
+    }
+    return fuel;
+  }
 
-/** Discards the recorded requests to free their memory. */
+  /** Discards the recorded requests to free their memory. */
   void drop() {
     steps = new ArrayList<>();
   }

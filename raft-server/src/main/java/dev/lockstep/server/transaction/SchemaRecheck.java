@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
@@ -8,6 +7,7 @@ import dev.lockstep.server.execute.StatementCheck;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.analysis.SqliteCompiler;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -48,8 +48,13 @@ final class SchemaRecheck implements StatementCheck {
     compiler = compiler == null ? new SqliteCompiler(connection.writer().connection()) : compiler;
     try {
       // DDL counts as plain, also where a translated ALTER TABLE checks its rows with a PRAGMA.
-      boolean plain = statement.plain() && statement.kind() != Kind.DEFINITION && connection.hasAgreedOn(Mark.FORMAT);
-for (String text : RoutineProgram.textsIn(sql)) { compiler.recheck(text, plain); }
+      boolean plain =
+          statement.plain()
+              && statement.kind() != Kind.DEFINITION
+              && connection.hasAgreedOn(Mark.FORMAT);
+      for (String text : RoutineProgram.textsIn(sql)) {
+        compiler.recheck(text, plain);
+      }
     } catch (StatementException e) {
       hasRefused = true;
       throw e;

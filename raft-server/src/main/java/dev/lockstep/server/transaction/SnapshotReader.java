@@ -12,8 +12,6 @@ import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.StepDigest;
-import dev.lockstep.server.state.SchemaAccess;
-import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
@@ -50,8 +48,6 @@ final class SnapshotReader implements AutoCloseable {
     this.file = file;
     this.reader = SqliteReader.open(file);
   }
-
-  
 
   /** The result of a step's queries, with its digest. */
   record Answer(CommandResult result, Digest seen) {}

@@ -1,10 +1,10 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.execute.Fuel;
 import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.ScriptContext;
@@ -250,7 +250,8 @@ final class SnapshotWorkspace implements Workspace {
 
   private boolean givesSameResult(ExecutedStep step, SnapshotReader reader) throws SQLException {
     context.counters.count(Event.REPLAYED_STEP);
-    ScriptContext script = scriptAt(step.firstStatement); script.fuel().fill(Fuel.afterRun(step.fuel));
+    ScriptContext script = scriptAt(step.firstStatement);
+    script.fuel().fill(Fuel.afterRun(step.fuel));
     long began = ProcessorTime.coarseNanos();
     SnapshotReader.Answer now =
         reader.run(
@@ -301,7 +302,8 @@ final class SnapshotWorkspace implements Workspace {
     ExecutedStep taken =
         new ExecutedStep(
             new Step(tried, result.seen()), steps.nextStatement(), step.ranges(), reads);
-    taken.ranAt = snapshot.index(); taken.fuel = script.fuel().used();
+    taken.ranAt = snapshot.index();
+    taken.fuel = script.fuel().used();
     long nanos = ProcessorTime.coarseNanos() - began;
     steps.add(taken, step.bytes(), script.statementsRun(), nanos);
     queryNanos += nanos;

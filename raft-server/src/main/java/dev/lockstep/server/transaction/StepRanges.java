@@ -74,7 +74,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return statement.kind() == Kind.QUERY
         && (sql.regionMatches(true, 0, "SELECT", 0, 6)
             || sql.regionMatches(true, 0, "WITH", 0, 4)
-            || sql.regionMatches(true, 0, "VALUES", 0, 6) || statement.isProgram());
+            || sql.regionMatches(true, 0, "VALUES", 0, 6)
+            || statement.isProgram());
   }
 
   static boolean writes(StatementCommand statement) {

@@ -155,9 +155,12 @@ public final class WriteTrial implements AutoCloseable {
    */
   public void propose(Predicate<byte[]> proposer) throws TransactionLostException {
     long fuel = transaction.committer().fuel();
-long operationsMax = fuel > 0 ? fuel :
-        Math.max(
-            OperationBudget.untried(command), OperationBudget.afterTrial(transaction.operations()));
+    long operationsMax =
+        fuel > 0
+            ? fuel
+            : Math.max(
+                OperationBudget.untried(command),
+                OperationBudget.afterTrial(transaction.operations()));
     ExecuteCommand tried =
         command
             .withOperationsMax(

@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.ScriptContext;
@@ -444,7 +444,8 @@ final class WriterSession {
     if (writer.isStopRequested()) {
       throw new Interrupted();
     }
-    script.setStatementsRun(step.firstStatement); script.fuel().fill(Fuel.afterRun(step.fuel));
+    script.setStatementsRun(step.firstStatement);
+    script.fuel().fill(Fuel.afterRun(step.fuel));
     // Limit the number of SQLite bytecode operations for this rerun. Other transactions may have
     // changed the data since the first run, so the statements could now take far longer or never
     // finish.
@@ -456,7 +457,8 @@ final class WriterSession {
       // Replicas number the statements by counting them, so the count must be the same too.
       if (runner.digestOf(result).equals(step.step.seen())
           && script.statementsRun() == steps.statementAfter(number)) {
-        steps.ranAgain(step, runner.stepOperations()); step.fuel = Math.max(step.fuel, script.fuel().used());
+        steps.ranAgain(step, runner.stepOperations());
+        step.fuel = Math.max(step.fuel, script.fuel().used());
         ran.set(number);
         return result;
       }

@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.ScriptContext;
@@ -183,7 +183,8 @@ abstract class WriterWorkspace implements Workspace {
     long began = ProcessorTime.coarseNanos();
     while (true) {
       List<StatementCommand> statements = step.large().form(step.statements());
-      script.setStatementsRun(steps.nextStatement()); script.fuel().fill(Fuel.UNLIMITED);
+      script.setStatementsRun(steps.nextStatement());
+      script.fuel().fill(Fuel.UNLIMITED);
       CommandResult result;
       try {
         numbers.beforeStep(runner, statements);
@@ -208,7 +209,8 @@ abstract class WriterWorkspace implements Workspace {
         Step digested = new Step(statements, runner.digestOf(result));
         long cpuNanos = ProcessorTime.coarseNanos() - began;
         ExecutedStep taken = new ExecutedStep(digested, steps.nextStatement(), ranges, reads);
-        taken.operations = runner.stepOperations(); taken.fuel = script.fuel().used();
+        taken.operations = runner.stepOperations();
+        taken.fuel = script.fuel().used();
         return new Run(result, taken, script.statementsRun(), cpuNanos);
       }
     }

@@ -66,6 +66,9 @@ final class KeyFloors {
 
   private boolean mayNeedFloor(Plan.Statement statement) {
     AnalyzedStatement analyzed = statement.analyzed();
+    if (analyzed.program() != null) {
+      return false;
+    }
     // The analysis names the table of every INSERT except one with RETURNING.
     return analyzed.insertTarget() != null
         ? keys.has(SqlNames.lower(analyzed.insertTarget().table()))

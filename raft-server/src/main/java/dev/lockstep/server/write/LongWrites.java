@@ -67,7 +67,8 @@ final class LongWrites {
 
   private final KeyFloors floors;
   private final Followers followers;
-  private final ThreadPoolExecutor thread; private final Overruns overruns = new Overruns();
+  private final ThreadPoolExecutor thread;
+  private final Overruns overruns = new Overruns();
   private final Set<LongWrite> open = ConcurrentHashMap.newKeySet();
 
   /**
@@ -153,9 +154,11 @@ final class LongWrites {
         .forEach(write -> write.returned.outcome().end(why));
   }
 
-  Overruns overruns() { return overruns; }
+  Overruns overruns() {
+    return overruns;
+  }
 
-void close() {
+  void close() {
     thread.shutdown();
   }
 
@@ -208,7 +211,10 @@ void close() {
     @Override
     public void returned(Request request, CommandResult why) {
       release.run();
-      if (why instanceof OverBudget over) { if (over.operationsMax() > 0 && plan.hasProgram()) { overruns.note(plan, true); }
+      if (why instanceof OverBudget over) {
+        if (over.operationsMax() > 0 && plan.hasProgram()) {
+          overruns.note(plan, true);
+        }
         returned(request);
       } else {
         refusals.returned(request, why);

@@ -1,8 +1,8 @@
 package dev.lockstep.server.write;
 
 import dev.lockstep.server.query.Plan;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The programs whose latest call needed more than the initial fuel. They get dry runs until a call
@@ -24,7 +24,9 @@ final class Overruns {
       hashes.remove(hashOf(plan));
       return;
     }
-    if (hashes.size() >= PROGRAMS_MAX) { hashes.clear(); }
+    if (hashes.size() >= PROGRAMS_MAX) {
+      hashes.clear();
+    }
     hashes.add(hashOf(plan));
   }
 

@@ -1,10 +1,10 @@
 package dev.lockstep.server.write;
 
-import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.log.LogFailure;
@@ -50,7 +50,9 @@ final class WriteScreening {
    * write needs no test run, unless the schema has changed since it was planned.
    */
   boolean isPlain(Plan plan) {
-    return plan.isPlainlyShort() && !limitOf(plan).isLower() && !longWrites.overruns().contains(plan);
+    return plan.isPlainlyShort()
+        && !limitOf(plan).isLower()
+        && !longWrites.overruns().contains(plan);
   }
 
   private ValueLimit limitOf(Plan plan) {
@@ -58,8 +60,9 @@ final class WriteScreening {
   }
 
   /**
-   * Returns the write with its fuel if it is known to finish quickly, so that it can be proposed to the Raft
-   * log directly. May do a dry run to find out. Returns null for slower writes, which must go through {@link LongWrites}.
+   * Returns the write with its fuel if it is known to finish quickly, so that it can be proposed to
+   * the Raft log directly. May do a dry run to find out. Returns null for slower writes, which must
+   * go through {@link LongWrites}.
    *
    * @param schema the committed schema, read before this call
    * @param mayBlock false on an event loop
@@ -100,10 +103,14 @@ final class WriteScreening {
     if (run.verdict() == DryRun.Verdict.REFUSED) {
       throw new RefusedException(Failures.failure((CommandResult.Failed) run.result()));
     }
-    if (run.verdict() != DryRun.Verdict.SHORT) { return null; }
-if (run.fuel() == 0) { return write; }
-longWrites.overruns().note(plan, run.fuel() > Fuel.initial(write));
-return write.withOperationsMax(Fuel.afterRun(run.fuel()));
+    if (run.verdict() != DryRun.Verdict.SHORT) {
+      return null;
+    }
+    if (run.fuel() == 0) {
+      return write;
+    }
+    longWrites.overruns().note(plan, run.fuel() > Fuel.initial(write));
+    return write.withOperationsMax(Fuel.afterRun(run.fuel()));
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.lockstep.server.write;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -40,6 +39,7 @@ import dev.lockstep.server.sequence.SequenceCachingBarrier;
 import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.util.List;
 import java.util.Map;
@@ -202,7 +202,7 @@ public final class Writes implements AutoCloseable {
         command(execute, plan, statements, foreignKeys, false)
             .withTriggerDigest(schema.triggerDigest());
     ExecuteCommand screened = screening.ifShort(request, plan, command, schema, mayBlock);
-boolean isShort = screened != null;
+    boolean isShort = screened != null;
     if (plan.usesNamedLocks()) {
       RefusedException.throwIfAny(isShort ? null : NamedLockRequest.TAKES_LONG);
       ViewGuard views = new ViewGuard(plan, schema);
@@ -252,9 +252,11 @@ boolean isShort = screened != null;
                   + " version that has them"));
     }
     if (database.replica().format() < RoutineProgram.FORMAT && plan.hasProgram()) {
-throw new RefusedException(Failures.formatNotAgreed("routines and DO are available when all members run a version that has them"));
-}
-if (database.replica().format() < FunctionFamilies.FORMAT) {
+      throw new RefusedException(
+          Failures.formatNotAgreed(
+              "routines and DO are available when all members run a version that has them"));
+    }
+    if (database.replica().format() < FunctionFamilies.FORMAT) {
       for (Plan.Statement each : plan.statements()) {
         String feature = FormatGate.newFeatureIn(each.call().sql());
         if (feature != null) {

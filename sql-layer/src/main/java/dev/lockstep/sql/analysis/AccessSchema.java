@@ -129,8 +129,10 @@ final class AccessSchema implements AutoCloseable {
   }
 
   RequiredRights required(AnalyzedStatement statement) throws SQLException {
-    if (statement.program() != null) { return statement.program().<SQLException, SQLException>required(this::required); }
-if (statement.access() != null) {
+    if (statement.program() != null) {
+      return statement.program().<SQLException, SQLException>required(this::required);
+    }
+    if (statement.access() != null) {
       return RequiredRights.SUPERUSER;
     }
     if (statement.systemRead() != null) {

@@ -15,6 +15,7 @@ import dev.lockstep.sql.runtime.connection.ReusableStatement;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
@@ -175,6 +176,9 @@ final class AnalysisConnection implements AutoCloseable {
 
   /** Returns the key ranges that a statement reads and writes. */
   StatementRanges ranges(String sql) throws SQLException {
+    if (RoutineProgram.isProgram(sql)) {
+      return StatementRanges.OPAQUE;
+    }
     StatementKind kind = StatementShape.of(sql).kind();
     return kind == StatementKind.QUERY || kind == StatementKind.DML
         ? StatementRanges.of(sql, schema(), compiler.sqlite().programs())

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.analysis.AnalysisConnection.Task;
 import dev.lockstep.sql.analysis.AnalysisConnection.Versioned;
 import dev.lockstep.sql.error.StatementException;
@@ -15,6 +14,7 @@ import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
@@ -106,7 +106,9 @@ public final class StatementAnalyzer implements AutoCloseable {
 
   /** Returns the statement's required privileges if cached, or null. Safe on event loops. */
   public RequiredRights requiredIfKnown(AnalyzedStatement statement) {
-    return statement.program() == null ? cache.get(Fact.RIGHTS, statement.sql()) : statement.program().required(this::requiredIfKnown);
+    return statement.program() == null
+        ? cache.get(Fact.RIGHTS, statement.sql())
+        : statement.program().required(this::requiredIfKnown);
   }
 
   /**
@@ -118,10 +120,10 @@ public final class StatementAnalyzer implements AutoCloseable {
   public RequiredRights required(AnalyzedStatement statement)
       throws StatementException, SQLException {
     if (statement.program() != null) {
-// A program's text does not show with whose rights it runs, so only its parts are cached.
-return statement.program().<StatementException, SQLException>required(this::required);
-}
-return find(
+      // A program's text does not show with whose rights it runs, so only its parts are cached.
+      return statement.program().<StatementException, SQLException>required(this::required);
+    }
+    return find(
             cache,
             Fact.RIGHTS,
             statement.sql(),
@@ -153,7 +155,8 @@ return find(
         (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML)
             && !statement.usesLastInsertRowid()
             && !statement.usesChanges()
-            && !statement.ofTheNode() && statement.program() == null
+            && !statement.ofTheNode()
+            && statement.program() == null
             && statement.sql().length() <= RowAccesses.CHARACTERS_MAX;
     return ofRowsAlone ? cache.get(Fact.ROW_ACCESS, statement.sql()) : RowAccess.UNKNOWN;
   }
@@ -234,7 +237,8 @@ return find(
    */
   public TableUse tableUse(String sql, int schemaVersion) throws SQLException {
     AnalysisCache present = cache;
-    if (present.schemaVersion() != schemaVersion || (sql.length() > TableUse.CHARACTERS_MAX && !RoutineProgram.isProgram(sql))) {
+    if (present.schemaVersion() != schemaVersion
+        || (sql.length() > TableUse.CHARACTERS_MAX && !RoutineProgram.isProgram(sql))) {
       return TableUse.UNKNOWN;
     }
     return findOrElse(

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.program;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.function.DateFunction;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -142,7 +142,10 @@ public final class Program {
    * Whether any of the queries uses SQLite's merge sort. An ORDER BY with a LIMIT does not use it.
    */
   public static boolean anySorts(Connection connection, List<String> texts) throws SQLException {
-    for (String text : texts.stream().flatMap(sql -> RoutineProgram.textsIn(sql).stream()).toList()) { try { if (explain(connection, text).sorts) {
+    for (String text :
+        texts.stream().flatMap(sql -> RoutineProgram.textsIn(sql).stream()).toList()) {
+      try {
+        if (explain(connection, text).sorts) {
           return true;
         }
       } catch (SQLException e) {

@@ -1,12 +1,11 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
-import java.util.stream.Stream;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.program.RecentPrograms;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
@@ -17,6 +16,7 @@ import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The lower-case names of the tables that one statement reads and writes. Every table that the
@@ -52,14 +52,14 @@ public record TableUse(Set<String> reads, Set<String> writes) {
   public static TableUse of(String sql, Connection connection, RecentPrograms programs)
       throws SQLException {
     if (RoutineProgram.isProgram(sql)) {
-TableUse all = new TableUse(Set.of(), Set.of());
-for (String text : RoutineProgram.textsIn(sql)) {
- TableUse part = of(text, connection, programs);
- all = new TableUse(union(all.reads, part.reads), union(all.writes, part.writes));
-}
-return all;
-}
-StatementShape shape = StatementShape.of(sql);
+      TableUse all = new TableUse(Set.of(), Set.of());
+      for (String text : RoutineProgram.textsIn(sql)) {
+        TableUse part = of(text, connection, programs);
+        all = new TableUse(union(all.reads, part.reads), union(all.writes, part.writes));
+      }
+      return all;
+    }
+    StatementShape shape = StatementShape.of(sql);
     return switch (shape.kind()) {
       case QUERY, DML -> of(programs.of(sql), connection);
       case DDL -> ofDefinition(shape, connection);
@@ -69,10 +69,12 @@ StatementShape shape = StatementShape.of(sql);
   }
 
   private static Set<String> union(Set<String> some, Set<String> others) {
-return some == null || others == null ? null : Stream.concat(some.stream(), others.stream()).collect(Collectors.toUnmodifiableSet());
-}
+    return some == null || others == null
+        ? null
+        : Stream.concat(some.stream(), others.stream()).collect(Collectors.toUnmodifiableSet());
+  }
 
-private static TableUse ofDefinition(StatementShape shape, Connection connection)
+  private static TableUse ofDefinition(StatementShape shape, Connection connection)
       throws SQLException {
     boolean unique = shape.word(1).equals("UNIQUE");
     return shape.word(0).equals("CREATE") && shape.word(unique ? 2 : 1).equals("INDEX")

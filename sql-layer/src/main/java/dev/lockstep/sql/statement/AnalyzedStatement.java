@@ -182,8 +182,10 @@ public record AnalyzedStatement(
       return this;
     }
     String clause = " RETURNING " + names(keys);
-ProgramFacts changed = program == null ? null : program.withReturning(clause);
-return copy().sql(changed == null ? sql + clause : changed.code().text()).program(changed)
+    ProgramFacts changed = program == null ? null : program.withReturning(clause);
+    return copy()
+        .sql(changed == null ? sql + clause : changed.code().text())
+        .program(changed)
         .columns(keys)
         .returnsGeneratedKeys(true)
         .insertTarget(null)

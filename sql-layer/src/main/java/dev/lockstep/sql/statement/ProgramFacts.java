@@ -1,18 +1,18 @@
 package dev.lockstep.sql.statement;
 
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.text.StatementKind;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * What the leader knows about a program, beyond what it writes to the log.
@@ -36,9 +36,9 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
   }
 
   /**
-   * Returns the statement that runs the program. It is DML if a part writes or
-   * locks rows, and otherwise a query. {@link AnalyzedStatement#withMode} adds the conversions of
-   * its parameters and the types of its columns.
+   * Returns the statement that runs the program. It is DML if a part writes or locks rows, and
+   * otherwise a query. {@link AnalyzedStatement#withMode} adds the conversions of its parameters
+   * and the types of its columns.
    */
   public AnalyzedStatement toStatement() {
     return builder()
@@ -59,43 +59,51 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
   }
 
   /** Returns these facts after a RETURNING clause was added to the {@link Op.Answer}. */
-ProgramFacts withReturning(String clause) {
- Set<String> answers = new HashSet<>();
- RoutineProgram changed = code.map(op -> {
-   if (!(op instanceof Op.Answer answer)) { return op; }
-   Op.Sql sql = answer.sql();
-   answers.add(sql.text());
-   return new Op.Answer(op.line(), new Op.Sql(sql.effect(), sql.text() + clause, sql.arguments()));
- });
- List<Part> all = new ArrayList<>(parts);
- for (Part part : parts) {
-   AnalyzedStatement write = part.statement();
-   if (answers.contains(write.sql())) {
-     all.add(new Part(write.withSql(write.sql() + clause), part.asCaller(), part.bounded()));
-   }
- }
- return new ProgramFacts(changed, all, rights);
-}
+  ProgramFacts withReturning(String clause) {
+    Set<String> answers = new HashSet<>();
+    RoutineProgram changed =
+        code.map(
+            op -> {
+              if (!(op instanceof Op.Answer answer)) {
+                return op;
+              }
+              Op.Sql sql = answer.sql();
+              answers.add(sql.text());
+              return new Op.Answer(
+                  op.line(), new Op.Sql(sql.effect(), sql.text() + clause, sql.arguments()));
+            });
+    List<Part> all = new ArrayList<>(parts);
+    for (Part part : parts) {
+      AnalyzedStatement write = part.statement();
+      if (answers.contains(write.sql())) {
+        all.add(new Part(write.withSql(write.sql() + clause), part.asCaller(), part.bounded()));
+      }
+    }
+    return new ProgramFacts(changed, all, rights);
+  }
 
-/** Finds the rights for one SQL statement, or null if they are not known. */
-public interface RightsSource<A extends Exception, B extends Exception> {
-  RequiredRights of(AnalyzedStatement statement) throws A, B;
-}
+  /** Finds the rights for one SQL statement, or null if they are not known. */
+  public interface RightsSource<A extends Exception, B extends Exception> {
+    RequiredRights of(AnalyzedStatement statement) throws A, B;
+  }
 
-/** Returns all rights that the caller needs, or null if those of a part are not known. */
-public <A extends Exception, B extends Exception> RequiredRights required(RightsSource<A, B> source) throws A, B {
- Map<String, Integer> tables = new HashMap<>(rights.tables());
- int database = rights.database();
- for (Part part : parts) {
-   RequiredRights more = part.asCaller() ? source.of(part.statement()) : RequiredRights.NOTHING;
-   if (more == null) { return null; }
-   more.tables().forEach((table, mask) -> tables.merge(table, mask, (a, b) -> a | b));
-   database |= more.database();
- }
- return new RequiredRights(tables, database);
-}
+  /** Returns all rights that the caller needs, or null if those of a part are not known. */
+  public <A extends Exception, B extends Exception> RequiredRights required(
+      RightsSource<A, B> source) throws A, B {
+    Map<String, Integer> tables = new HashMap<>(rights.tables());
+    int database = rights.database();
+    for (Part part : parts) {
+      RequiredRights more = part.asCaller() ? source.of(part.statement()) : RequiredRights.NOTHING;
+      if (more == null) {
+        return null;
+      }
+      more.tables().forEach((table, mask) -> tables.merge(table, mask, (a, b) -> a | b));
+      database |= more.database();
+    }
+    return new RequiredRights(tables, database);
+  }
 
-private StatementBuilder builder() {
+  private StatementBuilder builder() {
     String text = code.text();
     // A malformed program must fail here, and not on the replicas.
     RoutineProgram.parse(text);

@@ -86,9 +86,11 @@ final class OperationCount extends ProgressHandler {
   }
 
   /** Whether a stop was requested, or the time is over. */
-boolean mustStop() { return stopRequested || (timeIsOver != null && timeIsOver.getAsBoolean()); }
+  boolean mustStop() {
+    return stopRequested || (timeIsOver != null && timeIsOver.getAsBoolean());
+  }
 
-@Override
+  @Override
   protected int progress() {
     if (paused) {
       return 0;
@@ -96,9 +98,7 @@ boolean mustStop() { return stopRequested || (timeIsOver != null && timeIsOver.g
     if (counting) {
       operations += OPERATIONS_PER_CHECK;
     }
-    boolean stops =
-        (counting && isOver())
-            || mustStop();
+    boolean stops = (counting && isOver()) || mustStop();
     interrupted |= stops;
     return stops ? 1 : 0;
   }

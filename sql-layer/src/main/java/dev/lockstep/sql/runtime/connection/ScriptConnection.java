@@ -34,11 +34,11 @@ public interface ScriptConnection {
    */
   void beginStatement(long clockMillis, long seed, int statementNumber);
 
-/** Gives the statement that has just begun the random numbers of one part of a program. */
-void beginPart(long part);
+  /** Gives the statement that has just begun the random numbers of one part of a program. */
+  void beginPart(long part);
 
-/** Whether the running work is interrupted. A program asks between its statements. */
-boolean mustStop();
+  /** Whether the running work is interrupted. A program asks between its statements. */
+  boolean mustStop();
 
   /**
    * Sets the time zone of the {@code localtime} modifier.

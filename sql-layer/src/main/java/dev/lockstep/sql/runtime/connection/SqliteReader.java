@@ -332,11 +332,17 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
             : places.check(offsets, begin(), true));
   }
 
-  @Override public void beginPart(long part) { context.beginPart(part); }
+  @Override
+  public void beginPart(long part) {
+    context.beginPart(part);
+  }
 
-@Override public boolean mustStop() { return progress.isInterrupted(); }
+  @Override
+  public boolean mustStop() {
+    return progress.isInterrupted();
+  }
 
-@Override
+  @Override
   public void setLastInsertRowid(long lastInsertRowid) {
     context.setSession(lastInsertRowid, context.changes(), context.totalChanges());
   }

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
@@ -15,6 +14,7 @@ import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.nio.file.Path;
@@ -319,11 +319,17 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     context.begin(clockMillis, seed, statementNumber);
   }
 
-  @Override public void beginPart(long part) { context.beginPart(part); }
+  @Override
+  public void beginPart(long part) {
+    context.beginPart(part);
+  }
 
-@Override public boolean mustStop() { return operations.mustStop(); }
+  @Override
+  public boolean mustStop() {
+    return operations.mustStop();
+  }
 
-@Override
+  @Override
   public void setZone(LongToIntFunction offsets) throws SQLException {
     if (offsets == null || offsets == UNKNOWN_ZONE) {
       context.setZone(offsets);
@@ -583,11 +589,15 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
    * Whether a statement or its triggers may write a virtual table; false if it does not compile.
    */
   public boolean mayWriteVirtualTable(String sql) throws SQLException {
-for (String text : RoutineProgram.textsIn(sql)) { if (writesVirtualTable(text)) { return true; } }
-return false;
-}
+    for (String text : RoutineProgram.textsIn(sql)) {
+      if (writesVirtualTable(text)) {
+        return true;
+      }
+    }
+    return false;
+  }
 
-private boolean writesVirtualTable(String sql) throws SQLException {
+  private boolean writesVirtualTable(String sql) throws SQLException {
     try {
       return Program.explain(connection, sql).writesVirtualTable();
     } catch (SQLException failure) {

@@ -144,6 +144,11 @@ public final class SqlErrors {
    * InvalidValueException} from the message.
    */
   public static SqlFailure classifyUndecoded(SQLException failure) {
+    if (failure instanceof ProgramException) {
+      return new SqlFailure(
+          SqlFailure.Kind.STATEMENT,
+          new SqlError(failure.getSQLState(), failure.getErrorCode(), failure.getMessage()));
+    }
     if (!(failure instanceof SQLiteException sqlite)) {
       return new SqlFailure(
           SqlFailure.Kind.FAULT,

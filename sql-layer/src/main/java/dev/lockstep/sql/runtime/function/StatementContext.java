@@ -83,10 +83,10 @@ public final class StatementContext {
     random.start(key, clockMillis, seed, statementNumber);
   }
 
-/** The parts of a program share a statement number, so each gets a seed of its own. */
-public void beginPart(long part) {
-random.start(randomKey, clockMillis, seed ^ (part * 0xD1B54A32D192ED03L), statementNumber);
-}
+  /** The parts of a program share a statement number, so each gets a seed of its own. */
+  public void beginPart(long part) {
+    random.start(randomKey, clockMillis, seed ^ (part * 0xD1B54A32D192ED03L), statementNumber);
+  }
 
   /**
    * Sets the condition that SQL functions poll to detect an interrupt. SQLite itself checks only

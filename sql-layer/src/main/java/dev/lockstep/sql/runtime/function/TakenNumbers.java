@@ -53,11 +53,14 @@ public final class TakenNumbers {
   }
 
   /** Leaves out a statement's number of a sequence, or of an INSERT that a program repeats. */
-private TakenNumbers without(String name, long now, int depth) {
+  private TakenNumbers without(String name, long now, int depth) {
     if (depth == 0 || time != now) {
       return this;
     }
-    return name.equals(insert == null ? sequence : insert) ? earlier : new TakenNumbers(earlier.without(name, now, depth - 1), time, sequence, insert, number, repeatsRowid);
+    return name.equals(insert == null ? sequence : insert)
+        ? earlier
+        : new TakenNumbers(
+            earlier.without(name, now, depth - 1), time, sequence, insert, number, repeatsRowid);
   }
 
   /** Adds a number that was taken between a statement and its predecessor. */
@@ -68,7 +71,7 @@ private TakenNumbers without(String name, long now, int depth) {
   /** Adds the last rowid after a write that has changed rows and may be an INSERT. */
   public TakenNumbers withRowid(int statement, String sql, long rowid, boolean isRepeated) {
     long now = 2L * statement + 1;
-return new TakenNumbers(without(sql, now, SEQUENCES_MAX), now, null, sql, rowid, isRepeated);
+    return new TakenNumbers(without(sql, now, SEQUENCES_MAX), now, null, sql, rowid, isRepeated);
   }
 
   /** Returns the latest number of any of the sequences, or null if that is unknown. */

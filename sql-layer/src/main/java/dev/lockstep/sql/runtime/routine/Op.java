@@ -136,6 +136,4 @@ public sealed interface Op {
 
   /** Raises a caught error again. */
   record Reraise(int line, int error) implements Op {}
-
-  
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.routine;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The programs that this process has parsed recently, by their text. Thread-safe. */
 final class ProgramCache {

@@ -74,7 +74,7 @@ final class ProgramReader {
       case "TRY" -> new Op.Try(line, handlers(), register(), register(), register());
       case "ENDTRY" -> new Op.EndTry(line);
       case "RERAISE" -> new Op.Reraise(line, register());
-      
+
       default -> throw new IllegalArgumentException("unknown instruction " + name);
     };
   }

@@ -60,7 +60,7 @@ final class ProgramWriter {
       line("ENDTRY", line);
     } else if (any instanceof Op.Reraise op) {
       line("RERAISE", line, op.error());
-    
+
     } else {
       throw new IllegalArgumentException("no encoding for " + any);
     }

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.routine;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A translated call with all routines that it can reach. Immutable.
@@ -20,7 +20,7 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
   /** The first log format with programs. */
   public static final int FORMAT = 4;
 
-private static final ProgramCache CACHE = new ProgramCache();
+  private static final ProgramCache CACHE = new ProgramCache();
 
   /** A column of the result. */
   public record Column(String label, String declaredType) {}
@@ -62,20 +62,23 @@ private static final ProgramCache CACHE = new ProgramCache();
   }
 
   /** Returns the distinct SQL texts inside a program, or else the statement itself. */
-public static List<String> textsIn(String sql) {
- return isProgram(sql) ? parse(sql).statements().stream().map(Op.Sql::text).distinct().toList() : List.of(sql);
-}
+  public static List<String> textsIn(String sql) {
+    return isProgram(sql)
+        ? parse(sql).statements().stream().map(Op.Sql::text).distinct().toList()
+        : List.of(sql);
+  }
 
-/** Returns a copy in which each instruction is replaced by another. */
-public RoutineProgram map(UnaryOperator<Op> mapper) {
- List<Routine> mapped = new ArrayList<>();
- for (Routine each : routines) {
-  mapped.add(new Routine(each.name(), each.registers(), each.code().stream().map(mapper).toList()));
- }
- return new RoutineProgram(parameters, columns, mapped);
-}
+  /** Returns a copy in which each instruction is replaced by another. */
+  public RoutineProgram map(UnaryOperator<Op> mapper) {
+    List<Routine> mapped = new ArrayList<>();
+    for (Routine each : routines) {
+      mapped.add(
+          new Routine(each.name(), each.registers(), each.code().stream().map(mapper).toList()));
+    }
+    return new RoutineProgram(parameters, columns, mapped);
+  }
 
-/** Returns the SQL of all instructions. */
+  /** Returns the SQL of all instructions. */
   public List<Op.Sql> statements() {
     return routines.stream()
         .flatMap(routine -> routine.code().stream())
