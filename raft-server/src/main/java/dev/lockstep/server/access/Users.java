@@ -19,6 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Users {
   public static final Users NONE = new Users(List.of());
 
+  /** The kind of the row that marks an additional database, which needs no superuser of its own. */
+  public static final String CLUSTER = "cluster";
+
   private final List<Entry> entries;
   private final Map<String, Entry> users = new TreeMap<>();
   private final Map<String, List<Entry>> byGrantee = new HashMap<>();
@@ -35,7 +38,8 @@ public final class Users {
   /**
    * A row of the table of users and rights.
    *
-   * @param kind {@code user}, {@code role}, {@code database}, {@code table} or {@code secret}
+   * @param kind {@code user}, {@code role}, {@code database}, {@code table}, {@code secret} or
+   *     {@link #CLUSTER}
    * @param object the role that the grantee has, or the table that the rights are for
    * @param rights a set of {@link Privilege}s
    * @param verifier the user's password verifier, or null if there is no password
@@ -93,10 +97,14 @@ public final class Users {
     return users.containsKey(user) ? rights.computeIfAbsent(user, this::find) : null;
   }
 
-  /** Returns whether there is a superuser who has a password and can therefore log in. */
+  /**
+   * Returns whether there is a superuser who has a password and can therefore log in. An additional
+   * database always has those of the first.
+   */
   public boolean hasAdministrator() {
-    return users.values().stream()
-        .anyMatch(entry -> entry.verifier() != null && rightsOf(entry.grantee()).isSuperuser());
+    return entries.stream().anyMatch(entry -> entry.kind().equals(CLUSTER))
+        || users.values().stream()
+            .anyMatch(entry -> entry.verifier() != null && rightsOf(entry.grantee()).isSuperuser());
   }
 
   /**

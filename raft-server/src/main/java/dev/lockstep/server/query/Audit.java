@@ -1,5 +1,6 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.server.request.ServedDatabase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,6 +12,11 @@ public final class Audit {
   private static final Logger LOG = LoggerFactory.getLogger("dev.lockstep.audit");
 
   private Audit() {}
+
+  /** Returns the {@code peer} of an entry, followed by the database unless that is the first. */
+  public static String origin(String peer, ServedDatabase database) {
+    return database.isFirst() ? peer : peer + " database=" + database.name();
+  }
 
   public static void loggedIn(String user, String peer, boolean tls) {
     LOG.info("login user={} peer={} tls={}", clean(user), peer, tls);

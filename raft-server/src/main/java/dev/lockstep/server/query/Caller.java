@@ -6,7 +6,7 @@ import dev.lockstep.protocol.scram.ScramVerifier;
  * The identity of a connection's client.
  *
  * @param user the name; empty for {@link Kind#ANYBODY}
- * @param verifier the verifier that a {@link Kind#USER}'s login has matched; otherwise null
+ * @param verifier the verifier that a login by user and password has matched; otherwise null
  */
 public record Caller(Kind kind, String user, ScramVerifier verifier) {
   public static final Caller NODE = new Caller(Kind.NODE, "node");
@@ -19,6 +19,8 @@ public record Caller(Kind kind, String user, ScramVerifier verifier) {
     /** An anonymous client that connected while no login was required. */
     ANYBODY,
     USER,
+    /** An administrator of the first database who has logged in to another database. */
+    CLUSTER_ADMINISTRATOR,
     /**
      * A cluster node, authenticated by its certificate or the cluster secret. Nodes have all
      * rights.

@@ -2,10 +2,12 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.MessageType;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.access.Rights;
 import dev.lockstep.server.access.Users;
+import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
@@ -22,13 +24,19 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.text.StatementKind;
 import java.sql.SQLException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Checks one client's permissions, using the users and rights in this node's copy of the database.
  * Thread-safe.
  */
 public final class Permissions {
+
+  /** The requests that reach beyond one database. Diagnostics contain the log of the process. */
+  private static final Set<MessageType> OF_THE_CLUSTER =
+      EnumSet.of(MessageType.DIAGNOSE, MessageType.CHANGE_MEMBER);
 
   private final ServedDatabase database;
   private final Caller caller;
@@ -55,9 +63,9 @@ public final class Permissions {
   public Permissions(ServedDatabase database, Caller caller, String peer, ClientMode mode) {
     this.database = database;
     this.caller = caller;
-    this.peer = peer;
+    this.peer = Audit.origin(peer, database);
     this.mode = mode;
-    this.passwords = isOfUser() ? new KnownPasswords(caller.verifier()) : null;
+    this.passwords = hasPassword() ? new KnownPasswords(caller.verifier()) : null;
   }
 
   /** Returns the client's current rights, or null if it must log in again. */
@@ -66,6 +74,8 @@ public final class Permissions {
       case NODE -> Rights.ALL;
       case ANYBODY -> database.loginRequired() ? null : Rights.ALL;
       case USER -> users().rightsOf(caller.user());
+      case CLUSTER_ADMINISTRATOR ->
+          database.first().isAdministrator(caller.user()) ? Rights.ALL : null;
     };
   }
 
@@ -74,6 +84,11 @@ public final class Permissions {
     return database.replica().users();
   }
 
+  private boolean hasPassword() {
+    return isOfUser() || caller.kind() == Caller.Kind.CLUSTER_ADMINISTRATOR;
+  }
+
+  /** Whether the client is one of this database's own users. */
   boolean isOfUser() {
     return caller.kind() == Caller.Kind.USER;
   }
@@ -106,9 +121,12 @@ public final class Permissions {
       return new Failure(
           FailureKind.UNAVAILABLE,
           SqlState.INVALID_AUTHORIZATION.code(),
-          caller.kind() == Caller.Kind.USER
-              ? "the user is gone: log in again"
-              : "the cluster has users now: log in");
+          hasPassword() ? "the user is gone: log in again" : "the cluster has users now: log in");
+    }
+    if (isOfUser() && !database.isFirst() && OF_THE_CLUSTER.contains(message.type())) {
+      String why = message.type() + " is for administrators of the first database";
+      Audit.denied(caller, peer, why);
+      return Failures.statement(SqlState.INSUFFICIENT_PRIVILEGE, why);
     }
     Failure reconnection = mode.reconnection(message);
     if (reconnection != null || rights.isSuperuser()) {
@@ -213,6 +231,7 @@ public final class Permissions {
           checkFormat("a feed", Feed.FORMAT);
           checkFormat("a feed with EXCEPT", FeedStatement.formatOf(statement.sql()));
         } else if (statement.access() != null) {
+          checkFirstHasUsers();
           checkNodesCanLogIn();
         }
         if (logs(statement) && !lacksSession) {
@@ -278,7 +297,8 @@ public final class Permissions {
   }
 
   private void checkPasswordIsCurrent() throws RefusedException {
-    if (isOfUser() && !passwords.contains(users().verifierOf(caller.user()))) {
+    Users home = isOfUser() ? users() : database.first().users().orElse(Users.NONE);
+    if (hasPassword() && !passwords.contains(home.verifierOf(caller.user()))) {
       auditDenial(AccessStatements.PASSWORD_CHANGED);
       throw refused(SqlState.INVALID_AUTHORIZATION.code(), AccessStatements.PASSWORD_CHANGED);
     }
@@ -328,12 +348,28 @@ public final class Permissions {
     }
   }
 
+  /** Users of an additional database would protect nothing while nobody has to log in. */
+  private void checkFirstHasUsers() throws RefusedException {
+    if (database.isFirst() || caller.kind() != Caller.Kind.ANYBODY) {
+      return;
+    }
+    Blocking.join(database.first().catchUp());
+    if (database.loginRequired()) {
+      throw new RefusedException(Failures.unavailable("the cluster has users now: log in"));
+    }
+    throw refused(
+        SqlState.NOT_IN_PREREQUISITE_STATE.code(),
+        "all databases are open to everybody until the first database has users: create a SUPERUSER"
+            + " there first");
+  }
+
   /**
    * Refuses to create the first user if the nodes have no credentials. Once a user exists, nodes
    * must also log in to each other.
    */
   private void checkNodesCanLogIn() throws RefusedException {
-    if (!database.replica().users().hasAdministrator()
+    if (database.isFirst()
+        && !database.replica().users().hasAdministrator()
         && database.topology().members().size() > 1
         && database.options().login().tls() == null
         && database.options().login().clusterSecret() == null) {
@@ -349,7 +385,7 @@ public final class Permissions {
   }
 
   private boolean logs(List<Analysis> analyses) {
-    if (!isOfUser()) {
+    if (!hasPassword()) {
       return false;
     }
     for (Analysis analysis : analyses) {
@@ -363,7 +399,6 @@ public final class Permissions {
   }
 
   private boolean logs(AnalyzedStatement statement) {
-    return statement.access() != null
-        || (statement.kind() == StatementKind.DDL && caller.kind() == Caller.Kind.USER);
+    return statement.access() != null || (statement.kind() == StatementKind.DDL && hasPassword());
   }
 }

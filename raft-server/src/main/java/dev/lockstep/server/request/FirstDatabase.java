@@ -1,6 +1,7 @@
 package dev.lockstep.server.request;
 
 import dev.lockstep.server.access.LoginDelays;
+import dev.lockstep.server.access.Rights;
 import dev.lockstep.server.access.Users;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,12 +17,19 @@ public interface FirstDatabase {
   /** Returns its agreed format, which all nodes can read. */
   int format();
 
-  /** Returns the number of the cluster's nodes. */
-  int nodes();
+  /** Whether the name is that of one of its superusers, who may log in to every database. */
+  default boolean isAdministrator(String user) {
+    return users().map(all -> all.rightsOf(user)).filter(Rights::isSuperuser).isPresent();
+  }
+
+  /** Whether it is known to have no users, so that no database asks for a login. */
+  default boolean hasNoUsers() {
+    return users().filter(Users::isEmpty).isPresent();
+  }
 
   /** Returns the failed logins of its users, which count for all databases together. */
   LoginDelays loginDelays();
 
-  /** Completes when this node has applied all that is committed, or has failed to. */
+  /** Completes when this node has applied all that is committed, or has given up on that. */
   CompletableFuture<Void> catchUp();
 }

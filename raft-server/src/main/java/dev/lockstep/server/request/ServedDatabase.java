@@ -3,7 +3,6 @@ package dev.lockstep.server.request;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.access.Users;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
@@ -130,11 +129,10 @@ public final class ServedDatabase {
     return random.nextLong();
   }
 
-  /** Returns whether clients must authenticate. */
+  /** Returns whether clients must authenticate. The first database decides that for all. */
   public boolean loginRequired() {
     return options.login().required()
-        || !replica.users().isEmpty()
-        || (!isFirst() && !first.users().map(Users::isEmpty).orElse(false));
+        || !(isFirst() ? replica.users().isEmpty() : first.hasNoUsers());
   }
 
   public Topology topology() {

@@ -39,6 +39,7 @@ final class HostedDatabasesIT {
           .until(() -> "n1,n2".equals(founded.latest().status().values().get("members.voters")));
       assertValue(two, "billing", 7);
       assertThat(joined.latest().replica().settings().standardMode()).isTrue();
+      assertThat(joined.latest().replica().settings().cascadingDrop()).isFalse();
       assertThat(joined.members().identity().incarnation())
           .isNotEqualTo(two.databases().first().members().identity().incarnation());
     }

@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.Words;
@@ -29,6 +30,8 @@ public final class PlainFileMode {
     try (SqliteWriter writer = SqliteWriter.open(file)) {
       if (standardMode) {
         mark(writer.connection());
+        DatabaseSettings.createTable(writer);
+        DatabaseSettings.storeDefaultsIfNew(writer);
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.lockstep.server.access.Users;
 import dev.lockstep.server.request.FirstDatabase;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Shows the first database to the others. While its state is missing, the view shows the last one
@@ -12,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
  * Thread-safe.
  */
 final class FirstDatabaseView implements FirstDatabase {
+  private static final long CATCH_UP_MILLIS_MAX = 2_000;
+
   private final LoginDelays delays = new LoginDelays();
   private volatile Database latest;
   private volatile Optional<Users> formerUsers = Optional.empty();
@@ -38,11 +41,6 @@ final class FirstDatabaseView implements FirstDatabase {
   }
 
   @Override
-  public int nodes() {
-    return latest.served().membership().members().size();
-  }
-
-  @Override
   public LoginDelays loginDelays() {
     return delays;
   }
@@ -51,6 +49,6 @@ final class FirstDatabaseView implements FirstDatabase {
   public CompletableFuture<Void> catchUp() {
     CompletableFuture<Void> applied = new CompletableFuture<>();
     latest.log().readIndex((index, failure) -> applied.complete(null));
-    return applied;
+    return applied.completeOnTimeout(null, CATCH_UP_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 }

@@ -82,7 +82,9 @@ public final class NewCluster {
       throws IOException, SQLException {
     Path received = Files.createDirectories(directory.receivedOf(config.database()));
     content.write(StateCopy.fileIn(received));
-    StateCopy copy = InitialState.found(received, ComponentOptions.state(config, directory));
+    StateCopy copy =
+        InitialState.found(
+            received, ComponentOptions.state(config, directory), !config.databaseId().isEmpty());
     NodeConfig.Member self = config.self();
     LogOptions log =
         new LogOptions(

@@ -1,5 +1,6 @@
 package dev.lockstep.server.state.snapshot;
 
+import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.state.AppliedState;
@@ -15,6 +16,7 @@ import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +55,12 @@ public final class InitialState {
    */
   public static StateCopy found(Path directory, StateOptions options)
       throws IOException, SQLException {
+    return found(directory, options, false);
+  }
+
+  /** Like {@link #found(Path, StateOptions)}, also for an additional database of a cluster. */
+  public static StateCopy found(Path directory, StateOptions options, boolean additional)
+      throws IOException, SQLException {
     Path file = StateCopy.fileIn(directory);
     if (isState(file)) {
       rename(file, options);
@@ -85,7 +93,22 @@ public final class InitialState {
         connection.writeApplied(new AppliedState(1, FIRST_TERM, 0, Digest.ZERO));
       }
     }
+    markAdditional(file, additional);
     return StateCopy.complete(directory, options, new FileOperations());
+  }
+
+  /** The mark is part of the state, because the result of a change of users depends on it. */
+  private static void markAdditional(Path file, boolean additional) throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(file);
+        Statement statement = writer.connection().createStatement()) {
+      if (hasTable(statement, AccessTable.TABLE)) {
+        statement.execute(AccessTable.DELETE_FROM + " WHERE kind = '" + Users.CLUSTER + "'");
+      }
+      if (additional) {
+        statement.execute(
+            AccessTable.INSERT_INTO + " VALUES ('', '" + Users.CLUSTER + "', '', 0, NULL)");
+      }
+    }
   }
 
   private static void rename(Path file, StateOptions options) throws SQLException {
