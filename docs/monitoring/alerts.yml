@@ -17,6 +17,27 @@ groups:
         annotations:
           summary: "No node leads {{ $labels.cluster }}: nothing can be written."
           action: "A majority of the nodes must run and reach each other at their ports for nodes."
+      - alert: LockstepDatabaseHasNoLeader
+        expr: max by (cluster, database) (lockstep_database_leader{database!=""}) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "No node leads the database {{ $labels.database }}: nothing can be written to it."
+          action: "A majority of its nodes must run; lockstep status names them."
+      - alert: LockstepDatabaseClosed
+        expr: lockstep_database_up{database!=""} == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot open the database {{ $labels.database }}."
+          action: "lockstep status says why."
+      - alert: LockstepDatabaseTimeStandsStill
+        expr: min by (cluster, database) (lockstep_database_clock_ahead_seconds{database!=""}) > 300
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The time of the database {{ $labels.database }} is {{ $value }} s ahead of all clocks, and stands still."
+          action: "A write came while a clock was wrong. lockstep reset-clock --database puts it right."
       - alert: LockstepUnknown
         expr: absent(up{job="lockstep"})
         for: 5m

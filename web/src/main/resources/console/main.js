@@ -11,6 +11,7 @@ import { askForLogin } from "./pages/login.js";
 import { schemaPage } from "./pages/schema.js";
 import { sqlPage } from "./pages/sql.js";
 import { statementsPage } from "./pages/statements.js";
+import { databaseSelector } from "./ui/databases.js";
 import { h, render } from "./ui/dom.js";
 import { icon } from "./ui/icons.js";
 import { badge, button, errorNotice } from "./ui/widgets.js";
@@ -119,6 +120,7 @@ document.body.replaceChildren(
     h(
       "header.topbar",
       heading,
+      databaseSelector(session.database),
       mode,
       health,
       button(icon("theme"), switchTheme, { "aria-label": "Switch between light and dark" }),

@@ -2,6 +2,9 @@
 
 /** @typedef {{ token: string, user: string, database: string }} Session */
 
+/** While the page goes to another database, its old token is expected to fail. */
+let switching = false;
+
 /** @returns {Session | null} */
 export function currentSession() {
   return JSON.parse(sessionStorage.getItem("session") ?? "null");
@@ -24,10 +27,27 @@ export async function resumeSession() {
  * @returns {Promise<Session>}
  */
 export async function logIn(user, password) {
-  const session = await request("api/login", { user, password });
+  return keep(await request("api/login", { user, password }));
+}
+
+/**
+ * Opens the console of another database. That asks for a login, unless it accepts the present one.
+ * @param {string} database
+ */
+export async function switchDatabase(database) {
+  if (database === currentSession()?.database) return;
+  switching = true;
+  await request("api/switch", { database }).then(keep, () => sessionStorage.clear());
+  const root = location.pathname.replace(/(\/db\/[^/]+)?\/$/, "");
+  location.assign(`${root}/db/${encodeURIComponent(database)}/${location.hash.split("?")[0]}`);
+}
+
+/** @param {Session} session */
+function keep(session) {
   // The editor's draft and history outlive an expired login, but must not pass to another user.
-  if (sessionStorage.getItem("user") !== session.user) sessionStorage.clear();
-  sessionStorage.setItem("user", session.user);
+  const user = `${session.database}/${session.user}`;
+  if (sessionStorage.getItem("user") !== user) sessionStorage.clear();
+  sessionStorage.setItem("user", user);
   sessionStorage.setItem("session", JSON.stringify(session));
   return session;
 }
@@ -65,7 +85,7 @@ export async function request(path, body, { headers, signal } = {}) {
   } catch (cause) {
     throw new NoAnswerError(`${location.host} does not answer.`, { cause });
   }
-  if (response.status === 401 && session) {
+  if (response.status === 401 && session && !switching) {
     sessionStorage.removeItem("session");
     location.reload();
   }

@@ -20,6 +20,16 @@ import { sampleBetween } from "./samples.js";
  * @property {number} nodesThatMayFail
  * @property {string[]} problems
  * @property {Member[]} nodes
+ * @property {Database[]} [databases] for the first database's administrators, if there are several
+ */
+
+/**
+ * @typedef {object} Database
+ * @property {string} name
+ * @property {string | null} leader
+ * @property {string[]} nodes
+ * @property {number | null} sizeBytes
+ * @property {string} state
  */
 
 /**

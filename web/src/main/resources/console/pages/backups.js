@@ -92,12 +92,17 @@ function restoreCard(report) {
   return card(
     {
       title: "Restore",
-      hint: "Restoring makes the first node of a new cluster. It does not change this one.",
+      hint: "Restoring makes a new cluster, or a new database beside this one. It never overwrites data.",
     },
     h(
       "div.stack.padded",
       h("p", "From a downloaded backup, after unpacking it:"),
       h("pre", `lockstep restore ${database}.db ${newNode}`),
+      h("p", "The same, into this cluster:"),
+      h(
+        "pre",
+        `lockstep restore ${database}.db --into ${report.nodes[0]?.address}/${database}_copy`,
+      ),
       archive && [
         h("p", "From the archive, up to a moment:"),
         h(

@@ -4,6 +4,7 @@ import { isLimited, leadingStatus, onCluster } from "../data/cluster.js";
 import { poll } from "../data/poll.js";
 import { loadSetup } from "../data/setup.js";
 import { Timeline } from "../data/timeline.js";
+import { databaseCard } from "../ui/databases.js";
 import { Demo } from "../ui/demo.js";
 import { h, render } from "../ui/dom.js";
 import { eventList } from "../ui/events.js";
@@ -27,10 +28,12 @@ export function clusterPage(root, signal) {
   const plots = loadPlots(show, signal);
   const [controls, summary, events, nodes] = [h("div"), h("div"), h("div"), h("div")];
   const [problems, picture] = [h("div.stack"), h("div.canvas")];
+  const databases = h("div", { hidden: true });
   root.append(
     controls,
     problems,
     summary,
+    databases,
     h(
       "div.columns",
       card({ title: "Replication" }, picture),
@@ -61,6 +64,8 @@ export function clusterPage(root, signal) {
         ? notice("warn", "Only administrators see faults, lag and load.")
         : keyFigures(report),
     );
+    databases.hidden = !report.databases;
+    render(databases, report.databases && databaseCard(report.databases));
     render(picture, topology(report));
     render(nodes, nodeTable(report, demo));
     plots.update(timeline.samplesWith(samples), timeline.events);

@@ -7,6 +7,10 @@ import { errorNotice } from "../ui/widgets.js";
 export function askForLogin() {
   const user = input({ autocomplete: "username", autocapitalize: "none" });
   const password = input({ type: "password", autocomplete: "current-password" });
+  const database = /\/db\/([^/]+)\/$/.exec(location.pathname)?.[1];
+  const hint = database
+    ? `Log in as a user of the database ${database}.`
+    : "Log in as a user of the first database. The others are at /db/NAME/.";
   const failure = h("div.stack");
   return new Promise((resolve) => {
     /** @param {Event} event */
@@ -23,7 +27,7 @@ export function askForLogin() {
           "form.card.stack",
           { onsubmit },
           h("h1.brand", h("img", { src: "console/logo.svg", alt: "" }), "Lockstep"),
-          h("p.hint", "Log in as a user of the database."),
+          h("p.hint", hint),
           h("label", "User", user),
           h("label", "Password", password),
           failure,

@@ -62,7 +62,8 @@ final class NodeRegistry {
 
     boolean isInUse() {
       try {
-        return !"0".equals(node.status().values().get("connections"));
+        return !"0".equals(node.status().values().get("connections"))
+            || node.databases().all().stream().anyMatch(database -> database.clients() > 0);
       } catch (RuntimeException e) {
         // Treat the node as in use until the next check. Throwing would cancel the periodic task
         // that stops idle nodes.

@@ -80,6 +80,22 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  void furtherDatabaseKeepsTheNodeRunningAndOutlivesIt() throws Exception {
+    String billing = url() + "?database=billing";
+    assertThatThrownBy(() -> sum(billing)).hasFieldOrPropertyWithValue("SQLState", "3D000");
+    execute(url(), "CREATE DATABASE billing", "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");
+    execute(billing, "CREATE TABLE t (a)", "INSERT INTO t VALUES (7)");
+    NodeRegistry.INSTANCE.stopAll();
+
+    try (Connection connection = DriverManager.getConnection(billing)) {
+      NodeRegistry.INSTANCE.stopUnused(System.nanoTime() + A_WHILE_NANOS);
+      assertThat(NodeRegistry.INSTANCE.count()).isOne();
+      assertThat(sum(connection.getMetaData().getURL())).isEqualTo(7);
+    }
+    assertThat(sum(url())).isOne();
+  }
+
+  @Test
   void dataOutlivesTheNode() throws Exception {
     execute(url(), "CREATE TABLE t (a)", "INSERT INTO t VALUES (1), (2)");
     NodeRegistry.INSTANCE.stopAll();

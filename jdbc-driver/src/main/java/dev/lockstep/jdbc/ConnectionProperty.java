@@ -245,6 +245,13 @@ final class ConnectionProperty<T> {
           text("a name"),
           "Name of the application, shown in lockstep.connections.");
 
+  static final ConnectionProperty<String> DATABASE =
+      new ConnectionProperty<>(
+          "database",
+          "",
+          text("a name"),
+          "For an embedded node: the database to use. Empty: the first one.");
+
   static final ConnectionProperty<String> DATABASE_PRODUCT_NAME =
       new ConnectionProperty<>(
           "databaseProductName",
@@ -387,6 +394,7 @@ final class ConnectionProperty<T> {
           DEFAULT_ROW_FETCH_SIZE,
           READ_ONLY,
           APPLICATION_NAME,
+          DATABASE,
           DATABASE_PRODUCT_NAME,
           SQL_MODE,
           TIME_ZONE,

@@ -92,6 +92,14 @@ final class ConnectionSettings {
               + ConnectionProperty.nearestName(name)
               + " meant?");
     }
+    if (place == null
+        && property.equals(ConnectionProperty.DATABASE)
+        && !value.isEmpty()
+        && !value.equals(database)) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "the property database is for embedded nodes; write the name after the nodes, as in"
+              + " jdbc:lockstep://host/name");
+    }
     try {
       values.put(property.name(), property.parse(value));
       texts.put(property.name(), value);
@@ -129,9 +137,9 @@ final class ConnectionSettings {
         get(ConnectionProperty.DATE_TIME_OBJECTS));
   }
 
-  /** Returns the URL without its properties, which may include a password. */
+  /** Returns the database's URL without further properties, which may include a password. */
   String url() {
-    return url;
+    return place == null || database().isEmpty() ? url : url + "?database=" + database();
   }
 
   List<NodeAddress> nodes() {
@@ -147,7 +155,7 @@ final class ConnectionSettings {
   }
 
   String database() {
-    return database;
+    return place == null ? database : get(ConnectionProperty.DATABASE);
   }
 
   /**
@@ -184,7 +192,7 @@ final class ConnectionSettings {
     if (place != null) {
       EmbeddedNodes.Address address = Embedded.open(place);
       seeds = List.of(new NodeAddress(address.host(), address.port()));
-      name = address.database();
+      name = database().isEmpty() ? address.database() : database();
       nodeSecret = Embedded.password(address);
     }
     return new ClientOptions(

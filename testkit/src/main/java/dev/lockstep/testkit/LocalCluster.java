@@ -14,6 +14,7 @@ import dev.lockstep.server.node.membership.KnownCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -290,5 +291,19 @@ public final class LocalCluster implements AutoCloseable {
     cutOff.clear();
     running.values().forEach(LockstepNode::stop);
     running.clear();
+  }
+
+  /** Returns a JDBC URL of any database, which lists all nodes. */
+  public String jdbcUrlOf(String database) {
+    return TestDatabases.urlOf(jdbcUrl(), database);
+  }
+
+  /**
+   * Creates a database in a cluster without users, and returns its JDBC URL.
+   *
+   * @param ids the nodes that get it; none to let the cluster choose
+   */
+  public String createDatabase(String database, String... ids) throws SQLException {
+    return TestDatabases.create(jdbcUrl(), database, ids);
   }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.server.node.NodeConfig.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * threads.
  */
 public final class ProcessCluster implements AutoCloseable {
-  /** Name of the cluster's one database. */
+  /** Name of the cluster's first database. */
   public static final String DATABASE = "shop";
 
   /**
@@ -283,5 +284,19 @@ public final class ProcessCluster implements AutoCloseable {
         Thread.currentThread().interrupt();
       }
     }
+  }
+
+  /** Returns a JDBC URL of any database, which lists all nodes. */
+  public String jdbcUrlOf(String database) {
+    return TestDatabases.urlOf(jdbcUrl(), database);
+  }
+
+  /**
+   * Creates a database in a cluster without users, and returns its JDBC URL.
+   *
+   * @param ids the nodes that get it; none to let the cluster choose
+   */
+  public String createDatabase(String database, String... ids) throws SQLException {
+    return TestDatabases.create(jdbcUrl(), database, ids);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * A request from a client. The node answers each request with one {@link ServerMessage} that has
@@ -39,6 +40,7 @@ public sealed interface ClientMessage extends Message {
           case DIAGNOSE -> new Diagnose();
           case GET_CONNECTIONS -> GetConnections.decode(in);
           case GET_HISTORY -> GetHistory.decode(in);
+          case UPLOAD -> Upload.decode(in);
           case GET_MEMBERS -> new GetMembers();
           case CHANGE_MEMBER -> ChangeMember.decode(in);
           case CONFIGURE -> Configure.decode(in);
@@ -794,6 +796,40 @@ public sealed interface ClientMessage extends Message {
         throw new ProtocolException("a part of no bytes");
       }
       return request;
+    }
+  }
+
+  /**
+   * Sends the next part of a file from which a database is to be created. The node keeps the file
+   * until the connection closes. Answered by {@code Done}; since version 4.
+   *
+   * @param token the file's random name
+   * @param checksum the CRC-32C of the file up to the end of this part
+   */
+  record Upload(UUID token, long totalBytes, long offset, byte[] bytes, int checksum)
+      implements ClientMessage {
+    @Override
+    public MessageType type() {
+      return MessageType.UPLOAD;
+    }
+
+    @Override
+    public void encode(WireWriter out) {
+      out.writeLong(token.getMostSignificantBits());
+      out.writeLong(token.getLeastSignificantBits());
+      out.writeVarLong(totalBytes);
+      out.writeVarLong(offset);
+      out.writeBytes(bytes);
+      out.writeInt(checksum);
+    }
+
+    static Upload decode(WireReader in) {
+      return new Upload(
+          new UUID(in.readLong(), in.readLong()),
+          in.readNonNegativeLong("size of a file"),
+          in.readNonNegativeLong("offset"),
+          in.readBytes(Limits.STATE_PART_BYTES_MAX, "part of a file"),
+          in.readInt());
     }
   }
 

@@ -31,6 +31,7 @@ public enum MessageType {
   DIAGNOSE(46),
   GET_CONNECTIONS(47),
   GET_HISTORY(48),
+  UPLOAD(49),
 
   WELCOME(64),
   TOPOLOGY(65),

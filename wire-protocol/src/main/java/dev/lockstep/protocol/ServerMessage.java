@@ -54,6 +54,7 @@ public sealed interface ServerMessage extends Message {
               DIAGNOSE,
               GET_CONNECTIONS,
               GET_HISTORY,
+              UPLOAD,
               GET_MEMBERS,
               CHANGE_MEMBER,
               CONFIGURE,

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** One or more messages of every type, with every field used: what the golden files hold. */
@@ -103,6 +104,7 @@ final class ExampleMessages {
             new ClientMessage.Diagnose(),
             new ClientMessage.GetConnections(300),
             new ClientMessage.GetHistory(300),
+            new ClientMessage.Upload(new UUID(1, 2), 300, 3, new byte[] {4, 5}, 6),
             new ServerMessage.Connections(List.of()),
             new ServerMessage.Connections(
                 List.of(

@@ -91,6 +91,13 @@ final class TailCommand implements Callable<Integer> {
   @Option(names = "--format", paramLabel = "FORMAT", description = "text or json. Default: text.")
   private LineFormat format = LineFormat.TEXT;
 
+  @Option(
+      names = "--database",
+      defaultValue = "",
+      paramLabel = "NAME",
+      description = "Name of the database. Default: that of the URL, else the first one.")
+  private String database;
+
   @Mixin private LoginFlags login;
 
   @Override
@@ -119,7 +126,8 @@ final class TailCommand implements Callable<Integer> {
 
   private Connection connect() throws SQLException, IOException {
     Properties properties = login.properties();
-    return DriverManager.getConnection(DatabaseUrl.resolve(url, properties), properties);
+    return DriverManager.getConnection(
+        DatabaseUrl.resolve(url, database, properties, spec.commandLine().getErr()), properties);
   }
 
   private long firstPosition(Connection connection) throws SQLException {

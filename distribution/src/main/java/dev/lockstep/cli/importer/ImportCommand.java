@@ -134,6 +134,10 @@ public final class ImportCommand implements Callable<Integer> {
     if (url == null) {
       return run();
     }
+    if (DatabaseUrl.namesDatabase(url)
+        && !List.of("", DatabaseUrl.nameIn(url)).contains(node.database())) {
+      throw wrong("the URL and --database name different databases");
+    }
     try (ImportShutdownHook stop = new ImportShutdownHook()) {
       return run();
     }
@@ -222,7 +226,9 @@ public final class ImportCommand implements Callable<Integer> {
       properties.setProperty("decimals", "rounded");
     }
     try (Connection connection =
-        DriverManager.getConnection(DatabaseUrl.resolve(url, properties), properties)) {
+        DriverManager.getConnection(
+            DatabaseUrl.resolve(url, node.database(), properties, spec.commandLine().getErr()),
+            properties)) {
       // Report progress only after QUIET_NANOS, so that a short import prints none.
       long begin = System.nanoTime();
       return source.run(

@@ -2,6 +2,7 @@ package dev.lockstep.cli.shell;
 
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.csv.RowImport;
+import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.sql.catalog.UserTypes;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,6 +31,7 @@ final class Commands {
     TYPES("\\dT", "", "enums and domains"),
     INDEXES("\\di", "", "indexes"),
     DATABASES("\\l", "", "databases"),
+    CONNECT("\\c", "[DATABASE]", "connect to another database, with the same login"),
     NODES(
         "\\nodes", "", "nodes of the cluster: the leader, nodes that are behind or do not answer"),
     TIMING("\\timing", "[on|off]", "print how long statements take"),
@@ -66,6 +68,7 @@ final class Commands {
           Map.entry("show databases", Name.DATABASES),
           Map.entry("show columns", Name.DESCRIBE),
           Map.entry("show create", Name.DESCRIBE),
+          Map.entry("use", Name.CONNECT),
           Map.entry("describe", Name.DESCRIBE),
           Map.entry("desc", Name.DESCRIBE));
 
@@ -104,8 +107,8 @@ final class Commands {
           shell.query(
               "SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"
                   + " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY tbl_name, name");
-      case DATABASES ->
-          shell.query("SELECT name, leader, size_bytes, applied_index FROM lockstep.databases");
+      case DATABASES -> databases();
+      case CONNECT -> connect(unquoted(rest));
       case NODES -> nodes();
       case TIMING -> timing(rest);
       case FORMAT -> format(rest);
@@ -119,6 +122,22 @@ final class Commands {
         List<String> arguments = two(Name.EXPORT, rest);
         export(Path.of(arguments.get(0)), arguments.get(1));
       }
+    }
+  }
+
+  private void databases() throws SQLException {
+    shell.query(
+        DatabaseUrl.hasOtherDatabases(shell.connection())
+            ? "SELECT name, leader, size_bytes, nodes, state FROM lockstep.all_databases"
+            : "SELECT name, leader, size_bytes, applied_index FROM lockstep.databases");
+  }
+
+  private void connect(String database) throws SQLException, CommandException {
+    if (!database.isEmpty()) {
+      shell.switchTo(database);
+    }
+    if (shell.format().isForPeople()) {
+      shell.out().println("connected to " + shell.database());
     }
   }
 

@@ -25,12 +25,13 @@ final class InteractiveShell {
   private InteractiveShell() {}
 
   /** Reads and runs statements until the user quits. */
-  static void run(String url, Properties properties, OutputFormat format, String name)
+  static void run(String url, Properties properties, OutputFormat format)
       throws SQLException, IOException {
     try (Terminal terminal = TerminalBuilder.builder().system(true).build();
         Shell shell = new Shell(url, properties, terminal.writer(), format, terminal.writer());
         NameCompleter names = new NameCompleter(shell::connectToAny)) {
       shell.printWarningsTo(new PrintWriter(System.err, true, terminal.encoding()));
+      shell.onSwitch(names::forget);
       LineReader reader =
           LineReaderBuilder.builder()
               .terminal(terminal)
@@ -45,17 +46,19 @@ final class InteractiveShell {
               .build();
       // Handles Ctrl-C while a statement runs; the line editor has its own handler.
       terminal.handle(Terminal.Signal.INT, signal -> shell.cancel());
-      terminal.writer().println("Connected to " + name + ". \\? lists commands, \\q leaves.");
-      while (runNext(shell, reader, terminal.writer(), name)) {
+      terminal
+          .writer()
+          .println("Connected to " + shell.database() + ". \\? lists commands, \\q leaves.");
+      while (runNext(shell, reader, terminal.writer())) {
         terminal.writer().flush();
       }
     }
   }
 
-  private static boolean runNext(Shell shell, LineReader reader, PrintWriter out, String name) {
+  private static boolean runNext(Shell shell, LineReader reader, PrintWriter out) {
     String typed;
     try {
-      typed = reader.readLine(name + (shell.inTransaction() ? "*" : "") + "=> ");
+      typed = reader.readLine(shell.database() + (shell.inTransaction() ? "*" : "") + "=> ");
     } catch (UserInterruptException e) {
       return true;
     } catch (EndOfFileException e) {

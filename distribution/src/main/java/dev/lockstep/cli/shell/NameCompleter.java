@@ -106,6 +106,18 @@ final class NameCompleter implements Completer, AutoCloseable {
     return Set.of();
   }
 
+  /** Drops the names and the connection, because the shell has gone to another database. */
+  void forget() {
+    known = false;
+    columns.clear();
+    try {
+      close();
+    } catch (SQLException e) {
+      // The connection is given up either way.
+    }
+    connection = null;
+  }
+
   private void refresh() {
     if (known && System.nanoTime() - read < FRESH_NANOS) {
       return;

@@ -2,6 +2,7 @@ package dev.lockstep.cli.shell;
 
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
@@ -37,11 +38,12 @@ final class Shell implements AutoCloseable {
 
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
 
-  private final String url;
   private final Properties properties;
   private final PrintWriter out;
   private final PrintWriter terminal;
   private final Commands commands = new Commands(this);
+  private String url;
+  private Runnable switchListener = () -> {};
   private Connection connection;
   private OutputFormat format;
   private PrintWriter warnings = new PrintWriter(Writer.nullWriter());
@@ -97,6 +99,27 @@ final class Shell implements AutoCloseable {
 
   Connection connection() {
     return connection;
+  }
+
+  String database() {
+    return DatabaseUrl.nameIn(url);
+  }
+
+  void onSwitch(Runnable listener) {
+    switchListener = listener;
+  }
+
+  /** Connects to another database with the same login. After a failure, the old one stays. */
+  void switchTo(String database) throws SQLException, CommandException {
+    if (inTransaction()) {
+      throw new CommandException("a transaction is open: COMMIT or ROLLBACK first");
+    }
+    String otherUrl = DatabaseUrl.withDatabase(url, database);
+    Connection former = connection;
+    connection = DriverManager.getConnection(otherUrl, properties);
+    url = otherUrl;
+    switchListener.run();
+    former.close();
   }
 
   /** Another connection to the same database, to be closed by the caller. */

@@ -90,6 +90,13 @@ public final class SqlCommand implements Callable<Integer> {
               + " as --format spreadsheet.")
   private boolean forSpreadsheets;
 
+  @Option(
+      names = "--database",
+      defaultValue = "",
+      paramLabel = "NAME",
+      description = "Name of the database. Default: that of the URL, else the first one.")
+  private String database;
+
   @Mixin private LoginFlags login;
 
   @Override
@@ -99,8 +106,7 @@ public final class SqlCommand implements Callable<Integer> {
       Properties properties = login.properties();
       if (commands.isEmpty() && files.isEmpty() && isTyped()) {
         askForPassword(properties);
-        String database = resolveUrl(properties);
-        InteractiveShell.run(database, properties, format, prompt(database));
+        InteractiveShell.run(resolveUrl(properties), properties, format);
         return OK;
       }
       try (Shell shell =
@@ -118,13 +124,8 @@ public final class SqlCommand implements Callable<Integer> {
 
   private String resolveUrl(Properties properties) throws SQLException {
     try (WaitNotice notice = new WaitNotice(System.err, Shell.NOTICE_SECONDS, TimeUnit.SECONDS)) {
-      return DatabaseUrl.resolve(url, properties);
+      return DatabaseUrl.resolve(url, database, properties, spec.commandLine().getErr());
     }
-  }
-
-  /** Returns the URL's last path segment, the database name, for use as the prompt. */
-  private static String prompt(String url) {
-    return url.replaceFirst("[?;].*", "").replaceFirst(".*/", "");
   }
 
   /** Prompts for a password if a user is given without one. Empty input means no password. */

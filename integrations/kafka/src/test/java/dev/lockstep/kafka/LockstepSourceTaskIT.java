@@ -122,6 +122,28 @@ final class LockstepSourceTaskIT {
   }
 
   @Test
+  void feedOfAFurtherDatabaseIsRead() throws Exception {
+    settings.remove("record.format");
+    createTable("id INTEGER PRIMARY KEY");
+    execute("CREATE DATABASE billing");
+    String billing = url.replace("/shop?", "/billing?");
+    settings.putAll(
+        Map.of("database.url", billing, "database.user", "admin", "database.password", "a"));
+    try (Connection other = DriverManager.getConnection(billing, "admin", "a");
+        Statement statement = other.createStatement()) {
+      statement.execute("CREATE TABLE T (id INTEGER PRIMARY KEY)");
+      statement.execute("CREATE FEED f ON t KEEP 1 DAY");
+      startAndRead(null, 1);
+      execute("INSERT INTO T VALUES (1)");
+      statement.execute("INSERT INTO T VALUES (2)");
+    }
+
+    SourceRecord record = read(1).get(0);
+    assertThat(summary(record)).isEqualTo("{id=2} c null {id=2}");
+    assertThat(((Struct) record.value()).getStruct("source").get("db")).isEqualTo("billing");
+  }
+
+  @Test
   void offsetOfTheFirstFormatKeepsTheFirstSchemas() throws Exception {
     settings.remove("record.format");
     createTable("a TIMESTAMP");

@@ -15,22 +15,25 @@ final class FeedMetrics {
    */
   private final Map<String, MultiGauge> gauges;
 
-  FeedMetrics(MeterRegistry registry) {
+  FeedMetrics(MeterRegistry registry, Tags label) {
     gauges =
         Map.of(
             "feed.changes.",
                 MultiGauge.builder("lockstep.feed.changes")
                     .description("Changes that a feed keeps")
+                    .tags(label)
                     .register(registry),
             "feed.bytes.",
                 MultiGauge.builder("lockstep.feed.size")
                     .baseUnit("bytes")
                     .description("Estimated size of a feed")
+                    .tags(label)
                     .register(registry),
             "feed.oldestSeconds.",
                 MultiGauge.builder("lockstep.feed.oldest.age")
                     .baseUnit("seconds")
                     .description("Age of a feed's oldest change; 0 if it has none")
+                    .tags(label)
                     .register(registry));
   }
 

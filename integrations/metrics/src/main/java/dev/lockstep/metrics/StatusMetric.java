@@ -1,12 +1,19 @@
 package dev.lockstep.metrics;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * A metric that is read from the node's status on each scrape. The names follow Micrometer; for
  * Prometheus, dots become underscores, the unit is appended, and counters end in {@code _total}.
  */
 enum StatusMetric {
   UP("lockstep.up", Kind.ANSWERS, "", "node", "1 if the node runs"),
-  LEADER("lockstep.leader", Kind.IS, "", "role=LEADER", "1 on the leader"),
+  LEADER("lockstep.leader", Kind.IS, "", "role=LEADER", "1 on the leader of the first database"),
+  DATABASE_UP(
+      "lockstep.database.up", Kind.ANSWERS, "", "node", "1 if the node has opened the database"),
+  DATABASE_LEADER(
+      "lockstep.database.leader", Kind.IS, "", "role=LEADER", "1 on the database's leader"),
   LEADER_KNOWN(
       "lockstep.leader.known", Kind.PRESENT, "", "leader", "1 if the node knows of a leader"),
   TERM("lockstep.term", Kind.GAUGE, "", "term", "Grows with each election"),
@@ -76,6 +83,12 @@ enum StatusMetric {
       "clock.aheadMillis",
       "How far the last command's clock is ahead of this node's"),
 
+  DATABASE_CLOCK_AHEAD(
+      "lockstep.database.clock.ahead",
+      Kind.MILLIS,
+      "seconds",
+      "clock.aheadMillis",
+      "How far the database's clock is ahead of this node's"),
   CONNECTIONS("lockstep.connections", Kind.GAUGE, "", "connections", "Clients"),
   CONNECTIONS_MAX(
       "lockstep.connections.max", Kind.GAUGE, "", "limit.connections", "Limit of clients"),
@@ -298,6 +311,16 @@ enum StatusMetric {
     ANSWERS
   }
 
+  /** The metrics of what all databases of a node share. */
+  private static final Set<StatusMetric> OF_NODE =
+      EnumSet.of(UP, CONNECTIONS_MAX, SOCKETS, FRAME_BYTES, DISK_FREE);
+
+  /**
+   * Released alerts take the maximum or minimum of these metrics over a cluster. Samples of further
+   * databases would hide the first one's trouble, so those have metrics of another name.
+   */
+  private static final Set<StatusMetric> OF_FIRST_DATABASE = EnumSet.of(LEADER, CLOCK_AHEAD);
+
   final String metric;
 
   /** A label in the form {@code name=value}, or empty. */
@@ -323,6 +346,10 @@ enum StatusMetric {
     this.unit = unit;
     this.key = key;
     this.help = help;
+  }
+
+  boolean isOfEachDatabase() {
+    return !OF_NODE.contains(this) && !OF_FIRST_DATABASE.contains(this);
   }
 
   boolean onlyGrows() {

@@ -7,25 +7,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot of the node's status, so that all metrics of one scrape are consistent. Thread-safe.
+ * A snapshot of a database's status, so that all metrics of one scrape are consistent. Thread-safe.
  */
 final class StatusValues {
   private static final Logger LOG = LoggerFactory.getLogger(StatusValues.class);
 
-  /** Supplies the node's status; null until a node is attached. */
-  private volatile Supplier<Map<String, String>> status;
-
   private volatile Map<String, String> values = Map.of();
 
-  void of(Supplier<Map<String, String>> node) {
-    status = node;
-  }
-
   /** Takes a new snapshot, which is empty if the status is unavailable, as during a rebuild. */
-  void refresh() {
-    Supplier<Map<String, String>> node = status;
+  void refresh(Supplier<Map<String, String>> source) {
     try {
-      values = node == null ? Map.of() : node.get();
+      values = source.get();
     } catch (RuntimeException e) {
       LOG.debug("the node's status is not available", e);
       values = Map.of();

@@ -114,6 +114,32 @@ final class MetricsDocumentationTest {
   }
 
   @Test
+  void furtherDatabaseHasLabelledSamplesWhileTheNodeHostsIt() {
+    try (PrometheusMetrics own = new PrometheusMetrics()) {
+      own.of(() -> Map.of("node", "n1", "role", "FOLLOWER", "term", "2"));
+      String alone = own.text();
+      Map<String, String> billing =
+          Map.of("node", "n1", "role", "LEADER", "term", "7", "feed.changes.f", "3");
+      own.ofOtherDatabases(() -> Map.of("billing", () -> billing));
+      own.of("billing").failed("40001");
+
+      assertThat(alone).doesNotContain("database=");
+      assertThat(own.text())
+          .contains(
+              "\nlockstep_term 2",
+              "\nlockstep_leader 0",
+              "lockstep_term{database=\"billing\"} 7",
+              "lockstep_database_leader{database=\"billing\"} 1",
+              "{database=\"billing\",feed=\"f\"} 3",
+              "{database=\"billing\",sqlstate=\"40001\"} 1")
+          .doesNotContain("lockstep_up{", "lockstep_leader{");
+
+      own.ofOtherDatabases(Map::of);
+      assertThat(own.text()).contains("\nlockstep_term 2").doesNotContain("billing");
+    }
+  }
+
+  @Test
   void whatIsNotKnownHasNoSample() {
     assertThat(metrics.text()).contains("\nlockstep_up 0").doesNotContain("NaN");
   }

@@ -21,7 +21,7 @@ public interface EmbeddedNodes {
   /**
    * The connection details of an embedded node.
    *
-   * @param database the name of the node's database
+   * @param database the name of the node's first database
    * @param secret the secret that clients need while the node has no users; empty if none is needed
    */
   record Address(String host, int port, String database, String secret) {

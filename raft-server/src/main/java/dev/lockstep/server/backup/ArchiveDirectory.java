@@ -24,10 +24,10 @@ final class ArchiveDirectory {
   private static final String MANIFEST_FILE = "base-[0-9]{19}\\.db\\.manifest";
 
   /**
-   * The maximum directory depth of the search for archive files. Their paths have the form {@code
-   * archive/cluster/node/file}.
+   * The maximum directory depth of the search for archive files. {@link ArchivedDatabases} has
+   * their paths.
    */
-  private static final int DEPTH_MAX = 4;
+  private static final int DEPTH_MAX = 6;
 
   private ArchiveDirectory() {}
 

@@ -23,14 +23,25 @@ public final class ArchiveSurvey {
    */
   public static String of(Path archive, FileFetcher fetcher, Consumer<String> progress)
       throws IOException {
-    List<Path> directories = ArchiveDirectory.nodes(archive);
+    return of(archive, "", fetcher, progress);
+  }
+
+  /** Verifies the files of the database with this name, or all files if it is empty. */
+  public static String of(
+      Path archive, String database, FileFetcher fetcher, Consumer<String> progress)
+      throws IOException {
+    ArchivedDatabases databases = new ArchivedDatabases(archive);
+    List<Path> directories =
+        database.isEmpty() ? ArchiveDirectory.nodes(archive) : databases.directoriesOf(database);
     if (directories.isEmpty()) {
       throw new BackupException("there is no base backup in " + archive);
     }
     StringJoiner lines = new StringJoiner(System.lineSeparator());
     for (Path directory : directories) {
-      lines.add(directory + ":");
       List<BackupFile> bases = ArchiveDirectory.bases(directory);
+      boolean named = !databases.furtherNames().isEmpty() && !bases.isEmpty();
+      lines.add(
+          directory + (named ? ", database " + bases.get(0).manifest().database() : "") + ":");
       for (int i = 0; i < bases.size(); i++) {
         BackupFile base = bases.get(i);
         progress.accept("reading " + base.file());

@@ -101,18 +101,25 @@ public final class PointInTime {
     this.progress = progress;
   }
 
+  /** Returns the {@linkplain #bases(String) base backups} of the first database. */
+  public List<BackupFile> bases() throws IOException {
+    return bases("");
+  }
+
   /**
    * Returns the base backups from which the restore could start: for each node, its newest backup
-   * at or before the target. If several clusters have used the same name, only the newest that
-   * existed at the target time counts. The node whose archive reaches farthest comes first.
+   * at or before the target. If several clusters or databases have used the same name, only the
+   * newest that existed at the target time counts. The node whose archive reaches farthest comes
+   * first.
    *
+   * @param database empty for the first database
    * @throws BackupException if there is no candidate, or the archive holds differently named
    *     clusters
    */
-  public List<BackupFile> bases() throws IOException {
+  public List<BackupFile> bases(String database) throws IOException {
     List<BackupException> damages = new ArrayList<>();
     Map<Path, List<BackupFile>> all = new LinkedHashMap<>();
-    for (Path directory : ArchiveDirectory.nodes(archive)) {
+    for (Path directory : new ArchivedDatabases(archive).directoriesOf(database)) {
       all.put(directory, ArchiveDirectory.bases(directory, damages::add));
     }
     damages.forEach(damage -> LOG.warn("passed over: {}", damage.getMessage()));

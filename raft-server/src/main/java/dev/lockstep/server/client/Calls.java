@@ -115,6 +115,7 @@ final class Calls {
   private final SpooledResults spooled;
   private final ConnectionTransactions transactions;
   private final StateSource stateSource;
+  private final UploadedFile upload;
 
   /** Whether new writes and transactions enforce foreign keys. */
   private boolean foreignKeys = true;
@@ -162,6 +163,7 @@ final class Calls {
             new CommitRequests(database, freshness, writes.proposals()),
             spooled,
             permissions);
+    this.upload = new UploadedFile(database.options().copies());
     this.stateSource = new StateSource(database, shared.stateCopies(), connection);
   }
 
@@ -347,6 +349,7 @@ final class Calls {
         awaitAsAdministrator(request, ((ReadState) message).appliedIndexMin());
         yield stateSource.read((ReadState) message);
       }
+      case UPLOAD -> upload((ClientMessage.Upload) message);
       case READ_CONTENT -> {
         awaitAsAdministrator(request, ((ReadContent) message).fixedIndex());
         yield ContentReads.read(database.replica(), (ReadContent) message);
@@ -443,6 +446,15 @@ final class Calls {
     return database.done();
   }
 
+  private ServerMessage upload(ClientMessage.Upload part) throws RefusedException {
+    if (!database.isFirst()) {
+      return Failures.statement(
+          SqlState.INSUFFICIENT_PRIVILEGE, "only the first database takes uploads");
+    }
+    upload.append(part);
+    return database.done();
+  }
+
   private ServerMessage end(EndConnection end) {
     return shared.conversations().end(end.connection(), end.whole())
         ? database.done()
@@ -524,6 +536,7 @@ final class Calls {
   void release() {
     transactions.rollback();
     closeLater(cursors.close());
+    upload.close(shared.workers()::release);
     if (stateSource.isUsed()) {
       shared.workers().release(stateSource::close);
     }

@@ -26,7 +26,8 @@ public interface Measurements {
   }
 
   /**
-   * Returns the receiver for one of the node's databases. Called when the node gets the database.
+   * Returns the receiver for a database other than the first. Called when the node gets the
+   * database.
    */
   default Measurements of(String database) {
     return this;

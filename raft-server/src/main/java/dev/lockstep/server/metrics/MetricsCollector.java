@@ -20,6 +20,9 @@ public interface MetricsCollector extends Measurements, AutoCloseable {
   /** Sets the node status to export along with the measurements. */
   void of(Supplier<Map<String, String>> status);
 
+  /** Sets the source of the statuses, by name, of the node's databases other than the first. */
+  void ofOtherDatabases(Supplier<Map<String, Supplier<Map<String, String>>>> statuses);
+
   /**
    * Returns all current metrics, including values from the node's status, in Prometheus' text
    * format 0.0.4.

@@ -14,7 +14,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,6 +62,7 @@ public final class LockstepExtension
 
   private final int nodeCount;
   private final List<Schema> schemas = new ArrayList<>();
+  private final Map<String, List<Schema>> otherDatabases = new LinkedHashMap<>();
   private final List<Connection> connections = new ArrayList<>();
   private boolean keepsData;
   private boolean standardMode;
@@ -98,6 +101,15 @@ public final class LockstepExtension
     return this;
   }
 
+  /**
+   * Adds a database beside the first one, in the same SQL mode. Like the first, it is emptied and
+   * gets its setup steps before each test.
+   */
+  public LockstepExtension withDatabase(String name, Schema... steps) {
+    otherDatabases.computeIfAbsent(name, added -> new ArrayList<>()).addAll(List.of(steps));
+    return this;
+  }
+
   /** Keeps the data between tests instead of emptying the database. */
   public LockstepExtension keepingData() {
     keepsData = true;
@@ -125,10 +137,22 @@ public final class LockstepExtension
     return started().jdbcUrl();
   }
 
+  /** A URL of the named database, with the addresses of all nodes. */
+  public String jdbcUrlOf(String database) {
+    return started().jdbcUrlOf(database);
+  }
+
   /** Returns an unpooled data source. Wrap it in a pool if your application uses one. */
   public DataSource dataSource() {
     started();
     return dataSource;
+  }
+
+  /** Returns an unpooled data source for the named database. */
+  public DataSource dataSourceOf(String database) {
+    LockstepDataSource source = new LockstepDataSource();
+    source.setUrl(jdbcUrlOf(database));
+    return source;
   }
 
   /** The ids of the nodes that run: {@code n1}, {@code n2}, {@code n3}. */
@@ -186,6 +210,9 @@ public final class LockstepExtension
       if (standardMode) {
         DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard").close();
       }
+      for (String database : otherDatabases.keySet()) {
+        cluster.createDatabase(database);
+      }
       if (keepsData) {
         createSchema();
       }
@@ -207,6 +234,9 @@ public final class LockstepExtension
         .forEach(this::start);
     if (!keepsData) {
       DatabaseReset.run(dataSource);
+      for (String database : otherDatabases.keySet()) {
+        DatabaseReset.run(dataSourceOf(database));
+      }
       createSchema();
     }
   }
@@ -214,6 +244,11 @@ public final class LockstepExtension
   private void createSchema() throws Exception {
     for (Schema schema : schemas) {
       schema.create(dataSource);
+    }
+    for (Map.Entry<String, List<Schema>> database : otherDatabases.entrySet()) {
+      for (Schema schema : database.getValue()) {
+        schema.create(dataSourceOf(database.getKey()));
+      }
     }
   }
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class LockstepExtensionIT {
   @RegisterExtension
   static final LockstepExtension LOCKSTEP =
-      LockstepExtension.threeNodes().withSchema(LockstepExtensionIT::createSchema);
+      LockstepExtension.threeNodes()
+          .withSchema(LockstepExtensionIT::createSchema)
+          .withDatabase("billing", LockstepExtensionIT::createSchema);
 
   private static final String OF_THE_USER =
       "SELECT group_concat(name, ',' ORDER BY name) FROM sqlite_schema"
@@ -36,6 +38,13 @@ class LockstepExtensionIT {
       statement.execute(
           "CREATE TABLE album (id INTEGER PRIMARY KEY, artist INT REFERENCES artist)");
       statement.execute("CREATE VIEW albums AS SELECT * FROM album JOIN artist USING (id)");
+    }
+  }
+
+  @BeforeEach
+  void fillSecondDatabase() throws SQLException {
+    try (Connection billing = LOCKSTEP.dataSourceOf("billing").getConnection()) {
+      fill(billing);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.lockstep.server.cli.admin.ClusterReportText;
 import dev.lockstep.server.node.admin.ClusterComparison;
 import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.demo.FailoverDemo;
 import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.ClusterAddress;
@@ -17,6 +18,7 @@ import dev.lockstep.web.server.WebExchange;
 import dev.lockstep.web.server.WebService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -72,6 +74,10 @@ public final class Console implements WebService {
   /** Guards a handler that acts in this process, where no node would check the caller's rights. */
   private Handler forAdministrators(Handler handler) {
     return exchange -> {
+      if (!exchange.account().isOfFirstDatabase()) {
+        throw HttpException.ofSqlState(
+            SqlState.INSUFFICIENT_PRIVILEGE.code(), "the demonstration runs in the first database");
+      }
       poller(exchange).requireAdministrator();
       handler.handle(exchange);
     };
@@ -82,7 +88,8 @@ public final class Console implements WebService {
     exchange.respondJson(
         json -> {
           json.writeStartObject();
-          json.writeBooleanField("development", demo != null);
+          json.writeBooleanField(
+              "development", demo != null && exchange.account().isOfFirstDatabase());
           json.writeBooleanField("tls", cluster.usesTls());
           json.writeStringField("driver", driver);
           json.writeEndObject();
@@ -101,8 +108,7 @@ public final class Console implements WebService {
     return pollers.compute(
         exchange.account(),
         (account, known) -> {
-          StatusPoller poller =
-              known != null ? known : new StatusPoller(cluster, account.peerLogin(), threads);
+          StatusPoller poller = known != null ? known : new StatusPoller(account, threads);
           poller.markUsed(System.nanoTime());
           return poller;
         });
@@ -122,7 +128,7 @@ public final class Console implements WebService {
     ClusterMember successor = new ClusterMember(node, "", 0, 0, ClusterMember.Role.VOTER, "");
     LeaderCall.ask(
         exchange.account().peerLogin(),
-        cluster.nodes(),
+        List.of(poller(exchange).reachableNode()),
         ServerMessage.Done.class,
         new ChangeMember("", ChangeMember.Change.LEAD, successor, false),
         ANSWER_MILLIS);

@@ -6,8 +6,9 @@ import dev.lockstep.server.cli.admin.StatusProbe;
 import dev.lockstep.server.history.ClusterHistory;
 import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.web.server.ClusterAddress;
+import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.HttpException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,7 +35,7 @@ final class StatusPoller implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 5_000;
   private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final ClusterAddress cluster;
+  private final Account account;
   private final PeerLogin login;
   private final Executor threads;
   private final Map<Topology.Member, PolledNode> nodes = new HashMap<>();
@@ -42,23 +43,27 @@ final class StatusPoller implements AutoCloseable {
   private volatile long usedNanos;
   private boolean closed;
 
-  StatusPoller(ClusterAddress cluster, PeerLogin login, Executor threads) {
-    this.cluster = cluster;
-    this.login = login;
+  StatusPoller(Account account, Executor threads) {
+    this.account = account;
+    this.login = account.peerLogin();
     this.threads = threads;
   }
 
-  /** Returns the address of a responding node, and updates the member list from that node. */
+  /**
+   * Returns the address of a responding node that has the database, and updates the member list
+   * from that node.
+   */
   InetSocketAddress reachableNode() throws IOException {
     List<String> failures = new ArrayList<>();
-    for (InetSocketAddress node : cluster.nodes()) {
-      StatusProbe probe =
-          new StatusProbe(login, node.getHostString(), node.getPort(), TIMEOUT_MILLIS);
-      try (probe) {
-        members = probe.members();
-        return node;
+    for (InetSocketAddress node : account.nodes()) {
+      try {
+        DatabaseLocator.Located found =
+            DatabaseLocator.locate(login, node, account.database(), TIMEOUT_MILLIS);
+        members = found.welcome().topology().members();
+        return found.node();
       } catch (IOException e) {
-        failures.add(node.getHostString() + ":" + node.getPort() + ": " + probe.reason(e));
+        failures.add(
+            node.getHostString() + ":" + node.getPort() + ": " + StatusProbe.reason(node, e));
       }
     }
     throw new IOException("no node answers: " + String.join("; ", failures));
@@ -73,6 +78,11 @@ final class StatusPoller implements AutoCloseable {
         .filter(status -> !status.members().isEmpty())
         .max(Comparator.comparingLong(PolledNode.Status::membersVersion))
         .ifPresent(newest -> members = newest.members());
+    if (!account.isOfFirstDatabase()
+        && statuses.stream().noneMatch(status -> status.report().answers())) {
+      // The database may have moved away from all of them. The next report searches for it.
+      members = List.of();
+    }
     return new ClusterReport(statuses.stream().map(PolledNode.Status::report).toList());
   }
 

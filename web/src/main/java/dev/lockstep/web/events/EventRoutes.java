@@ -56,7 +56,8 @@ public final class EventRoutes implements WebService {
 
   private void serve(WebExchange exchange, Subscription.Opener opener)
       throws HttpException, IOException, SQLException {
-    waiting.acquire();
+    String database = exchange.account().database();
+    waiting.acquire(database);
     try (Connection connection = exchange.account().connect()) {
       EventStream stream = new EventStream(exchange, connection);
       streams.add(stream);
@@ -69,7 +70,7 @@ public final class EventRoutes implements WebService {
         streams.remove(stream);
       }
     } finally {
-      waiting.release();
+      waiting.release(database);
     }
   }
 

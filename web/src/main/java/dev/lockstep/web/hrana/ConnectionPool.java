@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A pool of connections to the cluster. Each connection belongs to one account, and all accounts
+ * A pool of connections to one database. Each connection belongs to one account, and all accounts
  * share one size limit. Thread-safe; connections are opened and closed without holding the lock.
  *
  * <p>An idle connection can be reserved for a baton (the token with which a client continues its
@@ -35,6 +35,7 @@ final class ConnectionPool implements AutoCloseable {
    */
   private record Idle(StreamConnection connection, String baton, long sinceNanoTime) {}
 
+  private final String database;
   private final WebLimits limits;
   private final WaitingConnections waitingLimit;
 
@@ -59,7 +60,8 @@ final class ConnectionPool implements AutoCloseable {
   private int opening;
   private boolean closed;
 
-  ConnectionPool(WebLimits limits, WaitingConnections waitingLimit) {
+  ConnectionPool(String database, WebLimits limits, WaitingConnections waitingLimit) {
+    this.database = database;
     this.waitingLimit = waitingLimit;
     this.limits = limits;
     this.permits = new Semaphore(limits.connectionsMax(), true);
@@ -163,7 +165,7 @@ final class ConnectionPool implements AutoCloseable {
    */
   synchronized void markWaiting(StreamConnection connection) throws SQLException {
     if (!waiting.contains(connection)) {
-      waitingLimit.acquire();
+      waitingLimit.acquire(database);
       waiting.add(connection);
       permits.release();
     }
@@ -191,7 +193,7 @@ final class ConnectionPool implements AutoCloseable {
       }
     } finally {
       if (wasWaiting) {
-        waitingLimit.release();
+        waitingLimit.release(database);
       } else {
         permits.release();
       }
@@ -203,6 +205,10 @@ final class ConnectionPool implements AutoCloseable {
       open.remove(connection);
     }
     connection.close();
+  }
+
+  synchronized boolean isEmpty() {
+    return open.isEmpty() && opening == 0;
   }
 
   void expire(long nanoTime) {

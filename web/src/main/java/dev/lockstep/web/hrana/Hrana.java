@@ -17,26 +17,22 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The endpoints of Hrana, libSQL's protocol for SQL over HTTP. Thread-safe. */
 public final class Hrana implements WebService {
-  private static final Pattern DATABASE_PATH = Pattern.compile("/db/([^/]+)/+(v.*)");
+
   private static final Set<String> VERSIONS = Set.of("v2", "v3");
 
   private final Map<String, Handler> endpoints =
       Map.of(
           "v2/pipeline", this::pipeline, "v3/pipeline", this::pipeline, "v3/cursor", this::cursor);
   private final RunningRequests running = new RunningRequests();
-  private final ConnectionPool pool;
-  private final Streams streams;
+  private final ConnectionPools pools;
   private final TimestampFormat timestamps;
 
   public Hrana(WebLimits limits, WaitingConnections waiting, TimestampFormat timestamps) {
     this.timestamps = timestamps;
-    this.pool = new ConnectionPool(limits, waiting);
-    this.streams = new Streams(pool, limits);
+    this.pools = new ConnectionPools(limits, waiting);
   }
 
   @Override
@@ -48,42 +44,13 @@ public final class Hrana implements WebService {
           // Some clients append "/v3/…" to a URL that ends with a slash.
           routes.post("//" + path, handler);
         });
-    routes.getPublic(
-        "/db/*",
-        exchange -> {
-          databasePath(exchange, VERSIONS);
-          confirmVersion(exchange);
-        });
-    routes.post("/db/*", this::postToDatabase);
+
     routes.post("/api/cancel", this::cancel);
     routes.post("/api/split", Hrana::split);
   }
 
   private static void confirmVersion(WebExchange exchange) throws IOException {
     exchange.respond(200, "text/plain", "Hrana over HTTP, in JSON\n".getBytes(UTF_8));
-  }
-
-  private void postToDatabase(WebExchange exchange)
-      throws HttpException, IOException, SQLException {
-    Matcher path = databasePath(exchange, endpoints.keySet());
-    String database = exchange.account().database();
-    if (!path.group(1).equals(database)) {
-      throw new HttpException(
-          404, "NOT_FOUND", "the database of this cluster is \"" + database + "\"");
-    }
-    endpoints.get(path.group(2)).handle(exchange);
-  }
-
-  private static Matcher databasePath(WebExchange exchange, Set<String> endings)
-      throws HttpException {
-    Matcher path = DATABASE_PATH.matcher(exchange.path());
-    if (!path.matches() || !endings.contains(path.group(2))) {
-      throw new HttpException(
-          404,
-          "NOT_FOUND",
-          "there is nothing at this path; the URL of a database ends with a slash: /db/NAME/");
-    }
-    return path;
   }
 
   /**
@@ -94,6 +61,7 @@ public final class Hrana implements WebService {
     Pipeline pipeline = Pipeline.parse(exchange.json());
     List<JsonContent> results;
     String baton = null;
+    Streams streams = pools.streamsOf(exchange.account().database());
     HranaStream stream = streams.take(exchange, exchange.json().optionalString("baton"));
     try {
       try (RequestCancellation cancellation = running.begin(exchange)) {
@@ -122,6 +90,7 @@ public final class Hrana implements WebService {
   private void cursor(WebExchange exchange) throws HttpException, IOException, SQLException {
     HranaBatch batch = HranaBatch.parse(exchange.json().object("batch"));
     String baton = null;
+    Streams streams = pools.streamsOf(exchange.account().database());
     HranaStream stream = streams.take(exchange, exchange.json().optionalString("baton"));
     try (RequestCancellation cancellation = running.begin(exchange);
         JsonGenerator json = Json.generator(exchange.stream("text/plain"))) {
@@ -174,12 +143,11 @@ public final class Hrana implements WebService {
 
   @Override
   public void expire(long nanoTime) {
-    streams.expire(nanoTime);
-    pool.expire(nanoTime);
+    pools.expire(nanoTime);
   }
 
   @Override
   public void close() {
-    pool.close();
+    pools.close();
   }
 }

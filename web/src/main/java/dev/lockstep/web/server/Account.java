@@ -3,17 +3,25 @@ package dev.lockstep.web.server;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.sql.error.SqlState;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
- * The login state of one user name and password. All requests with these credentials share one
- * instance, which serves as the key for their resources, such as pooled connections. Thread-safe.
+ * The login state of one user name and password in one database. All requests with these
+ * credentials share one instance, which serves as the key for their resources, such as pooled
+ * connections. Thread-safe.
  */
 public final class Account {
   private final UserPassword credentials;
+
+  /** The database as the first request named it; empty for the first database. */
+  private final String requested;
+
   private final ClusterAddress cluster;
   private final LoginQueue logins;
 
@@ -33,7 +41,8 @@ public final class Account {
   /** The error that invalidated this account; null while the account is valid. */
   private volatile HttpException refusal;
 
-  Account(UserPassword credentials, ClusterAddress cluster, LoginQueue logins) {
+  Account(UserPassword credentials, String requested, ClusterAddress cluster, LoginQueue logins) {
+    this.requested = requested;
     this.credentials = credentials;
     this.cluster = cluster;
     this.logins = logins;
@@ -48,15 +57,36 @@ public final class Account {
     return login.database();
   }
 
-  /** Returns the credentials for sending administrative requests to nodes as this user. */
+  public boolean isOfFirstDatabase() {
+    return login.first();
+  }
+
+  /** Whether a request for this database may use the account. An empty name means the first. */
+  boolean isOf(String database) {
+    return database.isEmpty() ? isOfFirstDatabase() : database.equals(database());
+  }
+
+  /** Returns the known nodes. Not all of them need have the database. */
+  public List<InetSocketAddress> nodes() {
+    return isKnown()
+        ? Stream.concat(cluster.nodes().stream(), login.members().stream()).distinct().toList()
+        : cluster.nodes();
+  }
+
+  /** Returns the credentials for administrative requests about the database as this user. */
   public PeerLogin peerLogin() {
-    return cluster.peerLogin(credentials);
+    return cluster.peerLogin(credentials).in(requested);
+  }
+
+  UserPassword credentials() {
+    return credentials;
   }
 
   /** Opens a connection as this user, which the caller must close. */
   public Connection connect() throws SQLException {
-    try (LoginQueue.Permit permit = logins.enter(credentials.user(), true)) {
-      return cluster.connect(credentials, database());
+    try (LoginQueue.Permit permit =
+        logins.enter(cluster.throttledName(credentials, requested), true)) {
+      return cluster.connect(credentials, database(), nodes());
     } catch (HttpException e) {
       throw new SQLException(e.getMessage(), SqlState.UNABLE_TO_CONNECT.code(), e);
     } catch (SQLException e) {
@@ -111,12 +141,15 @@ public final class Account {
   }
 
   private void logIn() throws HttpException {
-    try (LoginQueue.Permit permit = logins.enter(credentials.user(), isKnown())) {
-      login = cluster.logIn(credentials);
+    try (LoginQueue.Permit permit =
+        logins.enter(cluster.throttledName(credentials, requested), isKnown())) {
+      login = cluster.logIn(credentials, requested, nodes());
       loginNanoTime = System.nanoTime();
       loginDue = false;
     } catch (HttpException e) {
-      if (!isKnown() || e.status() == HttpResponseStatus.UNAUTHORIZED.code()) {
+      if (!isKnown()
+          || e.status() == HttpResponseStatus.UNAUTHORIZED.code()
+          || e.status() == HttpResponseStatus.NOT_FOUND.code()) {
         end(e);
       }
       throw e;

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -34,7 +35,9 @@ final class Accounts {
    * The accounts, keyed by an HMAC of their credentials so that lookup timing reveals nothing about
    * a password.
    */
-  private final Map<ByteBuffer, Account> accounts = new HashMap<>();
+  private final Map<Key, Account> accounts = new HashMap<>();
+
+  private record Key(String database, ByteBuffer credentials) {}
 
   private record Lookup(Account account, boolean added) {}
 
@@ -54,27 +57,58 @@ final class Accounts {
    * Authenticates a caller and returns the caller's account. Throws if the cluster rejects the
    * password.
    */
-  Account logIn(UserPassword caller, String address, boolean tls) throws HttpException {
-    ByteBuffer key = hash(caller);
+  Account logIn(UserPassword caller, String database, String address, boolean tls)
+      throws HttpException {
+    Key key = keyOf(caller, database);
+    String user = cluster.throttledName(caller, database);
     // Apply the login delay to cached passwords too; otherwise a fast response would tell an
     // attacker that a guess is correct.
-    sleep(delayMillis(key, caller.user(), address));
-    Lookup lookup = findOrAdd(key, caller, address);
+    sleep(delayMillis(key, user, address));
+    Lookup lookup = findOrAdd(key, caller, user, address);
     Account account = lookup.account();
     boolean wasKnown = account.isKnown();
     try {
       verify(account, address);
     } catch (HttpException e) {
-      if (lookup.added() && e.status() == HttpResponseStatus.SERVICE_UNAVAILABLE.code()) {
-        delays.withdrawFailure(address, caller.user());
+      boolean unchecked =
+          e.status() == HttpResponseStatus.SERVICE_UNAVAILABLE.code()
+              || e.status() == HttpResponseStatus.NOT_FOUND.code();
+      if (lookup.added() && unchecked) {
+        delays.withdrawFailure(address, user);
       }
       throw e;
     }
-    delays.succeeded(address, caller.user());
+    if (user.equals(cluster.throttledName(caller, database))) {
+      delays.succeeded(address, user);
+    } else if (lookup.added()) {
+      // The database was unknown until now. Its login must not forgive guesses at the first one.
+      delays.withdrawFailure(address, user);
+    }
     if (!wasKnown && !account.user().isEmpty()) {
       Audit.loggedIn(account.user(), address, tls);
     }
     return account;
+  }
+
+  /** Returns an account's key. Both paths of the first database lead to the same account. */
+  private Key keyOf(UserPassword caller, String database) {
+    ByteBuffer credentials = hash(caller);
+    if (!isFirst(database)) {
+      return new Key(database, credentials);
+    }
+    // An account has this key if it was added before the first database's name was known.
+    Key byName = new Key(cluster.firstDatabase(), credentials);
+    Key asked = new Key(database, credentials);
+    synchronized (this) {
+      return Stream.of(asked, byName)
+          .filter(accounts::containsKey)
+          .findFirst()
+          .orElse(new Key("", credentials));
+    }
+  }
+
+  private boolean isFirst(String database) {
+    return database.isEmpty() || database.equals(cluster.firstDatabase());
   }
 
   /** Checks that an account may still be used. */
@@ -95,7 +129,7 @@ final class Accounts {
     }
   }
 
-  private synchronized long delayMillis(ByteBuffer key, String user, String address) {
+  private synchronized long delayMillis(Key key, String user, String address) {
     Account account = accounts.get(key);
     boolean joinsFirstLogin = account != null && account.isValid() && !account.isKnown();
     return joinsFirstLogin ? 0 : delays.begin(address, user, System.nanoTime());
@@ -112,7 +146,7 @@ final class Accounts {
     }
   }
 
-  private synchronized Lookup findOrAdd(ByteBuffer key, UserPassword caller, String address)
+  private synchronized Lookup findOrAdd(Key key, UserPassword caller, String user, String address)
       throws HttpException {
     Account account = accounts.get(key);
     if (account != null && account.isValid()) {
@@ -122,12 +156,12 @@ final class Accounts {
     if (!caller.user().isEmpty()) {
       // Count a new password as a failed login until it is accepted, so that parallel guesses are
       // throttled too.
-      delays.failed(address, caller.user(), System.nanoTime());
+      delays.failed(address, user, System.nanoTime());
     }
     if (accounts.size() >= ACCOUNTS_MAX && !accounts.values().removeIf(each -> !each.isValid())) {
       throw HttpException.unavailable(ACCOUNTS_MAX + " other tokens are in use at this web port");
     }
-    account = new Account(caller, cluster, logins);
+    account = new Account(caller, key.database(), cluster, logins);
     accounts.put(key, account);
     return new Lookup(account, true);
   }

@@ -50,6 +50,7 @@ final class Authenticator implements WebService {
   public void addRoutes(Routes routes) {
     routes.postPublic("/api/login", this::logInBrowser);
     routes.postPublic("/api/logout", this::logOutBrowser);
+    routes.post("/api/switch", this::switchDatabase);
     routes.post("/api/ticket", this::issueTicket);
   }
 
@@ -65,11 +66,15 @@ final class Authenticator implements WebService {
     Attribute<SocketLogin> proved = exchange.connection().channel().attr(SOCKET_LOGIN);
     SocketLogin last = proved.getAndSet(null);
     Account account;
-    if (last != null && last.covers(token, address)) {
+    if (last != null && last.covers(token, address) && last.account().isOf(exchange.database())) {
       account = last.account();
       accounts.verify(account, address);
     } else {
-      account = logIn(token.isEmpty() ? UserPassword.NONE : UserPassword.ofToken(token), exchange);
+      account =
+          logIn(
+              token.isEmpty() ? UserPassword.NONE : UserPassword.ofToken(token),
+              exchange.database(),
+              exchange);
     }
     proved.set(new SocketLogin(token, address, account));
     return account;
@@ -85,19 +90,36 @@ final class Authenticator implements WebService {
   private Account verified(Optional<Account> found, WebExchange exchange, String ifMissing)
       throws HttpException {
     Account account = found.orElseThrow(() -> HttpException.unauthorized(ifMissing));
+    if (!account.isOf(exchange.database())) {
+      throw HttpException.unauthorized("the login is for another database");
+    }
     accounts.verify(account, clientAddress(exchange));
     return account;
   }
 
-  private Account logIn(UserPassword caller, WebExchange exchange) throws HttpException {
+  private Account logIn(UserPassword caller, String database, WebExchange exchange)
+      throws HttpException {
     boolean tls = exchange.connection().channel().pipeline().get(SslHandler.class) != null;
-    return accounts.logIn(caller, clientAddress(exchange), tls);
+    return accounts.logIn(caller, database, clientAddress(exchange), tls);
   }
 
   private void logInBrowser(WebExchange exchange) throws HttpException, IOException {
     JsonObject form = exchange.json();
-    Account account =
-        logIn(UserPassword.of(form.string("user"), form.string("password")), exchange);
+    UserPassword caller = UserPassword.of(form.string("user"), form.string("password"));
+    issueToken(exchange, logIn(caller, exchange.database(), exchange));
+  }
+
+  /** Exchanges a token for one of another database, if that accepts the same name and password. */
+  private void switchDatabase(WebExchange exchange) throws HttpException, IOException {
+    String database = exchange.json().string("database");
+    if (!DatabasePath.isName(database)) {
+      throw HttpException.badRequest("'database' must be the name of a database");
+    }
+    browserTokens.remove(bearerToken(exchange));
+    issueToken(exchange, logIn(exchange.account().credentials(), database, exchange));
+  }
+
+  private void issueToken(WebExchange exchange, Account account) throws IOException {
     String token = browserTokens.issue(account, System.nanoTime());
     respond(
         exchange, Map.of("token", token, "user", account.user(), "database", account.database()));

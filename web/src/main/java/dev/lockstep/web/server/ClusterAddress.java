@@ -3,14 +3,15 @@ package dev.lockstep.web.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lockstep.jdbc.Driver;
-import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.access.LoginDelays;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.tls.NodeTls;
+import dev.lockstep.sql.error.SqlState;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -45,12 +46,17 @@ public final class ClusterAddress {
   private volatile List<InetSocketAddress> members = List.of();
   private volatile InetSocketAddress lastAnswering;
 
+  /** The names of the databases at the last login, beginning with the first database. */
+  private volatile List<String> databases = List.of("");
+
   /**
    * The information that a node returns for a successful login.
    *
    * @param hasUsers false if the node requires no authentication
+   * @param members the nodes that have the database
    */
-  record LoginResult(String database, boolean hasUsers) {}
+  record LoginResult(
+      String database, boolean first, boolean hasUsers, List<InetSocketAddress> members) {}
 
   /**
    * Loads the CA certificate, without connecting to any node.
@@ -81,6 +87,21 @@ public final class ClusterAddress {
     return Stream.concat(seeds.stream(), members.stream()).distinct().toList();
   }
 
+  /** Returns the name of the first database; empty before the first login. */
+  String firstDatabase() {
+    return databases.get(0);
+  }
+
+  /**
+   * Returns the name under which a user's logins are throttled. Equally named users of different
+   * databases are told apart. An unknown database counts as the first, which checks such logins.
+   */
+  String throttledName(UserPassword caller, String database) {
+    return caller.user().isEmpty() || databases.indexOf(database) <= 0
+        ? caller.user()
+        : database + "/" + caller.user();
+  }
+
   public boolean usesTls() {
     return authority != null;
   }
@@ -89,47 +110,53 @@ public final class ClusterAddress {
     return new PeerLogin(caller.user(), caller.password(), sockets);
   }
 
-  /** Verifies the password with the first node that responds. No leader is needed. */
-  LoginResult logIn(UserPassword caller) throws HttpException {
-    List<InetSocketAddress> candidates = new ArrayList<>(nodes());
+  /**
+   * Verifies the password with the first node that responds. No leader is needed.
+   *
+   * @param database empty for the first database
+   * @param known the nodes to ask
+   */
+  LoginResult logIn(UserPassword caller, String database, List<InetSocketAddress> known)
+      throws HttpException {
+    List<InetSocketAddress> candidates = new ArrayList<>(known);
     Collections.rotate(candidates, -Math.max(0, candidates.indexOf(lastAnswering)));
     String reason = "";
+    ServerMessage.Failure unknown = null;
     for (int timeoutMillis : LOGIN_TIMEOUTS_MILLIS) {
       for (InetSocketAddress node : candidates) {
         try {
-          return logIn(caller, node, timeoutMillis);
+          return logIn(caller, database, node, timeoutMillis);
         } catch (IOException e) {
           if (e instanceof AdminClient.RefusedException refusal) {
             throwIfFinal(refusal.failure());
+            if (refusal.failure().sqlState().equals(SqlState.INVALID_CATALOG_NAME.code())) {
+              // Ask the others too: this node may not have heard of a new database yet.
+              unknown = refusal.failure();
+            }
           }
           reason = Objects.toString(e.getMessage(), "the node has closed the connection");
         }
+      }
+      if (unknown != null) {
+        throw HttpException.ofSqlState(unknown.sqlState(), unknown.message());
       }
     }
     throw HttpException.unavailable("no node can check the login: " + reason);
   }
 
-  private LoginResult logIn(UserPassword caller, InetSocketAddress node, int timeoutMillis)
+  private LoginResult logIn(
+      UserPassword caller, String database, InetSocketAddress node, int timeoutMillis)
       throws IOException {
-    AdminClient.Opened opened =
-        AdminClient.open(
-            peerLogin(caller), node.getHostString(), node.getPort(), "", timeoutMillis);
-    try (AdminClient client = opened.client()) {
-      String database =
-          client
-              .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
-              .values()
-              .get("database");
-      if (database == null) {
-        throw new IOException("the node is starting");
-      }
-      lastAnswering = node;
-      members =
-          opened.welcome().topology().members().stream()
-              .map(member -> InetSocketAddress.createUnresolved(member.host(), member.port()))
-              .toList();
-      return new LoginResult(database, !opened.welcome().proof().isEmpty());
+    DatabaseLocator.Located found =
+        DatabaseLocator.locate(peerLogin(caller), node, database, timeoutMillis);
+    boolean first = found.name().equals(found.firstDatabase());
+    lastAnswering = node;
+    databases = found.allDatabases();
+    if (first || members.isEmpty()) {
+      members = found.members();
     }
+    return new LoginResult(
+        found.name(), first, !found.welcome().proof().isEmpty(), found.members());
   }
 
   /**
@@ -150,7 +177,8 @@ public final class ClusterAddress {
    * Opens a JDBC connection with the HTTP caller's credentials. No text from the HTTP request is
    * put into the JDBC URL.
    */
-  Connection connect(UserPassword caller, String database) throws SQLException {
+  Connection connect(UserPassword caller, String database, List<InetSocketAddress> known)
+      throws SQLException {
     Properties properties = new Properties();
     properties.setProperty("user", caller.user());
     properties.setProperty("password", caller.password().text());
@@ -163,7 +191,7 @@ public final class ClusterAddress {
       properties.setProperty("sslrootcert", authority.toString());
     }
     String hosts =
-        nodes().stream()
+        known.stream()
             .map(node -> NetUtil.toSocketAddressString(node.getHostString(), node.getPort()))
             .collect(Collectors.joining(","));
     return new Driver()

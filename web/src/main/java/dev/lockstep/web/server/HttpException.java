@@ -80,6 +80,8 @@ public final class HttpException extends Exception implements JsonContent {
       kind = unavailable(message);
     } else if (state.startsWith("28")) {
       kind = unauthorized(message);
+    } else if (state.equals(SqlState.INVALID_CATALOG_NAME.code())) {
+      kind = new HttpException(404, "NOT_FOUND", message);
     } else if (state.equals("72000")) {
       kind = new HttpException(410, "CHANGES_MISSED", message);
     } else {

@@ -90,7 +90,7 @@ public final class Routes {
       }
     }
     if (allowed == null) {
-      throw HttpException.notFound();
+      throw exchange.notFound();
     }
     if (best == null) {
       exchange.setHeader("Allow", allowed.name());

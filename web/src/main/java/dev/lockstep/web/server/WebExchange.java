@@ -21,7 +21,8 @@ public final class WebExchange {
 
   private final HttpConnection connection;
   private final HttpRequest request;
-  private final String path;
+  private final DatabasePath path;
+  private final boolean belowDatabases;
   private final Map<String, List<String>> parameters;
   private final Duration transferTimeout;
   private final MemoryLease memory;
@@ -37,7 +38,8 @@ public final class WebExchange {
       throws HttpException {
     try {
       QueryStringDecoder target = new QueryStringDecoder(request.uri());
-      this.path = target.path();
+      this.path = DatabasePath.of(target.path());
+      this.belowDatabases = target.path().startsWith("/db/");
       this.parameters = target.parameters();
     } catch (IllegalArgumentException e) {
       throw HttpException.badRequest("the URL has a malformed percent escape");
@@ -50,9 +52,24 @@ public final class WebExchange {
     this.response = new ResponseStream(connection.channel(), transferTimeout, isHttp11());
   }
 
-  /** The decoded path, without the query. */
+  /** The decoded path, without a leading {@code /db/NAME} and without the query. */
   public String path() {
-    return path;
+    return path.route();
+  }
+
+  /** The database that the path names; empty if it names none. */
+  String database() {
+    return path.database();
+  }
+
+  /** Returns the error for a path without a route. */
+  HttpException notFound() {
+    return belowDatabases
+        ? new HttpException(
+            404,
+            "NOT_FOUND",
+            "there is nothing at this path; the URL of a database ends with a slash: /db/NAME/")
+        : HttpException.notFound();
   }
 
   /** A parameter of the URL's query. */

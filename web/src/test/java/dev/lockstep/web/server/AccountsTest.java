@@ -20,7 +20,7 @@ final class AccountsTest {
       LoginDelays delays = new LoginDelays();
       Accounts accounts = new Accounts(cluster, false, Duration.ofMinutes(1), delays);
 
-      assertThatThrownBy(() -> accounts.logIn(UserPassword.of("ann", "secret"), "here", false))
+      assertThatThrownBy(() -> accounts.logIn(UserPassword.of("ann", "secret"), "", "here", false))
           .isInstanceOfSatisfying(HttpException.class, e -> assertThat(e.status()).isEqualTo(503));
 
       assertThat(delays.failures("here", "ann")).isZero();

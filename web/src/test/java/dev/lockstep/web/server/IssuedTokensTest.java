@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 final class IssuedTokensTest {
   private final IssuedTokens tokens = new IssuedTokens(Duration.ofNanos(10));
-  private final Account ann = new Account(UserPassword.NONE, null, null);
-  private final Account bob = new Account(UserPassword.NONE, null, null);
+  private final Account ann = new Account(UserPassword.NONE, "", null, null);
+  private final Account bob = new Account(UserPassword.NONE, "", null, null);
 
   @Test
   void onlyIdleTokensExpire() {

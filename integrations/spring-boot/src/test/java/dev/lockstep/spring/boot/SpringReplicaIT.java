@@ -78,8 +78,9 @@ class SpringReplicaIT {
     return new SpringApplicationBuilder(Shop.class)
         .web(WebApplicationType.NONE)
         .properties(
+            // The other tests of Spring Boot use the first database.
             "spring.datasource.url="
-                + cluster.jdbcUrl()
+                + cluster.createDatabase("music")
                 + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m"
                 + "&replicaFeed=catalog&replicaIdleTimeout=0&replica="
                 + replica,

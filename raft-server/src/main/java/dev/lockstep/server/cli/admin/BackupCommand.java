@@ -14,6 +14,7 @@ import dev.lockstep.server.cli.common.SqliteLibrary;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.ClusterBackup;
+import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -145,11 +146,17 @@ public final class BackupCommand implements Callable<Integer> {
     SqliteLibrary.require(target);
     PeerLogin caller = login.open();
     InetSocketAddress node = Addresses.parse(spec.commandLine(), address);
+    DatabaseLocator.Located found =
+        database.locate(caller, node, ANSWER_MILLIS, spec.commandLine().getErr());
+    if (anyState && !found.node().equals(node)) {
+      throw new IOException(
+          address + " does not serve " + found.name() + "; --any-state needs a node that does");
+    }
     return new ClusterBackup(
             new ClusterBackup.Request(
                 caller,
-                node,
-                database.ofCluster(caller, node, ANSWER_MILLIS),
+                found.node(),
+                found.name(),
                 target,
                 withSystemTables ? Form.STATE : Form.PLAIN,
                 anyState,

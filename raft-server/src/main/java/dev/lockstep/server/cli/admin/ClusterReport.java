@@ -1,5 +1,6 @@
 package dev.lockstep.server.cli.admin;
 
+import dev.lockstep.server.placement.DatabaseSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,8 +15,9 @@ import java.util.TreeSet;
  * A cluster's health, with advice for the operator, derived from each member's status.
  *
  * @param members all members, in the order of the cluster
+ * @param otherProblems what the members of the other databases have reported
  */
-public record ClusterReport(List<Member> members) {
+public record ClusterReport(List<Member> members, List<String> otherProblems) {
   /** The status key that marks a member that is running but refused to report its status. */
   static final String RUNS = "runs";
 
@@ -59,6 +61,17 @@ public record ClusterReport(List<Member> members) {
 
   public ClusterReport {
     members = List.copyOf(members);
+    otherProblems = List.copyOf(otherProblems);
+  }
+
+  public ClusterReport(List<Member> members) {
+    this(members, List.of());
+  }
+
+  /** Returns the databases other than the first. Only the first database's report has them. */
+  List<DatabaseSummary> otherDatabases() {
+    return DatabaseSummary.ofStatuses(
+        members.stream().filter(Member::answers).map(Member::values).toList());
   }
 
   /** Returns the member that leads in the latest term. */
@@ -208,7 +221,7 @@ public record ClusterReport(List<Member> members) {
               + " none, the winner may be applying a long write; or check the connections between"
               + " the nodes' ports for nodes.");
     }
-    members.forEach(member -> problemsOf(member, problems));
+    problems.addAll(problemsOfMembers());
     TreeSet<String> versions = new TreeSet<>();
     members.stream()
         .filter(Member::answers)
@@ -236,6 +249,20 @@ public record ClusterReport(List<Member> members) {
         .distinct()
         .map(reason -> "A statement is refused for up to ten minutes, because " + reason)
         .forEach(problems::add);
+    for (DatabaseSummary other : otherDatabases()) {
+      if (other.leader().isEmpty() && !other.state().equals("creating")) {
+        problems.add(
+            "Database %1$s has no leader; 'lockstep status --database %1$s' says why."
+                .formatted(other.name()));
+      }
+    }
+    problems.addAll(otherProblems);
+    return problems;
+  }
+
+  List<String> problemsOfMembers() {
+    List<String> problems = new ArrayList<>();
+    members.forEach(member -> problemsOf(member, problems));
     return problems;
   }
 

@@ -18,19 +18,13 @@ public final class ClusterReportText {
   static List<String> forPeople(ClusterReport report) {
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     report.members().forEach(member -> rows.add(row(report, member)));
-    int[] widths = new int[HEADER.size()];
-    for (List<String> row : rows) {
-      Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length()));
-    }
     List<String> lines = new ArrayList<>(List.of(report.summary(), ""));
-    for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder();
-      for (int i = 0; i < widths.length; i++) {
-        String blanks = " ".repeat(widths[i] - row.get(i).length());
-        // Align text left and numbers right.
-        line.append("  ").append(i < 3 ? row.get(i) + blanks : blanks + row.get(i));
-      }
-      lines.add(line.toString().stripTrailing());
+    lines.addAll(table(rows, 3));
+    List<List<String>> databases = new ArrayList<>(List.of(DatabaseRow.HEADER));
+    DatabaseRow.of(report).forEach(database -> databases.add(database.cells()));
+    if (databases.size() > 1) {
+      lines.add("");
+      lines.addAll(table(databases, DatabaseRow.HEADER.size()));
     }
     report.sqlMode().ifPresent(mode -> lines.addAll(List.of("", "SQL mode: " + mode)));
     report
@@ -47,6 +41,24 @@ public final class ClusterReportText {
     if (!problems.isEmpty()) {
       lines.add("");
       problems.forEach(problem -> lines.add("! " + problem));
+    }
+    return lines;
+  }
+
+  /** Aligns the first {@code textColumns} to the left, and the others to the right. */
+  private static List<String> table(List<List<String>> rows, int textColumns) {
+    int[] widths = new int[rows.get(0).size()];
+    for (List<String> row : rows) {
+      Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length()));
+    }
+    List<String> lines = new ArrayList<>();
+    for (List<String> row : rows) {
+      StringBuilder line = new StringBuilder();
+      for (int i = 0; i < widths.length; i++) {
+        String blanks = " ".repeat(widths[i] - row.get(i).length());
+        line.append("  ").append(i < textColumns ? row.get(i) + blanks : blanks + row.get(i));
+      }
+      lines.add(line.toString().stripTrailing());
     }
     return lines;
   }
@@ -96,11 +108,32 @@ public final class ClusterReportText {
             .collect(Collectors.joining(",", "[", "]"))
         + ",\"sqlMode\":"
         + report.sqlMode().map(ClusterReportText::quoted).orElse("null")
+        + databasesField(DatabaseRow.of(report))
         + ",\"nodes\":"
         + report.members().stream()
             .map(member -> json(report, member))
             .collect(Collectors.joining(",\n", "[\n", "\n]"))
         + "}";
+  }
+
+  private static String databasesField(List<DatabaseRow> databases) {
+    return databases.isEmpty()
+        ? ""
+        : databases.stream()
+            .map(ClusterReportText::json)
+            .collect(Collectors.joining(",", ",\"databases\":[", "]"));
+  }
+
+  private static String json(DatabaseRow database) {
+    return "{\"name\":%s,\"leader\":%s,\"nodes\":[%s],\"sizeBytes\":%s,\"state\":%s}"
+        .formatted(
+            quoted(database.name()),
+            database.leader().isEmpty() ? "null" : quoted(database.leader()),
+            database.nodes().stream()
+                .map(ClusterReportText::quoted)
+                .collect(Collectors.joining(",")),
+            database.sizeBytes() < 0 ? "null" : database.sizeBytes(),
+            quoted(database.state()));
   }
 
   private static String json(ClusterReport report, Member member) {

@@ -3,11 +3,13 @@ package dev.lockstep.server.cli.admin;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.node.admin.Diagnosis;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -57,6 +59,7 @@ public final class DiagnosticsCommand implements Callable<Integer> {
       description = "Time for each answer of a node. Default: ${DEFAULT-VALUE}.")
   private int timeoutMillis;
 
+  @Mixin private DatabaseFlag database;
   @Mixin private AdminLoginFlags login;
   private PeerLogin opened;
 
@@ -69,10 +72,11 @@ public final class DiagnosticsCommand implements Callable<Integer> {
     Topology topology;
     try {
       opened = login.open();
-      AdminClient.Opened node = open(first.getHostString(), first.getPort());
-      try (AdminClient client = node.client()) {
-        topology = node.welcome().topology();
-      }
+      DatabaseLocator.Located found =
+          DatabaseLocator.locate(opened, first, database.chosen(), timeoutMillis);
+      database.noteOthers(found, err);
+      opened = found.login();
+      topology = found.welcome().topology();
     } catch (IOException e) {
       err.println("lockstep: " + address + ": " + e.getMessage());
       return ExitCodes.FAILED;

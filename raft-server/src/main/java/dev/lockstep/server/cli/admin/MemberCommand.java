@@ -11,10 +11,12 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Members;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.node.admin.LeaderCall;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -87,10 +89,14 @@ public final class MemberCommand implements Runnable {
       name = "list",
       description = "Prints the members, and what the leader knows of them.",
       mixinStandardHelpOptions = true)
-  int list(@Mixin AdminLoginFlags flags, @Parameters(paramLabel = "HOST:PORT") String node) {
+  int list(
+      @Mixin AdminLoginFlags flags,
+      @Mixin DatabaseFlag database,
+      @Parameters(paramLabel = "HOST:PORT") String given) {
     return report(
         flags,
         () -> {
+          String node = locate(database, given);
           try {
             print(members(node));
           } catch (IOException e) {
@@ -167,14 +173,28 @@ public final class MemberCommand implements Runnable {
       mixinStandardHelpOptions = true)
   int transfer(
       @Mixin AdminLoginFlags flags,
-      @Parameters(paramLabel = "HOST:PORT") String node,
+      @Mixin DatabaseFlag database,
+      @Parameters(paramLabel = "HOST:PORT") String given,
       @Parameters(paramLabel = "ID", arity = "0..1", defaultValue = "") String id) {
     return report(
         flags,
         () -> {
+          String node = locate(database, given);
           request(node, new ChangeMember("", Change.LEAD, named(id), false));
           out().println(members(node).leader() + " leads");
         });
+  }
+
+  /** Directs all further requests to the chosen database, and returns a node that has it. */
+  private String locate(DatabaseFlag database, String node) throws IOException {
+    DatabaseLocator.Located found =
+        database.locate(
+            login,
+            Addresses.parse(spec.commandLine(), node),
+            ANSWER_MILLIS,
+            spec.commandLine().getErr());
+    login = found.login();
+    return Addresses.text(found.node().getHostString(), found.node().getPort());
   }
 
   private static ClusterMember named(String id) {

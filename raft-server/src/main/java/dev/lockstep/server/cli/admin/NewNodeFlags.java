@@ -33,8 +33,15 @@ public final class NewNodeFlags {
   @Option(
       names = "--database",
       paramLabel = "NAME",
-      description = "Name of the database. Default: the one it had.")
+      description =
+          "Name of the database. It also chooses one of several in an archive or a running cluster."
+              + " Default: the first one, under the name it had.")
   private String database;
+
+  /** Returns the value of {@code --database}; empty if it was not given. */
+  public String database() {
+    return database == null ? "" : database;
+  }
 
   /** Whether any option for a new node was given. */
   public boolean isGiven() {

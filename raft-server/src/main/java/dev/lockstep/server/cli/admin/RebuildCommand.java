@@ -37,8 +37,9 @@ public final class RebuildCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      String name = database.ofDirectory(data);
-      RebuildRequest.write(data, name);
+      DatabaseFlag.Stored stored = database.locate(data, spec.commandLine().getErr());
+      String name = stored.name();
+      RebuildRequest.write(stored.data(), name);
       spec.commandLine()
           .getOut()
           .println("when it starts, the node copies the state of " + name + " from another node");

@@ -1,6 +1,7 @@
 package dev.lockstep.server.cli.admin;
 
 import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.SqliteLibrary;
 import dev.lockstep.server.node.NodeStartException;
@@ -50,6 +51,7 @@ public final class RecoverCommand implements Callable<Integer> {
               + " ALL nodes while all are stopped, or they differ.")
   private Long skipped;
 
+  @Mixin private DatabaseFlag database;
   @Mixin private AdminLoginFlags login;
 
   @Override
@@ -57,7 +59,8 @@ public final class RecoverCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try {
       SqliteLibrary.require(data);
-      QuorumLossRecovery.Survivor survivor = QuorumLossRecovery.inspect(data);
+      DatabaseFlag.Stored stored = database.locate(data, spec.commandLine().getErr());
+      QuorumLossRecovery.Survivor survivor = QuorumLossRecovery.inspect(stored.data());
       out.println(
           "node "
               + survivor.node()
@@ -71,7 +74,7 @@ public final class RecoverCommand implements Callable<Integer> {
         out.println("it ended while it applied the entry at index " + survivor.unfinishedIndex());
       }
       if (skipped != null) {
-        QuorumLossRecovery.skipEntry(data, skipped);
+        QuorumLossRecovery.skipEntry(stored.data(), skipped);
         out.println(
             "it records the entry at index "
                 + skipped
@@ -83,7 +86,15 @@ public final class RecoverCommand implements Callable<Integer> {
             "nothing was changed; with --lose-what-the-others-had the node continues alone");
         return ExitCodes.OK;
       }
-      QuorumLossRecovery.goOnAlone(login.open(), data);
+      QuorumLossRecovery.goOnAlone(login.open(), stored.data());
+      if (!stored.data().equals(data)) {
+        out.println(
+            "from its next start the node serves "
+                + stored.name()
+                + " alone; give it further nodes with ALTER DATABASE, and restart its"
+                + " applications");
+        return ExitCodes.OK;
+      }
       out.println(
           "from its next start the node continues alone; start the others with empty data"
               + " directories and --join, and restart the applications");

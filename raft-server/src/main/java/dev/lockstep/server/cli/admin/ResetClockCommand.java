@@ -4,7 +4,9 @@ import dev.lockstep.protocol.ClientMessage.ResetClock;
 import dev.lockstep.protocol.ServerMessage.Done;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.node.admin.LeaderCall;
 import java.io.IOException;
 import java.util.List;
@@ -40,17 +42,20 @@ public final class ResetClockCommand implements Callable<Integer> {
       description = "Address for clients of any node. The leader is found from it.")
   private String address;
 
+  @Mixin private DatabaseFlag database;
   @Mixin private AdminLoginFlags login;
 
   @Override
   public Integer call() {
     try {
+      DatabaseLocator.Located found =
+          database.locate(
+              login.open(),
+              Addresses.parse(spec.commandLine(), address),
+              ANSWER_MILLIS,
+              spec.commandLine().getErr());
       LeaderCall.ask(
-          login.open(),
-          List.of(Addresses.parse(spec.commandLine(), address)),
-          Done.class,
-          new ResetClock(),
-          ANSWER_MILLIS);
+          found.login(), List.of(found.node()), Done.class, new ResetClock(), ANSWER_MILLIS);
       spec.commandLine().getOut().println("the time of the database is that of the nodes again");
       return ExitCodes.OK;
     } catch (IOException e) {

@@ -1,21 +1,26 @@
 package dev.lockstep.server.cli.admin;
 
 import dev.lockstep.server.backup.ArchiveSurvey;
+import dev.lockstep.server.backup.ArchivedDatabases;
 import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.backup.BackupSource;
 import dev.lockstep.server.backup.PointInTime;
 import dev.lockstep.server.backup.Verification;
+import dev.lockstep.server.cli.common.Addresses;
+import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.ProgressLine;
 import dev.lockstep.server.cli.common.SqliteLibrary;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
-import dev.lockstep.server.node.runtime.NewCluster;
+import dev.lockstep.server.node.admin.DatabaseUpload;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.NewerFormatException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -24,6 +29,8 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +39,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes the first node of a new cluster from a backup. */
+/** Makes the first node of a new cluster, or a database of a running one, from a backup. */
 @Command(
     name = "restore",
     description = {
@@ -40,7 +47,9 @@ import picocli.CommandLine.Spec;
           + " node, and let others join it.",
       "",
       "Until others join, this node is the whole cluster. Nodes of the old cluster do not take part"
-          + " in it."
+          + " in it.",
+      "",
+      "With --into it creates a new database in a running cluster instead."
     },
     footer = {
       "",
@@ -50,6 +59,8 @@ import picocli.CommandLine.Spec;
       "    --node n1 --address db1:7410:7400",
       "  lockstep restore --archive /backup --to-time 2026-11-28T14:05:00Z --data data/n1 \\",
       "    --cluster shop --node n1 --address db1:7410:7400",
+      "  lockstep restore --archive /backup --database billing \\",
+      "    --to-time 2026-11-28T14:05:00Z --into db1:7400/billing_monday",
       "  lockstep restore s3://backups/shop-monday.db --verify"
     },
     mixinStandardHelpOptions = true,
@@ -113,12 +124,25 @@ public final class RestoreCommand implements Callable<Integer> {
               + " what the archiving node had.")
   private boolean ignoreDigests;
 
+  @Option(
+      names = "--into",
+      paramLabel = "HOST:PORT/NAME",
+      description =
+          "Create the database NAME in the cluster of this node. The file is first made in Java's"
+              + " directory for temporary files.")
+  private String into;
+
   @Mixin private NewNodeFlags node;
+  @Mixin private AdminLoginFlags login;
 
   @Override
   public Integer call() {
-    if (verify == node.isGiven()) {
-      throw wrong("give --verify, or the new node by --data, --cluster, --node and --address");
+    if (Stream.of(verify, node.isGiven(), into != null).filter(given -> given).count() != 1) {
+      throw wrong(
+          "give --verify, or the new node by --data, --cluster, --node and --address, or --into");
+    }
+    if (into != null && !into.matches("[^/]+/[\\w.-]+")) {
+      throw wrong("--into takes a node and the new database's name, such as db1:7400/shop_monday");
     }
     if ((file == null) == (archive == null)) {
       throw wrong("give a FILE, or --archive");
@@ -166,7 +190,11 @@ public final class RestoreCommand implements Callable<Integer> {
         done = ofFile(source, progress);
       } else if (verify) {
         done =
-            ArchiveSurvey.of(source.path(), source, what -> progress.at(source.inWords(what), ""));
+            ArchiveSurvey.of(
+                source.path(),
+                archivedDatabase(source),
+                source,
+                what -> progress.at(source.inWords(what), ""));
       } else {
         done = ofArchive(source, target, progress);
       }
@@ -187,20 +215,23 @@ public final class RestoreCommand implements Callable<Integer> {
   private String ofFile(BackupSource source, ProgressLine progress)
       throws IOException, SQLException, NodeStartException {
     BackupFile backup = BackupFile.open(source.path());
-    NodeConfig config = verify ? null : config(backup.manifest());
+    BackupManifest manifest = backup.manifest();
+    if (into != null && !List.of("", manifest.database()).contains(node.database())) {
+      throw new BackupException(
+          file + " is a backup of " + manifest.database() + ", not of " + node.database());
+    }
+    RestoreTarget destination = verify ? null : destination(manifest);
     progress.at("checking the backup", "");
     source.fetch(backup.file());
     backup.verify();
     if (verify) {
-      return backup.file() + " is whole" + upTo(backup.manifest().state());
+      return backup.file() + " is whole" + upTo(manifest.state());
     }
-    progress.at("writing the node's data directory", "");
     try {
-      NewCluster.create(config, backup::copyTo);
       // Show the user the log index at which the backup was taken, not that of the new cluster. The
       // new log starts at index 1 if the backup is a plain SQLite file, which would look like data
       // loss.
-      return made(config, backup.manifest().state());
+      return destination.create(backup::copyTo, progress) + upTo(manifest.state());
     } catch (NewerFormatException e) {
       throw new BackupException(
           file
@@ -223,10 +254,32 @@ public final class RestoreCommand implements Callable<Integer> {
             state ->
                 progress.at(
                     "applying log entries", ": at index " + state.index() + ", " + timeOf(state)));
-    List<BackupFile> bases = moment.bases();
-    NodeConfig config = config(bases.get(0).manifest());
+    List<BackupFile> bases = moment.bases(archivedDatabase(source));
+    RestoreTarget destination = destination(bases.get(0).manifest());
     progress.at("checking the base backup", "");
-    return made(config, NewCluster.create(config, made -> moment.run(bases, made)));
+    AtomicReference<AppliedState> reached = new AtomicReference<>();
+    String done = destination.create(made -> reached.set(moment.run(bases, made)), progress);
+    return done + upTo(reached.get());
+  }
+
+  /** Returns which database to read from the archive; empty if none is chosen. */
+  private String archivedDatabase(BackupSource source) throws IOException {
+    List<String> others = new ArchivedDatabases(source.path()).furtherNames();
+    if (node.database().isEmpty() && !others.isEmpty() && !verify) {
+      spec.commandLine().getErr().println(DatabaseFlag.notice("the first database", others));
+    }
+    // If there is nothing to choose from, --database only names the new cluster's database.
+    return others.isEmpty() && into == null ? "" : node.database();
+  }
+
+  private RestoreTarget destination(BackupManifest manifest) throws IOException {
+    if (into == null) {
+      return new RestoreTarget.NewNode(config(manifest));
+    }
+    String[] parts = into.split("/", 2);
+    InetSocketAddress address = Addresses.parse(spec.commandLine(), parts[0]);
+    return new RestoreTarget.NewDatabase(
+        DatabaseUpload.prepare(login.open(), address, parts[1]), manifest.database(), parts[1]);
   }
 
   private Verification verification() {
@@ -255,16 +308,6 @@ public final class RestoreCommand implements Callable<Integer> {
               + "' is not a time with its zone, such as 2026-11-28T14:05:00Z or"
               + " 2026-11-28T15:05:00+01:00");
     }
-  }
-
-  private static String made(NodeConfig config, AppliedState state) {
-    return config.dataDirectory()
-        + " is node "
-        + config.node()
-        + " of cluster "
-        + config.cluster()
-        + " now"
-        + upTo(state);
   }
 
   private static String upTo(AppliedState state) {

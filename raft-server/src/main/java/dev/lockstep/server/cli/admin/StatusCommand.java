@@ -3,9 +3,12 @@ package dev.lockstep.server.cli.admin;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.DatabaseLocator;
+import dev.lockstep.server.placement.DatabaseSummary;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -40,6 +43,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  lockstep status db1:7400",
       "  lockstep status db1:7400,db2:7400 --json",
+      "  lockstep status db1:7400 --database billing",
       "  lockstep status db1:7400 --raw | grep applied.index"
     })
 public final class StatusCommand implements Callable<Integer> {
@@ -70,6 +74,7 @@ public final class StatusCommand implements Callable<Integer> {
       description = "Time for the answer of a node. Default: ${DEFAULT-VALUE}.")
   private int timeoutMillis;
 
+  @Mixin private DatabaseFlag database;
   @Mixin private AdminLoginFlags flags;
 
   /** The credentials, which are read once and used for all nodes. */
@@ -87,13 +92,10 @@ public final class StatusCommand implements Callable<Integer> {
     }
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
-      StatusProbe first =
-          new StatusProbe(
-              login, nodes.get(i).getHostString(), nodes.get(i).getPort(), timeoutMillis);
-      try (first) {
-        return print(first);
+      try {
+        return print(DatabaseLocator.locate(login, nodes.get(i), database.chosen(), timeoutMillis));
       } catch (IOException e) {
-        failures.add(addresses.get(i) + ": " + first.reason(e));
+        failures.add(addresses.get(i) + ": " + StatusProbe.reason(nodes.get(i), e));
       }
     }
     return failed(String.join("; ", failures));
@@ -104,18 +106,17 @@ public final class StatusCommand implements Callable<Integer> {
     return ExitCodes.FAILED;
   }
 
-  private int print(StatusProbe first) throws IOException {
+  private int print(DatabaseLocator.Located found) {
     PrintWriter out = spec.commandLine().getOut();
     if (raw) {
-      Map<String, String> values = first.values();
+      Map<String, String> values = found.status();
       values.forEach((name, value) -> out.println(name + ": " + value));
       out.flush();
       return values.getOrDefault("fault", "").isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
     }
-    List<Topology.Member> members = first.members();
-    // Close this connection first, so that it does not appear in the node's reported client count.
-    first.close();
-    ClusterReport report = report(members);
+    List<Topology.Member> members = found.welcome().topology().members();
+    ClusterReport own = report(found.login(), members);
+    ClusterReport report = new ClusterReport(own.members(), problemsOfOtherDatabases(own, members));
     if (json) {
       out.println(ClusterReportText.json(report));
     } else {
@@ -125,13 +126,38 @@ public final class StatusCommand implements Callable<Integer> {
     return report.problems().isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
   }
 
+  /** Asks each further database's nodes, unless they have just failed to answer. */
+  private List<String> problemsOfOtherDatabases(ClusterReport first, List<Topology.Member> nodes) {
+    List<String> answering =
+        first.members().stream()
+            .filter(ClusterReport.Member::answers)
+            .map(ClusterReport.Member::id)
+            .toList();
+    List<String> problems = new ArrayList<>();
+    for (DatabaseSummary other : first.otherDatabases()) {
+      // While a database is created or moved, some of its copies are expected not to serve.
+      if (other.state().equals("ready")) {
+        List<Topology.Member> asked =
+            nodes.stream()
+                .filter(
+                    node ->
+                        answering.contains(node.nodeId()) && other.nodes().contains(node.nodeId()))
+                .toList();
+        report(login.in(other.name()), asked)
+            .problemsOfMembers()
+            .forEach(problem -> problems.add("Database " + other.name() + ": " + problem));
+      }
+    }
+    return problems;
+  }
+
   /** Queries all members in parallel, so that a dead one does not delay the others. */
-  private ClusterReport report(List<Topology.Member> members) {
+  private ClusterReport report(PeerLogin caller, List<Topology.Member> members) {
     ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, members.size()));
     try {
       return new ClusterReport(
           members.stream()
-              .map(member -> CompletableFuture.supplyAsync(() -> ask(member), threads))
+              .map(member -> CompletableFuture.supplyAsync(() -> ask(caller, member), threads))
               .toList()
               .stream()
               .map(CompletableFuture::join)
@@ -141,8 +167,8 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  private ClusterReport.Member ask(Topology.Member member) {
-    try (StatusProbe probe = new StatusProbe(login, member.host(), member.port(), timeoutMillis)) {
+  private ClusterReport.Member ask(PeerLogin caller, Topology.Member member) {
+    try (StatusProbe probe = new StatusProbe(caller, member.host(), member.port(), timeoutMillis)) {
       return probe.report(member.nodeId());
     }
   }

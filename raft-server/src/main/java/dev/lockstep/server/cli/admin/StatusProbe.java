@@ -11,6 +11,7 @@ import dev.lockstep.server.node.admin.AdminClient;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,16 @@ public final class StatusProbe implements AutoCloseable {
 
   /** Explains a failure of this probe, without repeating the address. */
   public String reason(IOException failure) {
+    return reason(InetSocketAddress.createUnresolved(host, port), failure);
+  }
+
+  /** Explains a failure to ask a node, without repeating its address. */
+  public static String reason(InetSocketAddress node, IOException failure) {
+    String host = node.getHostString();
+    int port = node.getPort();
+    if (failure instanceof UnknownHostException) {
+      return "unknown host";
+    }
     if (failure instanceof EOFException) {
       return "the connection was closed before the answer came; is this the port for clients?";
     }
@@ -111,7 +122,7 @@ public final class StatusProbe implements AutoCloseable {
       if (new InetSocketAddress(host, port).isUnresolved()) {
         throw new IOException("unknown host");
       }
-      // Pass an empty database name, because status requests do not need a database.
+      // The login names the database.
       opened = AdminClient.open(login, host, port, "", timeoutMillis);
     }
     return opened;

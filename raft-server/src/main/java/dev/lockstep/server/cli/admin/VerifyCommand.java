@@ -7,6 +7,7 @@ import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.ClusterComparison;
+import dev.lockstep.server.node.admin.DatabaseLocator;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -58,9 +59,10 @@ public final class VerifyCommand implements Callable<Integer> {
     InetSocketAddress first = Addresses.parse(spec.commandLine(), address);
     try {
       PeerLogin caller = login.open();
-      String name = database.ofCluster(caller, first, timeoutMillis);
+      DatabaseLocator.Located found =
+          database.locate(caller, first, timeoutMillis, spec.commandLine().getErr());
       ClusterComparison.Result outcome =
-          new ClusterComparison(caller, name, timeoutMillis).run(first);
+          new ClusterComparison(found.login(), found.name(), timeoutMillis).run(found.node());
       Map<String, String> missing = outcome.missing();
       out.println(outcome.text());
       out.flush();

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Findings;
 import dev.lockstep.server.cli.common.NodeAnswer;
@@ -13,6 +14,7 @@ import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.cli.start.StartCommand;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.node.admin.Diagnosis;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -76,6 +78,7 @@ public final class DoctorCommand implements Callable<Integer> {
       description = "Time for each answer of a node. Default: ${DEFAULT-VALUE}.")
   private int timeoutMillis;
 
+  @Mixin private DatabaseFlag database;
   @Mixin private AdminLoginFlags login;
   private PeerLogin opened;
 
@@ -135,11 +138,11 @@ public final class DoctorCommand implements Callable<Integer> {
     }
     Topology topology;
     try {
-      AdminClient.Opened node =
-          AdminClient.open(opened, first.getHostString(), first.getPort(), "", timeoutMillis);
-      try (AdminClient client = node.client()) {
-        topology = node.welcome().topology();
-      }
+      DatabaseLocator.Located found =
+          DatabaseLocator.locate(opened, first, database.chosen(), timeoutMillis);
+      database.noteOthers(found, spec.commandLine().getErr());
+      opened = found.login();
+      topology = found.welcome().topology();
     } catch (IOException e) {
       findings.bad("node", address + " does not answer: " + e.getMessage(), "is it running there?");
       return;

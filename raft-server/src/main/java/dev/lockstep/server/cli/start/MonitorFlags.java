@@ -6,9 +6,13 @@ import dev.lockstep.server.monitor.MonitorServer;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.node.runtime.HostedDatabase;
 import java.io.IOException;
 import java.net.BindException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** The options for the HTTP port that serves the node's metrics and health checks. */
@@ -72,9 +76,22 @@ final class MonitorFlags {
     void serve(LockstepNode node) {
       served = true;
       metrics.ifPresent(found -> found.of(() -> node.status().values()));
+      metrics.ifPresent(found -> found.ofOtherDatabases(() -> otherStatuses(node)));
       if (server != null) {
         server.serve(node::health);
       }
+    }
+
+    private static Map<String, Supplier<Map<String, String>>> otherStatuses(LockstepNode node) {
+      Map<String, Supplier<Map<String, String>>> statuses = new HashMap<>();
+      for (HostedDatabase hosted : node.databases().all()) {
+        if (!hosted.isFirst()) {
+          statuses.put(
+              hosted.name(),
+              () -> hosted.current().map(open -> open.status().values()).orElse(Map.of()));
+        }
+      }
+      return statuses;
     }
 
     @Override

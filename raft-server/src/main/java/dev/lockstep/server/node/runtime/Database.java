@@ -2,6 +2,7 @@ package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.Archive;
+import dev.lockstep.server.backup.ArchivedDatabases;
 import dev.lockstep.server.backup.SpoolCleanup;
 import dev.lockstep.server.client.DatabaseService;
 import dev.lockstep.server.lock.AlarmThread;
@@ -309,7 +310,10 @@ public final class Database {
         config
             .archive()
             .ofNode(
-                config.cluster() + "/" + config.node() + "-" + members.identity().incarnation(),
+                ArchivedDatabases.pathOf(
+                    config.cluster(),
+                    config.databaseId(),
+                    config.node() + "-" + members.identity().incarnation()),
                 directory.spoolOf(config.database())),
         config.cluster(),
         config.database(),

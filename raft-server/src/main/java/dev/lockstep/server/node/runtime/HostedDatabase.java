@@ -68,7 +68,8 @@ public final class HostedDatabase {
     this.node = node;
     this.whenOpen = whenOpen;
     this.logs = node.logs.apply(members);
-    this.measurements = node.measurements.of(config.database());
+    this.measurements =
+        config.databaseId().isEmpty() ? node.measurements : node.measurements.of(config.database());
     this.mark = new RebuildMark(directory.rebuildMarkOf(config.database()));
     this.quarantine =
         new StateQuarantine(

@@ -15,6 +15,7 @@ import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.SkippedEntries;
+import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -98,8 +99,10 @@ public final class QuorumLossRecovery {
    */
   public static void goOnAlone(PeerLogin login, Path data) throws NodeStartException {
     NodeConfig config = stored(data);
+    PeerLogin inDatabase =
+        config.databaseId().isEmpty() ? login : login.in(config.database(), config.databaseId());
     for (Member member : config.members()) {
-      String leader = member.id().equals(config.node()) ? "" : leaderBy(login, member);
+      String leader = member.id().equals(config.node()) ? "" : leaderBy(inDatabase, member);
       if (!leader.isEmpty()) {
         throw new NodeStartException(
             Reason.FAILED,
@@ -169,6 +172,10 @@ public final class QuorumLossRecovery {
         AdminClient.open(login, member.host(), member.clientPort(), "", ANSWER_MILLIS).client()) {
       return client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).leader();
     } catch (AdminClient.RefusedException e) {
+      if (e.failure().sqlState().equals(SqlState.INVALID_CATALOG_NAME.code())) {
+        // The node runs, but has lost its copy of the database.
+        return "";
+      }
       throw new NodeStartException(
           Reason.FAILED, member.id() + " answers, but knows no leader: " + e.getMessage(), e);
     } catch (IOException e) {
