@@ -1,6 +1,7 @@
-/** @file Tables and views, with their rows, columns, keys, indexes and definitions. */
+/** @file Tables and views, with their rows, columns, keys, indexes and definitions; routines. */
 import { listColumns, listTables, query, quoteName } from "../data/database.js";
 import { CLOCK_DEFAULTS, commentsOf, withoutTypeChecks } from "../data/definitions.js";
+import { listFunctionTriggers, listRoutines } from "../data/routines.js";
 import { h, input, render } from "../ui/dom.js";
 import { plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
@@ -12,8 +13,8 @@ import { badge, button, card, editorLink, errorNotice, placeholder, table } from
 /** @type {import("../main.js").Page} */
 export async function schemaPage(root, signal, parameters) {
   root.append(placeholder("Loading…"));
-  const tables = await listTables();
-  if (tables.length === 0) {
+  const [tables, routines] = await Promise.all([listTables(), listRoutines()]);
+  if (tables.length + routines.length === 0) {
     const href = editorLink("CREATE TABLE product (id INTEGER PRIMARY KEY, name TEXT NOT NULL);");
     root.replaceChildren(
       card(
@@ -23,20 +24,38 @@ export async function schemaPage(root, signal, parameters) {
     );
     return;
   }
-  const wanted = parameters.get("table") ?? tables[0].name;
+  const isRoutine = parameters.has("routine") || tables.length === 0;
+  const kind = isRoutine ? "routine" : "table";
+  /** @type {Row[]} */
+  const candidates = isRoutine ? routines : tables;
+  const wanted = parameters.get(kind) ?? candidates[0].name;
   const chosen =
-    tables.find(({ name }) => name === wanted) ??
-    tables.find(({ name }) => name.toLowerCase() === wanted.toLowerCase());
+    candidates.find(({ name }) => name === wanted) ??
+    candidates.find(({ name }) => name.toLowerCase() === wanted.toLowerCase());
   const details = h("div.stack");
-  root.replaceChildren(h("div.schema", tableList(tables, chosen), details));
-  if (!chosen) {
-    details.append(errorNotice(`There is no table ${wanted}.`));
+  root.replaceChildren(h("div.schema", tableList([...tables, ...routines], chosen), details));
+  if (!chosen || isRoutine) {
+    details.append(chosen ? routineCard(chosen) : errorNotice(`There is no ${kind} ${wanted}.`));
     return;
   }
   // Each card fails on its own: a user may see the columns of a table, but not its rows.
   for (const makeCard of [rowsCard, columnsCard, indexesCard, definitionCard]) {
     details.append(await makeCard(chosen, signal).catch(errorNotice));
   }
+}
+
+/** @param {Row} routine */
+function routineCard({ name, type, sql }) {
+  const href = editorLink(`${sql.replace("CREATE", "CREATE OR REPLACE")};`);
+  return card(
+    { title: name, hint: `A ${type}`, actions: h("a.button", { href }, icon("sql"), "Edit") },
+    h("div.padded", h("pre", `${sql};`)),
+  );
+}
+
+/** @param {string} name */
+function routineLink(name) {
+  return `#/schema?${new URLSearchParams({ routine: name })}`;
 }
 
 /** @param {string} name */
@@ -62,13 +81,16 @@ function tableList(tables, chosen) {
     );
     render(
       links,
-      matches.map(({ name, type }) =>
+      matches.map(({ name, type, sql }) =>
         h(
           "a",
-          { href: tableLink(name), "aria-current": name === chosen?.name },
-          icon("schema"),
+          {
+            href: sql ? routineLink(name) : tableLink(name),
+            "aria-current": name === chosen?.name && type === chosen.type,
+          },
+          icon(sql ? "sql" : "schema"),
           h("span", name),
-          type === "view" && badge("view"),
+          type !== "table" && badge(type),
         ),
       ),
     );
@@ -167,8 +189,7 @@ async function definitionCard({ name }) {
       ORDER BY type IN ('index', 'trigger'), type, name`,
     name,
   );
-  return card(
-    { title: "Definition" },
-    h("div.padded", h("pre", objects.map(({ sql }) => `${withoutTypeChecks(sql)};`).join("\n\n"))),
-  );
+  const statements = objects.map(({ sql }) => `${withoutTypeChecks(sql)};`);
+  statements.push(...(await listFunctionTriggers(name)));
+  return card({ title: "Definition" }, h("div.padded", h("pre", statements.join("\n\n"))));
 }

@@ -59,5 +59,5 @@ CREATE TABLE late (n INT); INSERT INTO late SELECT count(*) FROM information_sch
   WHERE table_name = 'late'
 SELECT n FROM late
 fails 42703: SELECT nothing_like_it FROM information_schema.tables
-refused 0AL01: SELECT * FROM information_schema.routines
+refused 0AL01: SELECT * FROM information_schema.routine_privileges
 refused 0AL01: CREATE VIEW frozen AS SELECT table_name FROM information_schema.tables

@@ -13,9 +13,11 @@ import java.util.regex.Pattern;
 final class FollowUps {
   private static final Pattern WORD = Pattern.compile("(?U)\\w+");
   private static final Pattern DEFINITION = Pattern.compile("(?i)CREATE|ALTER|DROP|DO");
-  private static final Pattern CHANGE = Pattern.compile("(?i)INSERT|UPDATE|DELETE|WITH|MERGE|DO");
+  private static final Pattern CHANGE =
+      Pattern.compile("(?i)INSERT|UPDATE|DELETE|WITH|MERGE|DO|CALL");
   private static final Pattern ROUTINE_OR_TYPE =
-      Pattern.compile("(?iU)CREATE[\\w\\s]+?(?:FUNCTION|AGGREGATE|TYPE)\\s+(?:\\S+\\.)?\"?(\\w+)");
+      Pattern.compile(
+          "(?iU)CREATE\\s+(?:OR\\s+REPLACE\\s+)?(?:FUNCTION|PROCEDURE|AGGREGATE|TYPE)\\s+(?:\\S+\\.)?\"?(\\w+)");
 
   /** Finds the name in a message about a missing or duplicate object. */
   private static final Pattern SUBJECT =

@@ -60,7 +60,9 @@ final class TableDescription {
       printSection("Comment:", comment());
       printSection("Definition:", List.of(withoutTypeChecks(definition.get(0))));
       printSection("Foreign keys:", texts(FOREIGN_KEYS));
-      printSection("Indexes and triggers:", texts(INDEXES_AND_TRIGGERS));
+      List<String> attached = new ArrayList<>(texts(INDEXES_AND_TRIGGERS));
+      attached.addAll(new RoutineDescriptions(shell).triggersOn(table));
+      printSection("Indexes and triggers:", attached);
     }
   }
 

@@ -25,7 +25,7 @@ final class CheckCommandIT {
         """
         BEGIN;
         CREATE TABLE item (id INT PRIMARY KEY) TABLESPACE fast;
-        CREATE FUNCTION stamp() RETURNS trigger AS $f$ BEGIN RETURN NEW; END $f$ LANGUAGE plpgsql;
+        CREATE FUNCTION stamp() RETURNS trigger AS $f$ BEGIN EXECUTE 1; END $f$ LANGUAGE plpgsql;
         CREATE TRIGGER stamped BEFORE UPDATE ON item FOR EACH ROW EXECUTE FUNCTION stamp();
         CREATE MATERIALIZED VIEW totals AS SELECT 1;
         COMMIT;
@@ -35,18 +35,17 @@ final class CheckCommandIT {
     assertThat(check()).isEqualTo(1);
     assertThat(output.toString())
         .containsSubsequence(
-            "Refused: stored routines are not supported; write",
+            "Refused: EXECUTE is not supported; write",
             "V1__shop.sql:3: CREATE FUNCTION stamp()",
-            "trigger functions",
-            "V1__shop.sql:4:",
             "materialized views",
             "V1__shop.sql:5:",
             "no such column: prize",
             "V2__use.sql:3: prize FROM item",
             "Likely follow-ups",
+            "V1__shop.sql:4: no such function: stamp",
             "V2__use.sql:1: no such table: totals",
             "V1__shop.sql:2: TABLESPACE is ignored",
-            "8 statements in 2 files: 4 refused, 1 likely follow-up.");
+            "8 statements in 2 files: 3 refused, 2 likely follow-ups.");
   }
 
   @Test

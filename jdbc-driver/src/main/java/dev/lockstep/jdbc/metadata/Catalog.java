@@ -60,12 +60,12 @@ final class Catalog {
   record Table(String name, String type) {
     /**
      * Returns whether this is an internal table of SQLite, a virtual table's shadow table, or the
-     * view that stores an enum or domain.
+     * view that stores an enum, a domain, a routine or a function trigger.
      */
     boolean isSystem() {
       return type.equals("shadow")
           || name.regionMatches(true, 0, "sqlite_", 0, 7)
-          || (isView() && name.startsWith("lockstep_type_"));
+          || (isView() && name.matches("(?s)lockstep_(type|routine|trigger)_.*"));
     }
 
     boolean isView() {

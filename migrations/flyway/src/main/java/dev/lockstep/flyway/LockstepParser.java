@@ -70,8 +70,8 @@ final class LockstepParser extends SQLiteParser {
   }
 
   /**
-   * Treats the body of a trigger as a block, in which a semicolon does not end the statement.
-   * Elsewhere, BEGIN and END belong to a transaction or a CASE, or are names.
+   * Treats the body of a trigger, and BEGIN ATOMIC, as a block, in which a semicolon does not end
+   * the statement. Elsewhere, BEGIN and END belong to a transaction or a CASE, or are names.
    */
   @Override
   protected void adjustBlockDepth(
@@ -79,9 +79,12 @@ final class LockstepParser extends SQLiteParser {
     if (context.getBlockDepth() == 0) {
       if (keyword.getText().equals("BEGIN") && createsTrigger(tokens)) {
         context.increaseBlockDepth("BEGIN");
+      } else if (keyword.getText().equals("ATOMIC") && lastTokenIs(tokens, 0, "BEGIN")) {
+        context.increaseBlockDepth("ATOMIC");
       }
     } else if (keyword.getText().equals("END")
-        && getPreviousToken(tokens, 0).getType() == TokenType.DELIMITER) {
+        && (getPreviousToken(tokens, 0).getType() == TokenType.DELIMITER
+            || lastTokenIs(tokens, 0, "ATOMIC"))) {
       context.decreaseBlockDepth();
     }
   }

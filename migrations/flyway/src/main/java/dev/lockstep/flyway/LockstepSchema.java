@@ -67,9 +67,9 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
   }
 
   /**
-   * Drops all views and tables in one transaction, and with them indexes, triggers, feeds and
-   * sequences. Foreign keys are off meanwhile, so that a drop neither checks nor changes the rows
-   * of other tables.
+   * Drops all views and tables in one transaction, and with them indexes, triggers, routines, feeds
+   * and sequences. Foreign keys are off meanwhile, so that a drop neither checks nor changes the
+   * rows of other tables.
    */
   @Override
   protected void doClean() throws SQLException {

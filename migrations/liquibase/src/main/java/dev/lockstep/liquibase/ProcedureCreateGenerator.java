@@ -1,13 +1,13 @@
 package dev.lockstep.liquibase;
 
 import liquibase.database.Database;
-import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.sql.Sql;
+import liquibase.sql.UnparsedSql;
 import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.CreateProcedureGenerator;
 import liquibase.statement.core.CreateProcedureStatement;
 
-/** Refuses stored procedures in plain words. Liquibase would report a missing generator. */
+/** Runs a procedure's or function's text as it is. Liquibase has no generator for SQLite. */
 public final class ProcedureCreateGenerator extends CreateProcedureGenerator {
   @Override
   public boolean supports(CreateProcedureStatement statement, Database database) {
@@ -17,7 +17,6 @@ public final class ProcedureCreateGenerator extends CreateProcedureGenerator {
   @Override
   public Sql[] generateSql(
       CreateProcedureStatement statement, Database database, SqlGeneratorChain chain) {
-    throw new UnexpectedLiquibaseException(
-        "createProcedure is not supported: the database has no stored procedures");
+    return new Sql[] {new UnparsedSql(statement.getProcedureText())};
   }
 }

@@ -151,7 +151,7 @@ final class AccessParser {
 
   private String privilege() throws StatementException {
     require(
-        tokens.atAny("SELECT", "INSERT", "UPDATE", "DELETE"),
+        tokens.atAny("SELECT", "INSERT", "UPDATE", "DELETE", "EXECUTE"),
         "SELECT, INSERT, UPDATE, DELETE or ALL");
     return SqlNames.upper(tokens.next());
   }

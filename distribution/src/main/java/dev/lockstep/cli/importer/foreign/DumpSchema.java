@@ -4,6 +4,7 @@ import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.dialect.DumpName;
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -37,6 +38,9 @@ final class DumpSchema {
 
   /** The functions and aggregates that the dump defines, with names in lower case. */
   final Set<DumpName> functions = new HashSet<>();
+
+  /** The routines among them that the target now has. */
+  final Set<DumpName> importedFunctions = new HashSet<>();
 
   /** The last definition of each view. pg_dump may first write a placeholder. */
   final Map<DumpName, DumpView> views = new LinkedHashMap<>();
@@ -180,6 +184,12 @@ final class DumpSchema {
   /** Returns the name of the target database's view for a name in the dump, or null. */
   String existingView(DumpName name) {
     return withOrWithoutSchema(existingViews, name);
+  }
+
+  /** Whether a table of the target database has a function trigger. */
+  boolean hasFunctionTrigger(String table) {
+    return existingViews.keySet().stream()
+        .anyMatch(view -> view.startsWith(RoutineView.nameOf(table, "")));
   }
 
   void drop(DumpName name) {

@@ -7,6 +7,7 @@ import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpSplitter;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.sql.catalog.RoutineView;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -104,6 +105,11 @@ final class DumpTranslator implements StatementSource {
     } else if (statement.skip("DROP", "VIEW")) {
       statement.skip("IF", "EXISTS");
       statement.items().forEach(item -> dropView(name(item)));
+    } else if (statement.skip("DROP", "FUNCTION") || statement.skip("DROP", "PROCEDURE")) {
+      statement.skip("IF", "EXISTS");
+      statement.items().forEach(item -> dropRoutine(name(item)));
+    } else if (statement.skip("ALTER", "TABLE")) {
+      switchTriggers(name(statement), statement);
     } else if (statement.skip("UPDATE")) {
       change("UPDATE ", statement);
     } else if (statement.skip("DELETE")) {
@@ -177,6 +183,27 @@ final class DumpTranslator implements StatementSource {
     String view = context.schema().existingView(name);
     if (view != null && context.target().isStandardMode() && !context.isMySql()) {
       pending.add("DROP VIEW IF EXISTS " + ImportSql.quoted(view));
+    }
+  }
+
+  private void dropRoutine(DumpName name) {
+    String view = context.schema().existingView(new DumpName("", RoutineView.nameOf(name.name())));
+    if (view != null && context.keepsTypes() && name.isInDefaultSchema()) {
+      pending.add(
+          forStaging
+              ? "DROP VIEW IF EXISTS " + ImportSql.quoted(view)
+              : "DROP ROUTINE IF EXISTS " + ImportSql.quoted(name.name()));
+    }
+  }
+
+  /** Follows {@code pg_dump --disable-triggers}, whose rows already have the triggers' effects. */
+  private void switchTriggers(DumpName name, DumpTokens action) {
+    String verb = action.keyword();
+    if (!forStaging
+        && action.skip("TRIGGER", "ALL")
+        && context.schema().find(name) instanceof DumpTable table
+        && context.schema().hasFunctionTrigger(table.targetName)) {
+      pending.add("ALTER TABLE " + table.quotedName() + " " + verb + " TRIGGER USER");
     }
   }
 

@@ -32,7 +32,7 @@ import java.util.Map;
  *   <li>The second reader yields the statements to execute.
  * </ol>
  *
- * <p>{@link #finish} then adds the views.
+ * <p>{@link #finish} then adds the routines, views and triggers.
  */
 public final class ForeignDump implements AutoCloseable {
   private final Path file;
@@ -40,6 +40,7 @@ public final class ForeignDump implements AutoCloseable {
   private final Connection target;
   private final DumpContext context;
   private final LateDefinitions late;
+  private final DumpRoutines routines;
   private final Map<DumpTable, TableWriter> tables = new LinkedHashMap<>();
   private TypeWriter types;
 
@@ -58,6 +59,7 @@ public final class ForeignDump implements AutoCloseable {
     this.context =
         new DumpContext(
             dialect, TargetSettings.of(target), new DumpSchema(target), new LargeObjects(), report);
+    this.routines = new DumpRoutines(context);
     this.late = new LateDefinitions(context, target);
   }
 
@@ -88,7 +90,7 @@ public final class ForeignDump implements AutoCloseable {
   }
 
   private void collect(Import.Progress progress) throws IOException, SQLException, ImportException {
-    SchemaCollector collector = new SchemaCollector(context, types);
+    SchemaCollector collector = new SchemaCollector(context, types, routines);
     long size = Files.size(file);
     try (DumpSplitter in = new DumpSplitter(file, charset, context.dialect())) {
       for (DumpTokens next = in.nextStatement(); next != null; next = in.nextStatement()) {
@@ -150,21 +152,27 @@ public final class ForeignDump implements AutoCloseable {
   /**
    * Creates the {@link LateDefinitions}. Call this once the target has the tables and rows.
    *
-   * @return a line for the import's summary; empty if no view was created
+   * @return lines for the import's summary; empty if nothing was created
    */
   public String finish() throws ImportException {
     try {
-      int views = late.create();
-      return views == 0
-          ? ""
-          : "\n" + Counts.of(views, "view") + (views == 1 ? " was" : " were") + " created";
+      return created(routines.createRoutines(late::execute), "routine")
+          + created(late.create(), "view")
+          + created(routines.createTriggers(late::execute), "trigger");
     } catch (SQLException e) {
       throw new ImportException(
-          "all rows were imported, but views, defaults, checks or indexes may be missing: "
+          "all rows were imported, but routines, triggers, views, defaults, checks or indexes may"
+              + " be missing: "
               + e.getMessage()
               + context.report().text(),
           e);
     }
+  }
+
+  private static String created(int count, String noun) {
+    return count == 0
+        ? ""
+        : "\n" + Counts.of(count, noun) + (count == 1 ? " was" : " were") + " created";
   }
 
   @Override

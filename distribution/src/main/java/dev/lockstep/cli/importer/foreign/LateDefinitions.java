@@ -110,7 +110,7 @@ final class LateDefinitions {
     }
   }
 
-  private void execute(List<String> statements) throws SQLException, NotImportable {
+  void execute(List<String> statements) throws SQLException, NotImportable {
     target.setAutoCommit(false);
     try {
       try (Statement statement = target.createStatement()) {

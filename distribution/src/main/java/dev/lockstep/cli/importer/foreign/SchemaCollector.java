@@ -33,8 +33,10 @@ final class SchemaCollector {
   private final DefinitionCollector definitions;
   private final MySqlTableParser mySql;
   private final TypeWriter types;
+  private final DumpRoutines routines;
 
-  SchemaCollector(DumpContext context, TypeWriter types) {
+  SchemaCollector(DumpContext context, TypeWriter types, DumpRoutines routines) {
+    this.routines = routines;
     this.types = types;
     this.context = context;
     this.schema = context.schema();
@@ -53,7 +55,9 @@ final class SchemaCollector {
 
   void read(DumpTokens statement) throws IOException, SQLException, ImportException {
     DumpTokens in = statement.copy();
-    if (skipCreateTable(in)) {
+    if (new DumpName(session.schema(), "").isInDefaultSchema() && routines.read(statement)) {
+      return;
+    } else if (skipCreateTable(in)) {
       if (context.isMySql()) {
         mySql.create(in);
       } else if (!definitions.read(statement.toString())) {
@@ -92,6 +96,7 @@ final class SchemaCollector {
     in.skip("INTO");
     if (schema.find(session.qualified(in.name())) instanceof DumpTable table) {
       table.root().noteRows();
+      routines.noteRows(table);
     }
   }
 

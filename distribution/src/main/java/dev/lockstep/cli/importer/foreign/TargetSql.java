@@ -183,11 +183,11 @@ class TargetSql extends TreeWalker<NotImportable> {
 
   private void call(Expression node) throws NotImportable {
     String name = node.name();
-    if (context
-            .schema()
-            .functions
-            .contains(
-                new DumpName(Objects.requireNonNullElse(node.qualifier(), searchSchema), name))
+    DumpName qualified =
+        new DumpName(Objects.requireNonNullElse(node.qualifier(), searchSchema), name);
+    if (context.schema().importedFunctions.contains(qualified)) {
+      return;
+    } else if (context.schema().functions.contains(qualified)
         || (node.qualifier() != null && !node.qualifier().equals("pg_catalog"))) {
       throw new NotImportable("it calls " + name + ", which is left out");
     }

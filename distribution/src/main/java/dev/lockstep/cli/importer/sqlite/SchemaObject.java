@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.sqlite;
 
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
@@ -74,16 +75,14 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
             UserTypes.definitionIn(definition.sql).startsWith("CREATE TYPE") ? 0 : types,
             definition);
         types++;
-      } else if (definition.type.equals("view")) {
+      } else if (definition.type.equals("view") && !definition.isTrigger()) {
         unplaced.put(SqlNames.lower(definition.name), definition);
-      } else if (!definition.type.equals("trigger")) {
+      } else if (!definition.isTrigger()) {
         sorted.add(definition);
       }
     }
     List.copyOf(unplaced.keySet()).forEach(view -> placeView(view, unplaced, sorted));
-    definitions.stream()
-        .filter(definition -> definition.type.equals("trigger"))
-        .forEach(sorted::add);
+    definitions.stream().filter(SchemaObject::isTrigger).forEach(sorted::add);
     Collections.copy(definitions, sorted);
   }
 
@@ -112,6 +111,11 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
   /** Returns the object's kind and name, as its user knows them. */
   String label() {
     return isType() ? "type " + name.substring(UserTypes.VIEW_PREFIX.length()) : type + " " + name;
+  }
+
+  private boolean isTrigger() {
+    return type.equals("trigger")
+        || (type.equals("view") && name.startsWith(RoutineView.TRIGGER_PREFIX));
   }
 
   boolean isTable() {

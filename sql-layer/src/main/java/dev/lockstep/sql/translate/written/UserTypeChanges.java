@@ -27,11 +27,11 @@ final class UserTypeChanges {
   private final EnumChanges enums;
   private final DomainChanges domains;
 
-  UserTypeChanges(SchemaPatch patch, Definer steps) {
+  UserTypeChanges(SchemaPatch patch, Definer steps, RoutineDependencies routines) {
     this.patch = patch;
     this.steps = steps;
     this.store = new TypeStore(patch);
-    this.routines = new RoutineDependencies(new RoutineStore(patch.workspace()), steps);
+    this.routines = routines;
     this.enums = new EnumChanges(store, patch.workspace(), steps);
     this.domains = new DomainChanges(store, patch.workspace(), steps);
   }

@@ -45,10 +45,10 @@ public final class WrittenSchema {
     this.workspace = workspace;
     this.texts = new TextChanges(database);
     SchemaPatch patch = new SchemaPatch(texts, workspace);
-    this.types = new UserTypeChanges(patch, this::define);
     this.numbering = new Numbering(patch, this::define);
     this.routines = new RoutineChanges(patch);
     this.dependencies = new RoutineDependencies(new RoutineStore(workspace), this::defineRoutine);
+    this.types = new UserTypeChanges(patch, this::define, dependencies);
   }
 
   /** Returns the {@link WrittenTexts} updates for the statements since the last call. */

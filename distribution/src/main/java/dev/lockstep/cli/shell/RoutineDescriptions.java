@@ -1,0 +1,67 @@
+package dev.lockstep.cli.shell;
+
+import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.RoutineText;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Shows routines and function triggers. */
+final class RoutineDescriptions {
+  private final Shell shell;
+  private final Routines routines;
+
+  RoutineDescriptions(Shell shell) throws SQLException {
+    this.shell = shell;
+    this.routines =
+        new Routines(
+            StoredDefinition.ofTypes(shell.connection(), "view").stream()
+                .map(StoredDefinition::sql)
+                .toList());
+  }
+
+  void printList() {
+    RowPrinter printer = shell.format().printer(shell.out());
+    printer.columns(List.of("name", "type", "parameters", "result", "comment"));
+    for (Routine routine : routines.all()) {
+      RoutineText text = new RoutineText(routine);
+      printer.row(
+          List.of(
+              routine.name(),
+              SqlNames.lower(routine.kind().name()),
+              text.parameters(),
+              text.result(),
+              Objects.toString(routines.view(routine.name()).comment(), "")));
+    }
+    printer.end();
+  }
+
+  /** Prints a statement that can be edited and run again. */
+  void printDefinition(String name) throws CommandException {
+    RoutineView view = routines.view(name);
+    if (view == null) {
+      throw new CommandException("there is no routine " + name + "; \\df lists them");
+    }
+    String sql = view.definition().replaceFirst("CREATE", "CREATE OR REPLACE") + ";";
+    sql.lines()
+        .map(
+            line ->
+                Arrays.stream(line.split("\t", -1))
+                    .map(ValueTexts::shown)
+                    .collect(Collectors.joining("\t")))
+        .forEach(shell.out()::println);
+  }
+
+  List<String> triggersOn(String table) {
+    return routines.triggers().stream()
+        .filter(trigger -> SqlNames.same(table, trigger.table()))
+        .map(trigger -> trigger.sql() + (trigger.isEnabled() ? "" : " -- disabled"))
+        .toList();
+  }
+}
