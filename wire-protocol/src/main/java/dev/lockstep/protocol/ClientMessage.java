@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -821,6 +822,21 @@ public sealed interface ClientMessage extends Message {
       out.writeVarLong(offset);
       out.writeBytes(bytes);
       out.writeInt(checksum);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Upload part
+          && token.equals(part.token)
+          && totalBytes == part.totalBytes
+          && offset == part.offset
+          && Arrays.equals(bytes, part.bytes)
+          && checksum == part.checksum;
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(token, offset, checksum);
     }
 
     static Upload decode(WireReader in) {

@@ -166,6 +166,7 @@ final class ArchiveDirectory {
   /**
    * Whether two nodes' archive directories come from the same Raft log. Compares entries with the
    * same index. Entries from clients contain a random session id, so they do not match by chance.
+   * If there are none to compare, as after the move of an idle database, the database id decides.
    */
   static boolean areOfOneLog(Path one, Path other, FileFetcher fetcher) {
     try {
@@ -192,7 +193,7 @@ final class ArchiveDirectory {
     } catch (IOException e) {
       LOG.warn("{} and {} cannot be compared", one, other, e);
     }
-    return false;
+    return ArchivedDatabases.haveSameId(one, other);
   }
 
   /**

@@ -51,6 +51,15 @@ public final class ArchivedDatabases {
         : String.join("/", cluster, FURTHER, databaseId, node);
   }
 
+  /** Whether two nodes' directories are below the same database id. */
+  static boolean haveSameId(Path one, Path other) {
+    Path database = one.toAbsolutePath().normalize().getParent();
+    return database != null
+        && database.equals(other.toAbsolutePath().normalize().getParent())
+        && database.getParent() != null
+        && database.getParent().endsWith(FURTHER);
+  }
+
   /** Returns the names of the databases other than the first. */
   public List<String> furtherNames() {
     // If the given directory is "_databases" itself, the paths do not show that.

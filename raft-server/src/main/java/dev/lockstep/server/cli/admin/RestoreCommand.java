@@ -269,12 +269,20 @@ public final class RestoreCommand implements Callable<Integer> {
       spec.commandLine().getErr().println(DatabaseFlag.notice("the first database", others));
     }
     // If there is nothing to choose from, --database only names the new cluster's database.
-    return others.isEmpty() && into == null ? "" : node.database();
+    return others.isEmpty() && node.isGiven() ? "" : node.database();
   }
 
   private RestoreTarget destination(BackupManifest manifest) throws IOException {
     if (into == null) {
-      return new RestoreTarget.NewNode(config(manifest));
+      NodeConfig config = config(manifest);
+      if (!config.database().equals(manifest.database())) {
+        spec.commandLine()
+            .getErr()
+            .printf(
+                "lockstep: restoring %s under the name %s%n",
+                manifest.database(), config.database());
+      }
+      return new RestoreTarget.NewNode(config);
     }
     String[] parts = into.split("/", 2);
     InetSocketAddress address = Addresses.parse(spec.commandLine(), parts[0]);
