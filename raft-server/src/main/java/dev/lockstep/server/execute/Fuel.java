@@ -13,7 +13,7 @@ import dev.lockstep.server.command.TransactionCommand;
 public final class Fuel {
 
   /** The fuel of an entry that names none. Part of the log format, as is {@link #EACH_ROW}. */
-  private static final long INITIAL = 5_000;
+  public static final long INITIAL = 5_000;
 
   /** What each row of a batch brings along. */
   private static final long EACH_ROW = 100;

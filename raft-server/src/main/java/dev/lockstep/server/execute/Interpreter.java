@@ -12,6 +12,7 @@ import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RaisedStates;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
@@ -30,6 +31,9 @@ final class Interpreter {
   private final StatementRunner.Run run;
   private final Fuel fuel;
   private final ProgramMemory memory = new ProgramMemory();
+
+  /** The client's values, followed by the leader's hidden ones. */
+  private Object[] bound;
 
   /** The innermost call. */
   private CallFrame frame;
@@ -53,9 +57,10 @@ final class Interpreter {
 
   /** Returns the program's rows, if it has columns, and one update count. */
   StatementResult run(Object[] parameters) throws SQLException, StatementRefused, RowidCheckNeeded {
+    bound = parameters;
     RowBatch emitted;
     try {
-      emitted = invoke(0, parameters).emitted();
+      emitted = invoke(0, Arrays.copyOf(parameters, program.parameters())).emitted();
     } catch (RoutineError e) {
       throw e.uncaught();
     }
@@ -147,7 +152,7 @@ final class Interpreter {
     } else if (any instanceof Op.Next op && frame.get(op.cursor()) instanceof Cursor cursor) {
       next(op, cursor.next());
     } else if (any instanceof Op.Charge op) {
-      statements.probe(op.sql(), frame.values(op.sql().arguments()));
+      statements.probe(op.sql(), argumentsOf(op.sql()));
     } else if (any instanceof Op.Answer op) {
       answer = execute(op.sql(), 0);
       afterAnswer = run.script().values();
@@ -180,7 +185,20 @@ final class Interpreter {
 
   private StatementResult execute(Op.Sql sql, long rowsMax)
       throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
-    return statements.execute(sql, frame.values(sql.arguments()), rowsMax);
+    return statements.execute(sql, argumentsOf(sql), rowsMax);
+  }
+
+  private Object[] argumentsOf(Op.Sql sql) throws StatementRefused {
+    Object[] values = new Object[sql.arguments().size()];
+    for (int i = 0; i < values.length; i++) {
+      int operand = sql.arguments().get(i);
+      int index = Op.boundValue(operand);
+      if (index >= bound.length) {
+        throw CallFrame.malformed();
+      }
+      values[i] = index < 0 ? frame.value(operand) : bound[index];
+    }
+    return values;
   }
 
   private void runInto(Op.Run op)

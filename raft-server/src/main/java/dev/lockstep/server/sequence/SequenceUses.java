@@ -4,6 +4,7 @@ import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
@@ -32,6 +33,10 @@ public final class SequenceUses {
    * access. Very long SQL is only scanned for table names, instead of being analyzed.
    */
   public Predicate<String> ofStep(String sql) throws SQLException {
+    if (RoutineProgram.isProgram(sql)) {
+      StatementRanges ranges = analyzer.ranges(sql);
+      return ranges.isOpaque() ? named(sql)::contains : ranges::touches;
+    }
     return sql.length() > RowAccesses.CHARACTERS_MAX ? named(sql)::contains : ofText(sql);
   }
 
@@ -66,6 +71,10 @@ public final class SequenceUses {
    */
   private static Set<String> named(String sql) {
     Set<String> tables = new HashSet<>();
+    if (RoutineProgram.isProgram(sql)) {
+      RoutineProgram.textsIn(sql).forEach(text -> tables.addAll(named(text)));
+      return tables;
+    }
     boolean expected = false;
     for (SqlToken token : SqlTokens.of(sql)) {
       String word = SqlNames.lower(token.unquoted(sql));

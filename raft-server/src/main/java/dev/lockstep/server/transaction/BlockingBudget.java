@@ -23,6 +23,9 @@ public final class BlockingBudget {
    */
   public static final long DEFAULT_MILLIS = 10_000;
 
+  /** The default for an autocommit call with a loop, because an endless one is a common mistake. */
+  static final long LOOP_MILLIS = 2_000;
+
   /**
    * The maximum time for which other writes may be blocked. DDL statements always get this budget,
    * because they cannot be split up.

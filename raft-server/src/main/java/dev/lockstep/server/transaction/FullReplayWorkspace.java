@@ -32,7 +32,10 @@ final class FullReplayWorkspace extends WriterWorkspace {
     List<KeyRange> reads = ranges.reads();
     List<KeyRange> observed =
         ranges.returnsRows() ? steps.tableEnds(/* needs= */ null, ranges, reads) : List.of();
-    return lockAndRun(step, reads, prepare(ranges, reads), observed);
+    BitSet needs = prepare(ranges, reads);
+    return ranges.isCall()
+        ? runCall(step, needs, observed)
+        : lockAndRun(step, reads, needs, observed);
   }
 
   @Override

@@ -40,6 +40,9 @@ final class PartialReplayWorkspace extends WriterWorkspace {
     BitSet needs = prepare(ranges, reads);
     List<KeyRange> observed =
         ranges.returnsRows() ? steps.tableEnds(needs, ranges, reads) : List.of();
+    if (ranges.isCall()) {
+      return runCall(step, needs, observed);
+    }
     if (ranges.canCapture()) {
       return runAndLock(step, reads, needs, observed);
     }
@@ -128,16 +131,5 @@ final class PartialReplayWorkspace extends WriterWorkspace {
       throw e;
     }
     locks.pinChanges(taken.changes, taken.ranges);
-  }
-
-  /**
-   * If memory runs out in the update hook, the next SQL function reports that as its own error. No
-   * replica would repeat such a result, so it must not become a step.
-   */
-  private static void rethrowFromHook(CommandResult result) {
-    if (result instanceof CommandResult.Failed failed
-        && failed.message().startsWith(OutOfMemoryError.class.getName())) {
-      throw new OutOfMemoryError("in the update hook");
-    }
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.AssumedType;
@@ -25,6 +26,8 @@ import java.util.Set;
  *       again ({@link #guard}).
  *   <li>Its queries were translated for an SQL mode and for column types. With others it gets 40001
  *       ({@link #fitWriter}, {@link #allFit}).
+ *   <li>Its read-only calls contain routines, and are treated likewise after any change of the
+ *       schema.
  *   <li>Its steps ran with certain triggers and views. With others, replicas return the commit
  *       ({@link #triggerDigest}).
  * </ul>
@@ -46,6 +49,9 @@ final class SchemaDependencies {
 
   /** What the recorded steps assume. */
   private final Set<AssumedType> recorded = new HashSet<>(0);
+
+  /** The digests of the schemas for which the recorded read-only calls were translated. */
+  private final Set<Integer> callDigests = new HashSet<>(0);
 
   /** A schema version under which the {@link #recorded} assumptions hold. */
   private int version = Analysis.NO_VERSION;
@@ -88,9 +94,14 @@ final class SchemaDependencies {
   }
 
   void plan(Analysis analysis) {
-    if (analysis.schemaDigest() == 0) {
+    if (analysis.schemaDigest() == 0 || isReadOnlyCall(analysis)) {
       planned.add(analysis);
     }
+  }
+
+  private static boolean isReadOnlyCall(Analysis analysis) {
+    return !analysis.writes()
+        && analysis.statements().stream().anyMatch(each -> each.program() != null);
   }
 
   void forgetPlanned() {
@@ -99,7 +110,12 @@ final class SchemaDependencies {
 
   /** Keeps the assumptions of the planned request, which has become a step. */
   void record() {
-    planned.forEach(analysis -> addAssumptions(analysis, recorded));
+    for (Analysis analysis : planned) {
+      addAssumptions(analysis, recorded);
+      if (analysis.schemaDigest() != 0) {
+        callDigests.add(analysis.schemaDigest());
+      }
+    }
     forgetPlanned();
   }
 
@@ -111,11 +127,16 @@ final class SchemaDependencies {
 
   /** Whether the recorded steps are right for the schema that a connection sees. */
   boolean recordedFit(Connection connection, int schemaVersion) throws SQLException {
-    if (version != schemaVersion && !TypeAssumptions.hold(recorded, connection)) {
+    if (version != schemaVersion
+        && !(TypeAssumptions.hold(recorded, connection) && callsFit(connection))) {
       return false;
     }
     version = schemaVersion;
     return true;
+  }
+
+  private boolean callsFit(Connection connection) throws SQLException {
+    return callDigests.isEmpty() || callDigests.equals(Set.of(SqlMode.schemaDigest(connection)));
   }
 
   /** Like {@link #recordedFit}, for the planned request too. */
@@ -124,6 +145,10 @@ final class SchemaDependencies {
     for (Analysis analysis : planned) {
       if (analysis.schemaVersion() != schemaVersion) {
         addAssumptions(analysis, unchecked);
+        if (analysis.schemaDigest() != 0
+            && analysis.schemaDigest() != SqlMode.schemaDigest(connection)) {
+          return false;
+        }
       }
     }
     unchecked.removeAll(recorded);

@@ -157,7 +157,7 @@ final class SnapshotWorkspace implements Workspace {
       locks.lockWriter(true);
     }
     int shape = locking ? SqlShape.of(step.sql()) : 0;
-    boolean resolves = locking && step.ranges().needsLookups();
+    boolean resolves = locking && (step.ranges().needsLookups() || step.ranges().isCall());
     if (locking && !resolves) {
       locks.lockReads(shape, unresolved);
     }
@@ -165,7 +165,7 @@ final class SnapshotWorkspace implements Workspace {
       return Optional.empty();
     }
     for (int moves = 0; ; moves++) {
-      List<KeyRange> reads = resolves ? step.ranges().reads(snapshot.connection()) : unresolved;
+      List<KeyRange> reads = resolves ? resolve(step.ranges()) : unresolved;
       if (resolves) {
         locks.lockReads(shape, reads);
       }
@@ -179,6 +179,20 @@ final class SnapshotWorkspace implements Workspace {
         return Optional.empty();
       }
       locking = !staysOnSnapshot(step);
+    }
+  }
+
+  /** Finds the keys that a query reads. A program must be run for that. */
+  private List<KeyRange> resolve(StepRanges query) throws SQLException {
+    if (!query.isCall()) {
+      return query.reads(snapshot.connection());
+    }
+    ScriptContext script = scriptAt(steps.nextStatement());
+    script.fuel().fill(Fuel.INITIAL);
+    try (CallCapture capture = new CallCapture(query, script, snapshot.connection(), null)) {
+      snapshot.run(
+          query.statements(), script, steps.limits.resultBytesMax(), RowSink.NOWHERE, room);
+      return script.fuel().isExhausted() ? query.reads() : capture.reads();
     }
   }
 
@@ -239,7 +253,7 @@ final class SnapshotWorkspace implements Workspace {
         freeze();
         return true;
       }
-      if (step.ranges != null && step.ranges.needsLookups()) {
+      if (step.ranges != null && (step.ranges.needsLookups() || step.ranges.isCall())) {
         step.reads = step.ranges.reads(candidate.connection());
       }
     }
@@ -279,7 +293,7 @@ final class SnapshotWorkspace implements Workspace {
 
   private Result runOnSnapshot(NewStep step, List<KeyRange> reads) throws SQLException {
     context.counters.count(Event.READER_STEP);
-    if (step.cost().loops() != Loops.NONE) {
+    if (step.cost().loops() != Loops.NONE || step.statements().get(0).isProgram()) {
       locks.setScanning(!steps.onlySelects());
     }
     long began = ProcessorTime.coarseNanos();

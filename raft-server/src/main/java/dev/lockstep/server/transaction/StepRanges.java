@@ -111,7 +111,13 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
   boolean canCapture() {
     return ranges.size() == 1
         && statements.get(0).kind() == Kind.CHANGE
-        && !ranges.get(0).isOpaque();
+        && !ranges.get(0).isOpaque()
+        && !isCall();
+  }
+
+  /** Whether this is a single program, whose ranges a {@link CallCapture} can narrow. */
+  boolean isCall() {
+    return ranges.size() == 1 && ranges.get(0).parts() != null;
   }
 
   /**

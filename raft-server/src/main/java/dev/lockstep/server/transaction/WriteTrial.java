@@ -7,6 +7,7 @@ import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -65,10 +66,15 @@ public final class WriteTrial implements AutoCloseable {
                 command.foreignKeys(),
                 LIMITS),
             LIMITS,
-            BlockingBudget.DEFAULT_MILLIS);
+            hasLoop(command) ? BlockingBudget.LOOP_MILLIS : BlockingBudget.DEFAULT_MILLIS);
     transaction.beginRequest();
     transaction.statements().expect(cost);
     transaction.allow(timeoutMillis);
+  }
+
+  private static boolean hasLoop(ExecuteCommand command) {
+    return command.statements().stream()
+        .anyMatch(each -> each.isProgram() && RoutineProgram.parse(each.call().sql()).hasLoop());
   }
 
   /**

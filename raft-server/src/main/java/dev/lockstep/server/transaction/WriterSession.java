@@ -384,29 +384,47 @@ final class WriterSession {
     if (!ran.isEmpty()) {
       restart();
     }
-    ChangeCapture capture = access.connection().capture();
+
     for (int i = 0; i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
       boolean hit = RangeIndex.anyMayOverlap(step.reads, changes);
       if (step.isPlainQuery && !hit && steps.neededBy(step.reads, i, Set.of()).isEmpty()) {
         continue;
       }
-      boolean captures = step.ranges != null && step.ranges.canCapture();
-      try {
-        if (captures) {
-          capture.begin(step.ranges.ranges().get(0), step.ranges.parameterRows());
-        } else if (step.ranges != null && step.ranges.needsLookups()) {
-          step.reads = step.ranges.reads(writer());
-        }
-        if (runAgain(i, step) instanceof CommandResult.Executed && captures) {
-          capture.afterRun();
-          step.renew(capture.finish(false));
-        }
-      } finally {
-        capture.abort();
-      }
+      renew(i, step);
       step.needs.or(steps.neededBy(step.reads, i, Set.of()));
     }
+  }
+
+  /** Reruns a step, and finds its key ranges anew. */
+  private void renew(int number, ExecutedStep step)
+      throws SQLException, Interrupted, TransactionLostException {
+    if (step.ranges != null && step.ranges.isCall()) {
+      try (CallCapture call = capture(step.ranges)) {
+        step.renew(call.effectsOf(runAgain(number, step)));
+      }
+      return;
+    }
+    ChangeCapture capture = access.connection().capture();
+    boolean captures = step.ranges != null && step.ranges.canCapture();
+    try {
+      if (captures) {
+        capture.begin(step.ranges.ranges().get(0), step.ranges.parameterRows());
+      } else if (step.ranges != null && step.ranges.needsLookups()) {
+        step.reads = step.ranges.reads(writer());
+      }
+      if (runAgain(number, step) instanceof CommandResult.Executed && captures) {
+        capture.afterRun();
+        step.renew(capture.finish(false));
+      }
+    } finally {
+      capture.abort();
+    }
+  }
+
+  /** Begins to record what a program touches. */
+  CallCapture capture(StepRanges call) {
+    return new CallCapture(call, script, writer(), access.connection().capture());
   }
 
   /**

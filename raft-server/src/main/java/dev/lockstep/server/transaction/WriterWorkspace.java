@@ -11,10 +11,13 @@ import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.server.policy.SqlShape;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.thread.ProcessorTime;
 import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -118,6 +121,66 @@ abstract class WriterWorkspace implements Workspace {
       locks.pinChanges(pins, ranges);
     }
     return add(run, needs, step, true);
+  }
+
+  /**
+   * Runs a program, and then locks what its statements have touched. If a lock is taken, the call
+   * is undone and runs again later.
+   */
+  StepOutcome runCall(NewStep step, BitSet needs, List<KeyRange> observed)
+      throws SQLException, TransactionAbortedException, Interrupted, LockWaitException {
+    StateConnection connection = context.writer.connection();
+    SessionValues before = session.script().values();
+    connection.savepoint();
+    try (CallCapture capture = session.capture(step.ranges())) {
+      Run run = execute(step, step.ranges(), List.of());
+      rethrowFromHook(run.result());
+      if (run.taken != null) {
+        lockCall(step, run, capture, observed);
+      }
+      connection.releaseSavepoint();
+      return run.taken == null ? run.outcome() : add(run, needs, step, true);
+    } catch (LockWaitException wait) {
+      if (!connection.rollbackToSavepoint()) {
+        session.invalidate();
+      }
+      session.script().setValues(before);
+      throw wait;
+    }
+  }
+
+  private void lockCall(NewStep step, Run run, CallCapture capture, List<KeyRange> observed)
+      throws LockWaitException {
+    StepRanges ranges = step.ranges();
+    ExecutedStep taken = run.taken;
+    ChangeCapture.Effects effects = capture.effectsOf(run.result());
+    taken.renew(effects);
+    session.noteChangedRows(effects.rowCount());
+    if (taken.changes.isEmpty()) {
+      locks.lockReads(SqlShape.of(step.sql()), taken.reads);
+      locks.lockWrite(ranges, ranges.writes() ? taken.reads : List.of(), List.of(), observed);
+    } else {
+      boolean returnsRowids = ranges.returnsRows() && ranges.exposesRowids();
+      locks.noteIntent(taken.changes);
+      locks.lockWrite(
+          ranges,
+          taken.reads,
+          taken.changes,
+          returnsRowids ? concat(observed, taken.tableEnds) : observed);
+      capture.writes().forEach(write -> locks.pinChanges(write.changes(), write.ranges()));
+    }
+    taken.reads = concat(taken.reads, observed);
+  }
+
+  /**
+   * If memory runs out in the update hook, the next SQL function reports that as its own error. No
+   * replica would repeat such a result, so it must not become a step.
+   */
+  static void rethrowFromHook(CommandResult result) {
+    if (result instanceof CommandResult.Failed failed
+        && failed.message().startsWith(OutOfMemoryError.class.getName())) {
+      throw new OutOfMemoryError("in the update hook");
+    }
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.lockstep.server.write;
 
+import com.google.common.collect.ObjectArrays;
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.Command;
@@ -9,7 +11,11 @@ import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.rows.FlooredInsert;
+import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ProgramFacts;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import java.sql.SQLException;
@@ -31,8 +37,28 @@ final class KeyFloors {
    * @param index the statement's position in its write
    * @param keys how many keys to reserve, so that transactions draw greater ones until the INSERT
    *     is applied
+   * @param part the INSERT's text if the statement is a program, otherwise null
    */
-  record Insert(int index, FlooredInsert floored, long keys) {
+  record Insert(int index, FlooredInsert floored, long keys, String part) {
+
+    /** Returns the statement's text and values with the floor. */
+    StatementCall withFloor(StatementCall call, long floor) {
+      if (part == null) {
+        FlooredInsert.Call rewritten = floored.call(call.parameterRows(), floor);
+        return new StatementCall(rewritten.sql(), rewritten.parameterRows());
+      }
+      int operand = Op.boundValue(call.parameterCount());
+      RoutineProgram program =
+          RoutineProgram.parse(call.sql())
+              .mapSql(
+                  sql -> sql.text().equals(part) ? floored.inProgram(sql, operand, floor) : sql);
+      return new StatementCall(
+          program.text(),
+          call.parameterRows().stream()
+              .map(row -> ObjectArrays.<Object>concat(row, floor))
+              .toList());
+    }
+
     /** Returns a command that yields one row for each key that this INSERT … SELECT generates. */
     ExecuteCommand keylessRows(ExecuteCommand write) {
       StatementCommand insert = write.statements().get(index);
@@ -60,15 +86,17 @@ final class KeyFloors {
   boolean areKnown(Plan plan) {
     return keys.isEmpty()
         || plan.statements().stream()
-            .allMatch(
-                each -> !mayNeedFloor(each) || database.analyzer().knowsFloored(each.analyzed()));
+            .flatMap(each -> partsOf(each.analyzed()).stream())
+            .allMatch(each -> !mayNeedFloor(each) || database.analyzer().knowsFloored(each));
   }
 
-  private boolean mayNeedFloor(Plan.Statement statement) {
-    AnalyzedStatement analyzed = statement.analyzed();
-    if (analyzed.program() != null) {
-      return false;
-    }
+  private static List<AnalyzedStatement> partsOf(AnalyzedStatement statement) {
+    return statement.program() == null
+        ? List.of(statement)
+        : statement.program().parts().stream().map(ProgramFacts.Part::statement).toList();
+  }
+
+  private boolean mayNeedFloor(AnalyzedStatement analyzed) {
     // The analysis names the table of every INSERT except one with RETURNING.
     return analyzed.insertTarget() != null
         ? keys.has(SqlNames.lower(analyzed.insertTarget().table()))
@@ -91,20 +119,40 @@ final class KeyFloors {
       if (statement.analyzed().kind() == StatementKind.DDL) {
         break;
       }
-      FlooredInsert floored = mayNeedFloor(statement) ? analyze(statement, mayBlock) : null;
-      if (floored != null && keys.has(floored.table())) {
-        long count = floored.keysFor(statement.call().parameterRows());
+      for (AnalyzedStatement part : partsOf(statement.analyzed())) {
+        FlooredInsert floored = mayNeedFloor(part) ? analyze(part, mayBlock) : null;
+        if (floored == null || !keys.has(floored.table())) {
+          continue;
+        }
+        boolean isPart = statement.analyzed().program() != null;
+        long count =
+            isPart
+                ? keysOfPart(statement.call(), part, floored)
+                : floored.keysFor(statement.call().parameterRows());
         if (count > 0) {
-          inserts.add(new Insert(i, floored, count));
+          inserts.add(new Insert(i, floored, count, isPart ? part.sql() : null));
         }
       }
     }
     return inserts;
   }
 
-  private FlooredInsert analyze(Plan.Statement statement, boolean mayBlock) {
+  /**
+   * Counts the keys of a program's INSERT as if each call ran it once; 0 if it can get no floor.
+   */
+  private static long keysOfPart(
+      StatementCall call, AnalyzedStatement part, FlooredInsert floored) {
+    int calls = call.parameterRows().size();
+    return floored.keylessRows() != null
+            || calls > KeyedInsert.ROWS_MAX
+            || call.parameterCount() > Limits.PARAMETERS_MAX / 2
+        ? 0
+        : calls * floored.keysFor(List.<Object[]>of(new Object[part.parameterCount()]));
+  }
+
+  private FlooredInsert analyze(AnalyzedStatement statement, boolean mayBlock) {
     try {
-      return database.analyzer().floored(statement.analyzed(), mayBlock);
+      return database.analyzer().floored(statement, mayBlock);
     } catch (SQLException e) {
       LOG.warn("Cannot analyse an INSERT, which may now take the key of an open transaction", e);
       return null;
@@ -128,10 +176,9 @@ final class KeyFloors {
             statements
                 .get(insert.index())
                 .withTableDigest(insert.floored().keyDigest(), database.replica().format());
-        FlooredInsert.Call call = insert.floored().call(statement.call().parameterRows(), floor);
+
         statements.set(
-            insert.index(),
-            statement.withCall(new StatementCall(call.sql(), call.parameterRows())));
+            insert.index(), statement.withCall(insert.withFloor(statement.call(), floor)));
       }
     }
     ExecuteCommand floored = write.withStatements(statements);

@@ -138,7 +138,7 @@ final class WriteScreening {
         }
         keys = rows.results().get(0).rows().batch().rowCount();
       }
-      counted.add(new KeyFloors.Insert(insert.index(), insert.floored(), keys));
+      counted.add(new KeyFloors.Insert(insert.index(), insert.floored(), keys, insert.part()));
     }
     return counted;
   }

@@ -29,6 +29,7 @@ import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.StatementKind;
 import java.io.IOException;
@@ -64,6 +65,8 @@ final class LogGenerator implements AutoCloseable {
   private final GeneratedStatements statements;
   private final GeneratedDefinitions definitions;
   private final GeneratedApplication application;
+  private final GeneratedPrograms programs;
+  private final boolean hasPrograms;
 
   /** How many of 100 changes and transactions are the application's; 0 in most logs. */
   private final int applicationPercent;
@@ -87,6 +90,8 @@ final class LogGenerator implements AutoCloseable {
     this.definitions = new GeneratedDefinitions(dice, expressions, statements);
     this.application = new GeneratedApplication(dice);
     this.applicationPercent = dice.percent(25) ? 70 : 0;
+    this.programs = new GeneratedPrograms(dice);
+    this.hasPrograms = dice.percent(60);
     Path file = leader.replica.currentFile();
     this.analyzer = StatementAnalyzer.open(file);
     this.reader = SqliteReader.open(file);
@@ -319,13 +324,19 @@ final class LogGenerator implements AutoCloseable {
   private List<StatementCommand> commands(List<AnalyzedStatement> analyzed, List<Object[]> rows) {
     List<StatementCommand> commands = new ArrayList<>();
     for (AnalyzedStatement each : analyzed) {
-      AnalyzedStatement statement = each;
+      AnalyzedStatement statement =
+          hasPrograms && leader.replica.format() >= RoutineProgram.FORMAT
+              ? programs.maybeWrap(each)
+              : each;
       try {
         if (dice.percent(15)) {
           statement = statement.withGeneratedKeys(List.of());
         }
       } catch (StatementException e) {
         throw new IllegalStateException(e);
+      }
+      if (statement.program() != null) {
+        counts.add("programs");
       }
       StatementCommand.Kind kind = kind(statement);
       boolean alone =

@@ -25,7 +25,9 @@ import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.sqlite.SQLiteConnection;
 
 /** A read-only connection that analyses SQL strings. Not thread-safe. */
@@ -177,7 +179,11 @@ final class AnalysisConnection implements AutoCloseable {
   /** Returns the key ranges that a statement reads and writes. */
   StatementRanges ranges(String sql) throws SQLException {
     if (RoutineProgram.isProgram(sql)) {
-      return StatementRanges.OPAQUE;
+      Map<String, StatementRanges> parts = new HashMap<>();
+      for (String text : RoutineProgram.textsIn(sql)) {
+        parts.put(text, ranges(text));
+      }
+      return StatementRanges.ofProgram(parts);
     }
     StatementKind kind = StatementShape.of(sql).kind();
     return kind == StatementKind.QUERY || kind == StatementKind.DML

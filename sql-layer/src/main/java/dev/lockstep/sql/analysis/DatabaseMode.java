@@ -106,6 +106,9 @@ final class DatabaseMode {
   }
 
   private boolean reliesOnSchema(AnalyzedStatement statement) {
+    if (statement.program() != null) {
+      return true;
+    }
     if (!standard) {
       return DatabaseSettings.isSwitch(statement.sql());
     }

@@ -67,7 +67,15 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
 
   /** A short {@code SELECT *} can have hundreds of columns. */
   private static long weighColumns(AnalyzedStatement statement) {
-    return NAME_CHARACTERS * (statement.columns().size() + statement.mode().assumed().size());
+    return NAME_CHARACTERS * (statement.columns().size() + statement.mode().assumed().size())
+        + weighProgram(statement);
+  }
+
+  /** The text of a call says nothing about the size of its program. */
+  private static long weighProgram(AnalyzedStatement statement) {
+    return statement.program() == null
+        ? 0
+        : 2L * statement.sql().length() + NAME_CHARACTERS * statement.program().parts().size();
   }
 
   private static long weighRights(String sql, RequiredRights rights) {

@@ -3,6 +3,7 @@ package dev.lockstep.sql.rows;
 import dev.lockstep.sql.program.Instruction;
 import dev.lockstep.sql.rows.InsertText.Gap;
 import dev.lockstep.sql.rows.InsertText.Value;
+import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
@@ -250,6 +251,16 @@ public final class FlooredInsert {
         parameterRows.stream()
             .map(row -> KeyedInsert.withKey(row, parameterized.parameter(), floor))
             .toList());
+  }
+
+  /** Returns the rewritten INSERT of a program, which reads its floor from the given operand. */
+  public Op.Sql inProgram(Op.Sql insert, int operand, long floor) {
+    if (parameterized == null) {
+      return new Op.Sql(insert.effect(), withLiteral(floor), insert.arguments());
+    }
+    List<Integer> arguments = new ArrayList<>(insert.arguments());
+    arguments.add(parameterized.parameter(), operand);
+    return new Op.Sql(insert.effect(), parameterized.sql(), arguments);
   }
 
   private String withLiteral(long floor) {

@@ -28,6 +28,15 @@ record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRow
     return rows.table;
   }
 
+  /** Returns this write for unknown parameters. */
+  RowWrite ofAnyRow() {
+    return new RowWrite(
+        kind,
+        new Scan(table(), rows.columns),
+        false,
+        newRowids.isEmpty() ? List.of() : List.of(new Term.NewRowid(Term.Literal.NULL)));
+  }
+
   boolean mayChooseRowid(List<Object[]> parameterRows) {
     if (newRowids.isEmpty()) {
       return false;

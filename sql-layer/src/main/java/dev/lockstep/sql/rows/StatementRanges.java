@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,9 @@ public final class StatementRanges {
   /** The table whose rowid this INSERT returns as {@code rowid}, or null. Set once. */
   private Table returnedRowid;
 
+  /** The ranges of each statement if this is a program, otherwise null. Set once. */
+  private Map<String, StatementRanges> parts;
+
   /** The pattern parameters whose prefixes bound the scans. */
   private final List<PatternParameter> patterns;
 
@@ -135,6 +139,44 @@ public final class StatementRanges {
       ranges.withPrefixes.returnedRowid = ranges.returnedRowid;
     }
     return ranges;
+  }
+
+  /**
+   * Combines the statements of a program. Their keys are not known until it runs, so the result has
+   * all rows of their tables, but only the columns that they use.
+   */
+  public static StatementRanges ofProgram(Map<String, StatementRanges> parts) {
+    Map<Table, Scan> scans = new LinkedHashMap<>();
+    List<RowWrite> writes = new ArrayList<>();
+    Set<String> visibleRowids = new HashSet<>();
+    Set<KeyRange> sequences = new HashSet<>();
+    for (StatementRanges part : parts.values()) {
+      if (part.isOpaque()) {
+        return OPAQUE;
+      }
+      for (Scan scan : part.scans) {
+        Scan all = scans.computeIfAbsent(scan.table, table -> new Scan(table, 0));
+        all.columns |= scan.columns | scan.constrained();
+      }
+      part.writes.forEach(write -> writes.add(write.ofAnyRow()));
+      visibleRowids.addAll(part.visibleRowids);
+      sequences.addAll(part.sequences);
+    }
+    StatementRanges ranges =
+        new StatementRanges(List.copyOf(scans.values()), writes, Map.of(), Map.of(), visibleRowids);
+    ranges.sequences = List.copyOf(sequences);
+    ranges.parts = Map.copyOf(parts);
+    return ranges;
+  }
+
+  /** Returns the ranges of a program's statements by their SQL, or null if this is no program. */
+  public Map<String, StatementRanges> parts() {
+    return parts;
+  }
+
+  /** Whether the statement only computes values. */
+  public boolean usesNoTable() {
+    return !isOpaque() && scans.isEmpty() && writes.isEmpty();
   }
 
   private Table findReturnedRowid(String sql, Schema schema) throws SQLException {
@@ -474,7 +516,8 @@ public final class StatementRanges {
     return Stream.concat(scans.stream(), writes.stream().map(RowWrite::rows))
             .mapToInt(scan -> 1 + (int) scan.terms().count())
             .sum()
-        + (withPrefixes == null ? 0 : withPrefixes.size());
+        + (withPrefixes == null ? 0 : withPrefixes.size())
+        + (parts == null ? 0 : parts.values().stream().mapToInt(part -> 1 + part.size()).sum());
   }
 
   /**

@@ -14,6 +14,15 @@ public sealed interface Op {
   /** In place of a register: reads as NULL, and discards what is written. */
   int NONE = -1;
 
+  /**
+   * Returns the operand for a bound value, by its 0-based index; or the index for such an operand.
+   * Only the arguments of {@link Sql} may have one, in any routine. That is how the leader passes
+   * hidden values after the client's.
+   */
+  static int boundValue(int index) {
+    return NONE - 1 - index;
+  }
+
   /** Returns the line in the routine's source for error messages, or 0. */
   int line();
 

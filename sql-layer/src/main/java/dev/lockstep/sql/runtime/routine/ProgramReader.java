@@ -84,7 +84,10 @@ final class ProgramReader {
   }
 
   private Op.Sql sql() {
-    return new Op.Sql(Op.Effect.valueOf(word()), string(), registers());
+    return new Op.Sql(
+        Op.Effect.valueOf(word()),
+        string(),
+        list(size(), () -> number(-REGISTERS_MAX, registerCount - 1)));
   }
 
   private List<Integer> registers() {

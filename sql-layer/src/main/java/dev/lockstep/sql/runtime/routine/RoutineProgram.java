@@ -68,6 +68,37 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
         : List.of(sql);
   }
 
+  /** Whether an instruction jumps back, so that the program may never end. */
+  public boolean hasLoop() {
+    for (Routine routine : routines) {
+      for (int i = 0; i < routine.code().size(); i++) {
+        Op op = routine.code().get(i);
+        if ((op instanceof Op.Jump jump && jump.target() <= i)
+            || (op instanceof Op.JumpUnless unless && unless.target() <= i)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns a copy with other SQL in all instructions but probes. */
+  public RoutineProgram mapSql(UnaryOperator<Op.Sql> mapper) {
+    return map(
+        any -> {
+          if (any instanceof Op.Run op) {
+            return new Op.Run(
+                op.line(), mapper.apply(op.sql()), op.expect(), op.into(), op.count());
+          }
+          if (any instanceof Op.Open op) {
+            return new Op.Open(op.line(), mapper.apply(op.sql()), op.cursor(), op.count());
+          }
+          return any instanceof Op.Answer op
+              ? new Op.Answer(op.line(), mapper.apply(op.sql()))
+              : any;
+        });
+  }
+
   /** Returns a copy in which each instruction is replaced by another. */
   public RoutineProgram map(UnaryOperator<Op> mapper) {
     List<Routine> mapped = new ArrayList<>();

@@ -7,6 +7,8 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.testkit.history.Micro;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,6 +45,15 @@ final class ListStatements {
    * @param micros one append, or a read without values for each list that it reads
    */
   record Operation(StatementCommand statement, List<Micro> micros) {
+    /** The same operation as the call of a routine. */
+    Operation asCall() {
+      StatementCall call = statement.call();
+      return new Operation(
+          statement.withCall(
+              statement.kind() == Kind.CHANGE ? appendingProgram(call) : readingProgram(call)),
+          micros);
+    }
+
     /** The micro-operations with the values that the result has shown. */
     List<Micro> seenIn(CommandResult result) {
       List<StatementResult> results = ((CommandResult.Executed) result).results();
@@ -93,6 +104,41 @@ final class ListStatements {
         IntStream.rangeClosed(first, last)
             .<Micro>mapToObj(key -> new Micro.Read(key, List.of()))
             .toList());
+  }
+
+  /** Appends in a block that fails, and again in its handler. */
+  private static StatementCall appendingProgram(StatementCall call) {
+    Op append = new Op.Run(1, sqlOf(call, Op.Effect.CHANGE), Op.Expect.ANY, List.of(), Op.NONE);
+    return program(
+        call,
+        List.of(),
+        new Op.Try(1, List.of(new Op.Handler("", 3)), Op.NONE, Op.NONE, Op.NONE),
+        append,
+        new Op.Raise(1, false, Op.NONE, Op.NONE, Op.NONE, Op.NONE),
+        append);
+  }
+
+  private static StatementCall readingProgram(StatementCall call) {
+    return program(
+        call,
+        List.of(new RoutineProgram.Column("k", ""), new RoutineProgram.Column("v", "")),
+        new Op.Open(1, sqlOf(call, Op.Effect.QUERY), 2, Op.NONE),
+        new Op.Next(1, 2, List.of(0, 1), 4),
+        new Op.Emit(1, List.of(0, 1)),
+        new Op.Jump(1, 1));
+  }
+
+  private static Op.Sql sqlOf(StatementCall call, Op.Effect effect) {
+    return new Op.Sql(
+        effect, call.sql(), IntStream.range(0, call.parameterCount()).boxed().toList());
+  }
+
+  private static StatementCall program(
+      StatementCall call, List<RoutineProgram.Column> columns, Op... code) {
+    RoutineProgram.Routine routine = new RoutineProgram.Routine("", 3, List.of(code));
+    return new StatementCall(
+        new RoutineProgram(call.parameterCount(), columns, List.of(routine)).text(),
+        call.parameterRows());
   }
 
   private static StatementCall call(String sql, Object... parameters) {

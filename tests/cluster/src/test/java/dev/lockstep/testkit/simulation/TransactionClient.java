@@ -26,6 +26,7 @@ import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.testkit.history.ListTransaction;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro;
@@ -105,6 +106,9 @@ final class TransactionClient {
       } else {
         plan.add(chance.with(0.3) ? ListStatements.readRange(key) : ListStatements.read(key));
       }
+    }
+    if (group.replicas.values().stream().anyMatch(each -> each.format() >= RoutineProgram.FORMAT)) {
+      plan.replaceAll(operation -> chance.with(0.4) ? operation.asCall() : operation);
     }
     begin(plan, autocommit, autocommit || chance.with(0.9) ? -1 : chance.below(plan.size() + 1));
   }
