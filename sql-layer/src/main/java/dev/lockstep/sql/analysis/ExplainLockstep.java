@@ -8,6 +8,7 @@ import dev.lockstep.sql.program.VirtualTables;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Explanation;
+import dev.lockstep.sql.statement.ProgramFacts;
 import dev.lockstep.sql.system.SystemTable;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
@@ -16,6 +17,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -64,7 +67,7 @@ public final class ExplainLockstep {
       String cost =
           all.get(0).kind() == StatementKind.DDL
               ? MigrationCost.of(all.stream().map(AnalyzedStatement::sql).toList()).description()
-              : "";
+              : costOfProgram(statement);
       explanation = new Explanation(typed, statement, null, tables.reads(), tables.writes(), cost);
     } catch (StatementException refused) {
       explanation =
@@ -74,7 +77,32 @@ public final class ExplainLockstep {
     return AnalyzedStatement.explaining(shape.sql(), explanation);
   }
 
+  private static String costOfProgram(AnalyzedStatement statement) {
+    if (statement.program() == null || !statement.writes()) {
+      return "";
+    }
+    return switch (statement.cost().loops()) {
+      case NONE -> "bounded by fuel: its loops need no dry run";
+      case OVER_ROWS -> "a dry run first: a statement may visit any number of rows";
+      case RECURSIVE -> "a long write: a query is recursive";
+    };
+  }
+
+  private Tables tablesOfParts(ProgramFacts program) throws SQLException {
+    Set<String> reads = new TreeSet<>();
+    Set<String> writes = new TreeSet<>();
+    for (ProgramFacts.Part part : program.parts()) {
+      Tables used = tables(part.statement());
+      reads.addAll(used.reads());
+      writes.addAll(used.writes());
+    }
+    return new Tables(List.copyOf(reads), List.copyOf(writes));
+  }
+
   private Tables tables(AnalyzedStatement statement) throws SQLException {
+    if (statement.program() != null) {
+      return tablesOfParts(statement.program());
+    }
     if (statement.systemRead() != null) {
       List<String> reads = new ArrayList<>(statement.systemRead().content());
       statement.systemRead().tables().stream()

@@ -12,6 +12,7 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.written.Workspace;
@@ -104,6 +105,11 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     try (SchemaCopy others = SchemaCopy.ofOtherTables(schema(), table)) {
       return others.compiler().analyze(createTable).get(0).sql();
     }
+  }
+
+  /** Refuses a routine that has just been added, if no call could run it. */
+  void checkBody(Routine routine) throws StatementException, SQLException {
+    new CallCompiler(new StatementCompiler(schema())).check(routine);
   }
 
   /** Executes the added DDL on the copy. */

@@ -39,7 +39,8 @@ public final class StatementCompiler {
     this.sqlite = new SqliteCompiler(connection);
     this.mode = new DatabaseMode(connection, warnings);
     DefinitionCompiler definitions = new DefinitionCompiler(this);
-    LockingCompiler locks = new LockingCompiler(connection, sql -> analyze(sql).get(0));
+    LockingCompiler locks =
+        new LockingCompiler(connection, sql -> analyzeSql(StatementShape.of(sql)).get(0));
     this.inStandardMode = new StandardModeCompiler(this, definitions, locks);
     this.inSqliteMode = new SqliteModeCompiler(this, definitions, locks);
   }
@@ -67,6 +68,16 @@ public final class StatementCompiler {
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape shape = StatementShape.of(sql);
+    try {
+      return mode.isStandard() ? new CallCompiler(this).analyze(shape) : analyzeSql(shape);
+    } catch (StackOverflowError e) {
+      throw Refusal.tooDeep();
+    }
+  }
+
+  /** Like {@link #analyze}, but never makes a program of a call. Functions are folded instead. */
+  List<AnalyzedStatement> analyzeSql(StatementShape shape) throws StatementException, SQLException {
+    String sql = shape.sql();
     WaitingQuery waiting = WaitingQuery.of(shape);
     if (waiting != null) {
       return List.of(waiting.analyze(this));
@@ -118,7 +129,7 @@ public final class StatementCompiler {
   AnalyzedStatement analyzeWithSystem(StatementShape shape)
       throws StatementException, SQLException {
     hasSystem = true;
-    return analyze(shape.sql()).get(0);
+    return analyzeSql(shape).get(0);
   }
 
   /** Compiles a text in SQLite's dialect. SQLite's errors are thrown as they are. */

@@ -53,6 +53,7 @@ final class StatementDescriber implements AutoCloseable {
     int columns = statement.columns().size();
     boolean typed =
         statement.systemRead() == null
+            && statement.program() == null
             && (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML);
     boolean afterDefinition =
         statements.subList(0, number).stream().anyMatch(s -> s.kind() == StatementKind.DDL);

@@ -9,6 +9,8 @@ import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Respelling;
+import dev.lockstep.sql.syntax.routine.RoutineCommand;
+import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementSplitter;
@@ -179,6 +181,9 @@ public final class TextAnalysis implements AutoCloseable {
     if (!schema.isStandard()) {
       return nextPiece(piece, isLast);
     } else if (written.defineRoutine(piece)) {
+      if (RoutineCommandParser.parse(piece) instanceof RoutineCommand.Create create) {
+        schema.checkBody(create.routine());
+      }
       return schema.takeStatements();
     }
     Hints hints =

@@ -44,7 +44,8 @@ record WaitingQuery(StatementKind kind, String sql, WaitClause clause) {
 
   /** Analyses the query without its WAIT clause, then attaches the clause to the result. */
   AnalyzedStatement analyze(StatementCompiler compiler) throws StatementException, SQLException {
-    AnalyzedStatement query = kind == StatementKind.QUERY ? compiler.analyze(sql).get(0) : null;
+    AnalyzedStatement query =
+        kind == StatementKind.QUERY ? compiler.analyzeSql(StatementShape.of(sql)).get(0) : null;
     if (query == null || query.writes()) {
       throw Refusal.unsupported("WAIT is only for queries that change nothing");
     }

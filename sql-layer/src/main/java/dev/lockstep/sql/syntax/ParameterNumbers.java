@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Numbers a statement's parameters as SQLite does (sqlite.org/lang_expr.html, section 4). */
-final class ParameterNumbers {
+public final class ParameterNumbers {
   private final Map<String, Integer> named = new HashMap<>();
   private int count;
 
@@ -12,7 +12,7 @@ final class ParameterNumbers {
    * Returns the number of the next parameter, such as {@code ?}, {@code ?3} or {@code :name}.
    * Returns 0, which is never valid, for a number that does not fit an int.
    */
-  int next(String parameter) {
+  public int next(String parameter) {
     if (parameter.equals("?")) {
       return ++count;
     } else if (!parameter.startsWith("?")) {
@@ -27,7 +27,7 @@ final class ParameterNumbers {
     }
   }
 
-  int count() {
+  public int count() {
     return count;
   }
 }

@@ -244,7 +244,7 @@ public final class VariableResolver {
   private String parameter(String written) throws StatementException {
     String value = variables.value(null, written);
     if (value == null) {
-      throw Refusal.of("42P02", "there is no parameter " + written);
+      throw Refusal.of(SqlState.UNDEFINED_PARAMETER, "there is no parameter " + written);
     }
     return value;
   }

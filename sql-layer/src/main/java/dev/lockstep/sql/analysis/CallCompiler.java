@@ -1,0 +1,123 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.RoutineParser;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.translate.hint.MissingFeatures;
+import dev.lockstep.sql.translate.procedure.ClientCall;
+import dev.lockstep.sql.translate.procedure.Probes;
+import dev.lockstep.sql.translate.procedure.ProgramCompiler;
+import dev.lockstep.sql.translate.procedure.StatementTranslator;
+import dev.lockstep.sql.translate.variable.RoutineCall;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Recognises the statements that become programs, and lends the pipeline to their compiler. */
+record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
+
+  /** Analyses a client's statement of the standard mode. */
+  List<AnalyzedStatement> analyze(StatementShape shape) throws StatementException, SQLException {
+    Routines routines = compiler.mode().catalog().routines();
+    if (shape.word(0).equals("DO")) {
+      return List.of(block(RoutineParser.routine(shape.sql())));
+    } else if (shape.word(0).equals("CALL")
+        && shape.isSymbol(2, '(')
+        && !shape.word(1).equals("NEXTVAL")) {
+      return List.of(calls().call(shape.sql()));
+    } else if (routines.isEmpty() || !namesRoutine(shape, routines)) {
+      return compiler.analyzeSql(shape);
+    }
+    String sql = RoutineCall.withPositionalArguments(shape.sql(), routines);
+    ParsedStatement query = shape.kind() == StatementKind.QUERY ? tryParse(sql) : null;
+    if (query != null && calls().isLoneCall(query)) {
+      return List.of(calls().call(shape.sql()));
+    }
+    try {
+      return compiler.analyzeSql(StatementShape.of(sql));
+    } catch (StatementException notFoldable) {
+      if (query == null || !calls().hasOnlyValues(query)) {
+        throw notFoldable.tracedBack(sql, shape.sql());
+      }
+      return List.of(calls().call(shape.sql()));
+    }
+  }
+
+  /** Translates a DO block without definitions. */
+  AnalyzedStatement block(Routine block) throws StatementException, SQLException {
+    return calls().block(block);
+  }
+
+  /** Refuses a CREATE FUNCTION or PROCEDURE that no call could run. The schema has its effect. */
+  void check(Routine routine) throws StatementException, SQLException {
+    Catalog catalog = compiler.mode().catalog();
+    ProgramCompiler.check(catalog.routines().routine(routine.name()), catalog, this);
+  }
+
+  private ClientCall calls() {
+    return new ClientCall(compiler.mode().catalog(), this);
+  }
+
+  private static boolean namesRoutine(StatementShape shape, Routines routines) {
+    return IntStream.range(0, shape.tokens().size())
+        .anyMatch(i -> shape.isSymbol(i + 1, '(') && routines.routine(shape.text(i)) != null);
+  }
+
+  private static ParsedStatement tryParse(String sql) {
+    try {
+      return ParsedStatement.of(sql, Dialect.EXTENDED);
+    } catch (StatementException invalid) {
+      return null;
+    }
+  }
+
+  @Override
+  public AnalyzedStatement translate(String sql) throws StatementException, SQLException {
+    List<AnalyzedStatement> all;
+    try {
+      all = compiler.analyzeSql(StatementShape.of(sql));
+    } catch (StatementException e) {
+      throw MissingFeatures.explain(sql, e);
+    }
+    String refused = all.size() == 1 ? refusedIn(all.get(0)) : "a statement of several steps";
+    if (refused != null) {
+      throw Refusal.unsupported("a routine cannot use " + refused + "; send that statement itself");
+    }
+    return all.get(0);
+  }
+
+  private String refusedIn(AnalyzedStatement statement) throws SQLException {
+    RowLock lock = statement.lock();
+    if (statement.kind() != StatementKind.QUERY && statement.kind() != StatementKind.DML) {
+      return StatementShape.of(statement.sql()).word(0);
+    } else if (statement.ofTheNode()) {
+      return "system tables, or other values that differ between nodes";
+    } else if (statement.usesNamedLocks()) {
+      return "named locks";
+    } else if (statement.waitClause() != null
+        || (lock != null
+            && (lock.whenTaken() != RowLock.WhenTaken.WAIT || lock.timeoutMillis() > 0))) {
+      return "WAIT, NOWAIT or SKIP LOCKED";
+    }
+    Program program = compiler.sqlite().programs().compile(statement.sql());
+    return program.writesVirtualTable()
+            || !compiler.sqlite().virtualTables().named(program.virtualTables()).isEmpty()
+        ? "virtual tables"
+        : null;
+  }
+
+  @Override
+  public List<String> probes(AnalyzedStatement statement) throws SQLException {
+    return new Probes(compiler.connection(), compiler.mode().catalog()).of(statement);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.lockstep.sql.translate.procedure;
+
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.text.ClientTokens;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.translate.variable.VariableType;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Keeps FOUND and ROW_COUNT up to date, if the routine mentions them. */
+final class Status {
+
+  private final Unit unit;
+  private final boolean usesFound;
+  private final boolean usesCount;
+  final Slot found;
+  final Slot rowCount;
+
+  Status(Unit unit, Routine routine) {
+    this.unit = unit;
+    String source = routine.source();
+    Set<String> words =
+        ClientTokens.of(source).stream()
+            .filter(SqlToken::isName)
+            .map(token -> SqlNames.lower(token.unquoted(source)))
+            .collect(Collectors.toSet());
+    usesFound = words.contains("found");
+    usesCount = words.contains("row_count");
+    found = unit.code.slot(VariableType.BOOLEAN);
+    rowCount = unit.code.slot(VariableType.BIGINT);
+    resetCount();
+    setFound(Op.NONE);
+  }
+
+  /** Returns the register for a statement's number of rows. */
+  int count() {
+    return isUsed() ? rowCount.register() : Op.NONE;
+  }
+
+  void resetCount() {
+    if (isUsed()) {
+      unit.code.load(0L, count());
+    }
+  }
+
+  /** Adds a row to the count. For FOUND, it is enough to know that there is one. */
+  void countRow() {
+    if (usesCount) {
+      unit.compute("SELECT ? + 1", List.of(count()), List.of(count()));
+    } else if (usesFound) {
+      unit.code.load(1L, count());
+    }
+  }
+
+  /** Whether the routine mentions either. */
+  boolean isUsed() {
+    return usesFound || usesCount;
+  }
+
+  /** Sets FOUND to whether a register holds a number other than 0. */
+  void setFound(int register) {
+    if (usesFound) {
+      Assembler.Label end = new Assembler.Label();
+      unit.code.load(0L, found.register());
+      unit.code.jumpUnless(register, end);
+      unit.code.load(1L, found.register());
+      unit.code.place(end);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+CREATE TABLE item (id INT PRIMARY KEY, name TEXT NOT NULL, qty INT CHECK (qty >= 0), code CHAR(3))
+INSERT INTO item VALUES (1, 'nut', 5, 'a'), (2, 'bolt', NULL, 'bb'), (3, 'pin', 7, NULL)
+-- Variables and columns
+fails 42702: DO $$ DECLARE id int := 1; BEGIN PERFORM 1 FROM item WHERE id = 1; END $$
+fails 42702: DO $$ DECLARE n int; BEGIN PERFORM n FROM (SELECT qty AS n FROM item) s; END $$
+fails 42702: DO $$ DECLARE id int; BEGIN INSERT INTO item VALUES (1, 'x') ON CONFLICT (id) DO NOTHING; END $$
+CREATE FUNCTION named(id int, name text) RETURNS text LANGUAGE plpgsql AS $$ <<top>> DECLARE qty int := 1; n ALIAS FOR $2; BEGIN
+  INSERT INTO item (id, name, qty) VALUES (id, n, qty);
+  DECLARE qty int := top.qty + 1; BEGIN UPDATE item i SET qty = i.qty + top.qty WHERE i.id = named.id; END;
+  SELECT i.name INTO name FROM item i ORDER BY name DESC; RETURN name; END $$
+SELECT named(4, 'cap')
+CREATE FUNCTION preferred(qty int) RETURNS bigint LANGUAGE plpgsql AS $$ #variable_conflict use_variable
+  BEGIN RETURN sum(qty) FROM item; END $$
+SELECT preferred(2)
+CREATE FUNCTION forms(ids int[], pattern text, c char) RETURNS SETOF text LANGUAGE plpgsql AS $$ DECLARE one int := 1; j jsonb := '[1, 2]'; BEGIN
+  RETURN QUERY SELECT name FROM item WHERE id = ANY (ids) AND name ILIKE pattern ORDER BY one, id DESC LIMIT one + 1 OFFSET one - 1;
+  RETURN QUERY SELECT name FROM item WHERE code = c;
+  RETURN QUERY WITH s AS (SELECT g FROM generate_series(one, 3) g) SELECT string_agg(g::text, pattern ORDER BY g) FROM s;
+  RETURN QUERY SELECT value::text FROM jsonb_array_elements(j);
+  RETURN QUERY SELECT l.n::text FROM item i, LATERAL (SELECT count(*) + one AS n FROM item k WHERE k.id < i.id AND k.id = ANY (ids)) l ORDER BY i.id;
+  RETURN QUERY SELECT (id / (one + 1))::text FROM item GROUP BY id / (one + 1) ORDER BY 1;
+  RETURN QUERY SELECT DISTINCT ON (id > one) name FROM item ORDER BY id > one, name;
+  MERGE INTO item USING (SELECT one AS k) s ON id = s.k WHEN MATCHED THEN UPDATE SET qty = qty + one;
+  RETURN QUERY UPDATE item SET qty = qty + one WHERE id = one RETURNING qty::text;
+  RETURN NEXT format('%s %L', one, pattern); RETURN NEXT DATE '2026-01-01' + one * INTERVAL '1 day';
+  END $$
+SELECT * FROM forms('{1,3,4}', '%N%', 'a')
+-- Errors are raised only when they are reached
+CREATE FUNCTION late(n int) RETURNS int LANGUAGE plpgsql AS $$ DECLARE r record; m int NOT NULL := 0; BEGIN
+  IF n = 1 THEN PERFORM 1 FROM nowhere; ELSIF n = 2 THEN RETURN r.id; ELSIF n = 3 THEN SELECT 1;
+  ELSIF n = 4 THEN SELECT * INTO r FROM item; RETURN r.other; ELSIF n = 5 THEN RETURN r.id;
+  ELSIF n = 6 THEN m := NULL; ELSIF n = 7 THEN CASE n WHEN 1, 2 THEN NULL; END CASE; ELSIF n = 8 THEN NULL;
+  ELSIF n = 9 THEN UPDATE item SET qty = qty RETURNING id INTO m; ELSIF n = 10 THEN ASSERT n < 0, 'no';
+  ELSIF n = 11 THEN RAISE; ELSIF n = 12 THEN m := id FROM item; ELSIF n = 0 THEN RETURN 0;
+  ELSIF unknown_name THEN NULL; END IF; END $$
+SELECT late(0)
+fails 42P01: SELECT late(1)
+fails 55000: SELECT late(2)
+fails 42601: SELECT late(3)
+fails 42703: SELECT late(4)
+fails 55000: SELECT late(5)
+fails 22004: SELECT late(6)
+fails 20000: SELECT late(7)
+fails 2F005: SELECT late(8)
+fails P0003: SELECT late(9)
+fails P0004: SELECT late(10)
+fails 21000: SELECT late(12)
+fails 42703: SELECT late(13)
+-- Loops
+CREATE FUNCTION loops(n int, step int, a text[]) RETURNS SETOF text LANGUAGE plpgsql AS $$ DECLARE r record; s text; k int := 9; BEGIN
+  <<rows>> FOR i IN REVERSE n .. 1 BY step LOOP DECLARE fresh int; BEGIN
+    FOREACH s IN ARRAY a LOOP CONTINUE rows WHEN s IS NULL; fresh := coalesce(fresh, 0) + i; RETURN NEXT s || fresh; END LOOP;
+  END; END LOOP; RETURN NEXT FOUND;
+  FOR r IN SELECT id, name FROM item ORDER BY id LOOP EXIT WHEN r.id > n; RETURN NEXT r.name; END LOOP;
+  FOR r IN SELECT count(*), max(qty) FROM item LOOP RETURN NEXT r.count + r.max; RETURN NEXT to_jsonb(r); END LOOP;
+  FOR k, s IN SELECT id, name FROM item WHERE id < n ORDER BY id LOOP END LOOP; RETURN NEXT k;
+  WHILE n > 0 LOOP n := n - 2; END LOOP; RETURN NEXT n; END $$
+SELECT * FROM loops(3, 2, '{a,b,NULL,c}')
+SELECT loops(0, 1, '{}')
+fails 22023: SELECT loops(1, 0, '{}')
+fails 22004: SELECT loops(NULL, 1, '{}')
+fails 22004: SELECT loops(1, 1, NULL)
+-- Handlers
+CREATE FUNCTION guarded(k int, q int) RETURNS text LANGUAGE plpgsql AS $$ DECLARE steps text := ''; said text; BEGIN
+  UPDATE item SET name = name || '!' WHERE id = 2;
+  BEGIN
+    UPDATE item SET name = name || '?' WHERE id = 2; steps := 'a';
+    INSERT INTO item VALUES (k, 'new', 10 / q); RETURN 'stored';
+  EXCEPTION WHEN unique_violation THEN RETURN steps || SQLSTATE;
+    WHEN not_null_violation THEN RAISE;
+    WHEN integrity_constraint_violation THEN RAISE 'bad: %', SQLERRM USING ERRCODE = 'data_exception', HINT = 'see ' || SQLERRM;
+    WHEN OTHERS THEN GET STACKED DIAGNOSTICS steps = RETURNED_SQLSTATE, said = MESSAGE_TEXT; RAISE NOTICE '%', said; RETURN steps;
+  END; END $$
+SELECT guarded(1, 1)
+warns: SELECT guarded(7, 0)
+fails 22000: SELECT guarded(7, -1)
+fails 23502: SELECT guarded(NULL, 1)
+SELECT guarded(7, 1)
+SELECT * FROM item ORDER BY id
+CREATE FUNCTION outside(s text) RETURNS int LANGUAGE plpgsql AS $$ BEGIN RETURN s; EXCEPTION WHEN OTHERS THEN RETURN -1; END $$
+fails 22P02: SELECT outside('x')
+fails AB123: DO $$ BEGIN RAISE SQLSTATE 'AB123'; END $$
+fails 22012: DO $$ BEGIN RAISE division_by_zero USING MESSAGE = 'm'; END $$
+-- What fails at creation
+fails 42601: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN UPDATE item SET; END $$
+fails 42601: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN nobody := 1; END $$
+fails 22005: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ DECLARE c CONSTANT int := 1; BEGIN c := 2; END $$
+refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN PERFORM 1 FROM item FOR UPDATE SKIP LOCKED; END $$
+refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN PERFORM lockstep_lock('a', 1); END $$
+refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN PERFORM sqlite_version(); END $$
+refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ DECLARE i interval; BEGIN END $$
+refused 0AL01: CREATE FUNCTION bad() RETURNS text LANGUAGE plpgsql AS $$ BEGIN RETURN 1; EXCEPTION WHEN OTHERS THEN RETURN SQLERRM; END $$
+refused 0AL01: CREATE FUNCTION bad() RETURNS void STABLE LANGUAGE sql AS 'DELETE FROM item'
+-- No handler hides a refusal
+refused 0AL01: DO $$ DECLARE r record; BEGIN IF true THEN SELECT 1.5 AS x INTO r; ELSE SELECT 1 AS x INTO r; END IF;
+  PERFORM r.x; EXCEPTION WHEN OTHERS THEN NULL; END $$
+refused 0AL01: DO $$ DECLARE a int[]; BEGIN a[3] := 1; EXCEPTION WHEN OTHERS THEN NULL; END $$

@@ -1,0 +1,100 @@
+CREATE TABLE account (id INT PRIMARY KEY, name VARCHAR(8) NOT NULL UNIQUE, balance NUMERIC(10,2), opened DATE)
+INSERT INTO account VALUES (1, 'ann', 100, '2026-01-31'), (2, 'bob', 5.5, NULL), (3, 'cy', 0, '2025-12-01')
+CREATE PROCEDURE pay(who int, amount numeric, OUT rest numeric) LANGUAGE plpgsql AS $$ BEGIN
+  UPDATE account SET balance = balance - amount WHERE id = who RETURNING balance INTO STRICT rest;
+  IF rest < 0 THEN RAISE 'account % is overdrawn by %', who, -rest; END IF;
+  END $$
+CALL pay(1, 12.345, NULL)
+CALL public.pay(amount => 1, rest => NULL, who := 1 + 1)
+fails P0001: CALL pay(2, 100, NULL)
+fails P0002: CALL pay(9, 1, NULL)
+fails 42883: CALL pay(1, 1)
+fails 42883: CALL pay(1.5, 1, NULL)
+fails 42883: CALL pay(1, 1, nobody => 1)
+fails 22P02: CALL pay('x', 1, NULL)
+fails 42883: CALL missing(1)
+fails 42809: SELECT pay(1, 1)
+SELECT * FROM account ORDER BY id
+-- Defaults, STRICT, outputs
+CREATE FUNCTION add(a int, b int DEFAULT 10, c int = 100) RETURNS int LANGUAGE sql STRICT AS 'SELECT coalesce(a, 0) + $2 + add.c'
+SELECT add(1)
+SELECT add(1, c => 2) AS n
+SELECT * FROM add(1, 2, 3) AS r
+SELECT r FROM add(add(1), (SELECT max(id) FROM account)) r
+SELECT add(NULL)
+fails 22003: SELECT add(2147483647)
+fails 42809: CALL add(1)
+CREATE FUNCTION split(n int, OUT half int, INOUT tag text, OUT odd boolean) LANGUAGE plpgsql AS $$
+  BEGIN half := n / 2; odd := n % 2 = 1; tag := tag || $1; END $$
+SELECT * FROM split(7, 'n')
+SELECT s.odd, h FROM split(8, NULL) s (h)
+refused 0AL01: SELECT split(7, 'n')
+CREATE PROCEDURE swap(INOUT a int, INOUT b int) LANGUAGE sql AS 'SELECT b, a'
+CREATE FUNCTION nested() RETURNS text LANGUAGE plpgsql AS $$
+  DECLARE x int := 1; y int := 2; r record; left_over numeric(6,1); BEGIN
+  CALL swap(x, y); CALL pay(1, 0.01, rest => left_over); r := split(y, 't');
+  RETURN concat_ws(' ', x, y, left_over, r.tag, r.odd); END $$
+SELECT nested()
+-- Recursion, and calls that must not run
+CREATE FUNCTION fact(n int) RETURNS bigint LANGUAGE plpgsql AS $$
+  BEGIN RETURN CASE WHEN n <= 1 THEN 1 ELSE n * fact(n - 1) END; END $$
+SELECT fact(20)
+SELECT fact(3) + 1, fact(4)
+fails 22003: SELECT fact(21)
+refused 54001: SELECT fact(100)
+CREATE TABLE note (id SERIAL PRIMARY KEY, n INT)
+CREATE FUNCTION noted(v int) RETURNS int LANGUAGE sql AS 'INSERT INTO note (n) VALUES (v) RETURNING n'
+DO $$ DECLARE x int := 1; BEGIN
+  IF x = 2 AND noted(1) > 0 OR noted(2) = 2 OR noted(3) = 3 THEN x := coalesce(NULL, noted(NULL), noted(4), noted(5)); END IF;
+  x := CASE x WHEN 3 THEN noted(6) WHEN noted(4) THEN noted(7) ELSE noted(8) END;
+  PERFORM noted(x + 2); END $$
+SELECT * FROM note ORDER BY id
+refused 0AL01: DO $$ BEGIN PERFORM noted(1) + (SELECT count(*) FROM note); END $$
+CREATE FUNCTION nothing() RETURNS void LANGUAGE plpgsql AS 'BEGIN END'
+SELECT nothing()
+CREATE FUNCTION wipe() RETURNS void LANGUAGE sql AS 'DELETE FROM note WHERE n = 2; TRUNCATE note'
+SELECT wipe()
+SELECT count(*) FROM note
+-- Sets and rows
+CREATE FUNCTION rich(least_balance numeric) RETURNS SETOF account LANGUAGE sql AS
+  'SELECT * FROM account WHERE balance >= least_balance ORDER BY id'
+SELECT * FROM rich(1)
+SELECT name, id FROM rich(0)
+CREATE FUNCTION by_id(id int) RETURNS account LANGUAGE sql AS 'SELECT * FROM account WHERE id = by_id.id'
+SELECT * FROM by_id(2)
+SELECT * FROM by_id(9)
+CREATE FUNCTION listed(top int) RETURNS TABLE (k int, label text) LANGUAGE plpgsql AS $$
+  DECLARE a account; BEGIN
+  RETURN QUERY SELECT id, name::text FROM account ORDER BY id LIMIT top;
+  GET DIAGNOSTICS k = ROW_COUNT; label := FOUND; RETURN NEXT;
+  FOR a IN SELECT * FROM rich(1) LOOP k := -a.id; label := a.opened + 1; RETURN NEXT; END LOOP;
+  IF top > 0 THEN RETURN QUERY SELECT * FROM listed(top - 1); END IF;
+  END $$
+SELECT * FROM listed(2)
+CREATE FUNCTION copied(source int) RETURNS account LANGUAGE plpgsql AS $$
+  DECLARE a account%ROWTYPE; b account%ROWTYPE; n account.name%TYPE; m n%TYPE; BEGIN
+  a := by_id(source); IF a IS NULL THEN RETURN NULL; END IF;
+  b := a; b.id := b.id + 10; m := a.name || 'copy'; b.name := m;
+  ASSERT a IS DISTINCT FROM b; INSERT INTO account VALUES (b.*); RETURN b; END $$
+SELECT * FROM copied(1)
+SELECT * FROM copied(9)
+fails 22001: SELECT * FROM copied(11)
+fails P0003: DO $$ DECLARE r record; BEGIN SELECT * INTO STRICT r FROM rich(0); END $$
+fails P0002: DO $$ DECLARE r record; BEGIN SELECT * INTO STRICT r FROM rich(1000); END $$
+-- Types
+CREATE TYPE mood AS ENUM ('sad', 'fine')
+CREATE DOMAIN positive AS int CHECK (VALUE > 0)
+CREATE FUNCTION typed(INOUT m mood, INOUT p positive, INOUT j jsonb, INOUT a int[], INOUT u uuid, INOUT t timestamp, INOUT b bytea, INOUT f float8)
+  LANGUAGE plpgsql AS $$ BEGIN
+  IF m < 'fine' THEN m := 'fine'; END IF; p := p - 1; j := j || jsonb_build_object('k', j->>'a');
+  a[2] := a[1] + 1; a := a || 7; a[1] := 0; t := t + INTERVAL '1 day'; b := b || b; f := f / 2; END $$
+SELECT * FROM typed('sad', 2, '{"a": 1}', ARRAY[4], 'A0EEBC999C0B4EF8BB6D6BB9BD380A11', '2026-01-31 10:00', '\x01', 3)
+fails 23514: SELECT * FROM typed('sad', 1, NULL, NULL, NULL, NULL, NULL, NULL)
+fails 22P02: SELECT * FROM typed('glad', 2, NULL, NULL, NULL, NULL, NULL, NULL)
+CREATE SEQUENCE ticket
+CREATE FUNCTION tickets() RETURNS text LANGUAGE plpgsql AS $$ DECLARE a bigint; b int; BEGIN
+  BEGIN a := nextval('ticket'); RAISE 'no'; EXCEPTION WHEN OTHERS THEN NULL; END;
+  SELECT nextval('ticket') INTO b; RETURN a || '-' || b || '-' || nextval('ticket') || '-' || currval('ticket'); END $$
+SELECT tickets()
+DO $$ BEGIN PERFORM setval('ticket', max(id)) FROM account; PERFORM setval('ticket', nextval('ticket') + 5); END $$
+SELECT tickets()
