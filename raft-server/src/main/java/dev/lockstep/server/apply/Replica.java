@@ -20,6 +20,7 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
@@ -510,6 +511,12 @@ public final class Replica implements StateMachine, AutoCloseable {
    */
   public void limitWal(long bytesMax) {
     walLimit().set(() -> bytesMax > 0 ? bytesMax : (room.freeBytes() + walBytes()) / 2);
+  }
+
+  /** Shares the page cache and the rate of snapshots with the node's other databases. */
+  public void shareWith(NodeShares shares, TransferThrottle snapshots) {
+    writer.cache().shareAmong(shares::databases);
+    snapshotPace.shareRate(snapshots);
   }
 
   public WalLimit walLimit() {

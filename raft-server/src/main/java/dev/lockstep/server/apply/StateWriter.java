@@ -9,6 +9,7 @@ import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.PageCache;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.StateConnection;
@@ -45,6 +46,7 @@ final class StateWriter {
   private final SessionTable sessions;
   private final CommitCounters counters;
   private final ApplyingMark applying;
+  private final PageCache cache = new PageCache();
   private final CommitDoubt doubt;
   private final ReplicaHealth health;
   private final ReplicaListeners listeners;
@@ -265,6 +267,7 @@ final class StateWriter {
         releasedLocks = sessions.locks().takeReleased();
       }
       checkpoints.committed(access.connection());
+      cache.adjust(access.connection().writer());
     } catch (SQLException e) {
       throw unfinished(ReplicaFault.of(e));
     } catch (ReplicaFault e) {
@@ -278,6 +281,10 @@ final class StateWriter {
       applying.set(0);
       access.lock().unlock();
     }
+  }
+
+  PageCache cache() {
+    return cache;
   }
 
   private void beginEntry(long index) {

@@ -21,7 +21,6 @@ import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.query.SystemTables;
-import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.DatabasePools;
 import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.NodeStatuses;
@@ -95,7 +94,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     this.database = database;
     this.measurements = measurements;
     this.workers = pools.workers();
-    this.readers = new ReaderPool(replica::currentFile, limits.readersMax(), limits.workQueueMax());
+    this.readers =
+        new ReaderPool(
+            replica::currentFile, limits.readersMax(), limits.workQueueMax(), pools.shares());
     SizeLimit size = new SizeLimit(limits.databaseBytesMax(), readers, workers);
     this.writes = new Writes(database, freshness, size, others, measurements);
     this.autoAnalyze = new AutoAnalyze(database);
@@ -242,11 +243,6 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   @Override
   public void refused(String sqlState) {
     measurements.failed(sqlState);
-  }
-
-  /** Returns the clock that timestamps writes. */
-  public DatabaseClock clock() {
-    return database.clock();
   }
 
   /** Returns the current leader and the client addresses of all members. */

@@ -3,7 +3,7 @@ package dev.lockstep.server.compare;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.state.AppliedState;
-import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.server.thread.OnDemandThread;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -40,7 +40,7 @@ public final class ContentSnapshots implements AutoCloseable {
   private static final int PART_BYTES_MAX = 4 << 20;
 
   private final Consumer<String> damaged;
-  private final Thread thread;
+  private final OnDemandThread thread;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private final List<Kept> kept = new ArrayList<>();
   private final Deque<CheckpointReport> reports = new ArrayDeque<>();
@@ -70,14 +70,13 @@ public final class ContentSnapshots implements AutoCloseable {
   }
 
   /**
-   * Starts the background thread that computes digests.
+   * Prepares the background thread that computes digests.
    *
    * @param damaged receives the error message if the database file is corrupt
    */
   public ContentSnapshots(String database, Consumer<String> damaged) {
     this.damaged = damaged;
-    this.thread = DaemonThreads.create("lockstep-digest-" + database, this::run);
-    thread.start();
+    this.thread = new OnDemandThread("lockstep-digest-" + database, this::run);
   }
 
   /**
@@ -101,6 +100,7 @@ public final class ContentSnapshots implements AutoCloseable {
       }
       waiting.add(new Waiting(state, checkpoint, reader));
       notifyAll();
+      thread.wake();
     }
     if (dropped != null) {
       close(dropped.reader());
@@ -127,6 +127,7 @@ public final class ContentSnapshots implements AutoCloseable {
       }
       kept.add(new Kept(state.index(), reader));
       notifyAll();
+      thread.wake();
     }
     if (dropped != null) {
       close(dropped.reader);
@@ -233,10 +234,9 @@ public final class ContentSnapshots implements AutoCloseable {
           next = waiting.poll();
           if (next == null && !closed) {
             if (kept.isEmpty()) {
-              wait();
-            } else {
-              wait(1_000);
+              return;
             }
+            wait(1_000);
             next = waiting.poll();
           }
         } catch (InterruptedException e) {
@@ -356,16 +356,7 @@ public final class ContentSnapshots implements AutoCloseable {
       notifyAll();
     }
     unused.forEach(each -> close(each.reader));
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    thread.wake();
+    thread.close();
   }
 }

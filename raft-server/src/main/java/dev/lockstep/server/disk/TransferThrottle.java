@@ -18,6 +18,9 @@ public final class TransferThrottle {
    */
   private long free = System.nanoTime();
 
+  /** The throttle that keeps the schedule. */
+  private volatile TransferThrottle scheduler = this;
+
   private volatile boolean ended;
   private volatile boolean lifted;
 
@@ -33,7 +36,7 @@ public final class TransferThrottle {
    * @throws IOException if {@link #end} has been called
    */
   public void pass(long bytes) throws IOException {
-    long until = lifted ? System.nanoTime() : reserve(bytes);
+    long until = lifted ? System.nanoTime() : scheduler.reserve(bytes);
     boolean interrupted = false;
     while (!ended) {
       long left = until - System.nanoTime();
@@ -56,6 +59,11 @@ public final class TransferThrottle {
     long begin = Math.max(free, System.nanoTime());
     free = begin + nanos;
     return begin;
+  }
+
+  /** Counts this throttle's bytes against the rate of another one, which several may share. */
+  public void shareRate(TransferThrottle common) {
+    scheduler = common;
   }
 
   /** Allows transfers again after {@link #end}. Called when the log is reopened. */

@@ -21,6 +21,7 @@ public final class ClusterHistory {
   private static final long KEEP_MILLIS = TimeUnit.HOURS.toMillis(1);
   private static final long SAMPLE_MILLIS_MIN = KEEP_MILLIS / SAMPLES_MAX;
 
+  private volatile boolean read;
   private final List<LoadSample> samples = new ArrayList<>();
   private final List<ClusterEvent> events = new ArrayList<>();
   private final EventDetector detector = new EventDetector(this::add);
@@ -92,6 +93,7 @@ public final class ClusterHistory {
 
   /** Returns all events, and the samples that end after {@code afterMillis}. */
   public synchronized HistoryReport report(long afterMillis, long nowMillis) {
+    read = true;
     return new HistoryReport(
         nowMillis,
         samples.stream().filter(sample -> sample.timeMillis() > afterMillis).toList(),
@@ -103,5 +105,10 @@ public final class ClusterHistory {
     if (previous != null) {
       values.put(SINCE_KEY, String.valueOf(sinceMillis));
     }
+  }
+
+  /** Whether anybody has asked for a report. */
+  public boolean wasRead() {
+    return read;
   }
 }

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +56,7 @@ public final class AutoAnalyze implements AutoCloseable {
 
   private final ServedDatabase database;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(DaemonThreads.factory("lockstep-analyze"));
+      DaemonThreads.endingWhenIdle("lockstep-analyze", new LinkedBlockingQueue<>());
 
   /**
    * Completes when the most recent tables have been measured and any log entry with their

@@ -22,10 +22,9 @@ public final class LockstepNode implements AutoCloseable {
   private final HistoryRecorder recorder;
 
   private LockstepNode(Databases databases) {
-    HostedDatabase first = databases.first();
+
     this.databases = databases;
-    this.recorder =
-        new HistoryRecorder(first.config(), first.members(), first.history(), first::latest);
+    this.recorder = new HistoryRecorder(databases);
   }
 
   /**

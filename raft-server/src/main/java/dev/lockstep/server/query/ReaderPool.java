@@ -7,6 +7,9 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.server.share.NodeShares;
+import dev.lockstep.server.share.Resource;
+import dev.lockstep.server.share.Share;
 import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.nio.file.Path;
@@ -41,6 +44,7 @@ public final class ReaderPool implements AutoCloseable {
 
   private final Supplier<Path> file;
   private final int readersMax;
+  private final Share share;
   private final int waitersMax;
 
   /**
@@ -62,21 +66,29 @@ public final class ReaderPool implements AutoCloseable {
   /** The waiting callers. Each future completes with a lease, or with null on timeout or close. */
   private final Deque<CompletableFuture<Lease>> waiters = new ArrayDeque<>();
 
-  private int leased;
   private boolean closed;
 
   private record Idle(PooledReader reader, long sinceNanos) {}
 
-  public ReaderPool(Supplier<Path> file, int readersMax, int waitersMax) {
+  /** Creates the pool of one database, with its share of the node's {@code readersMax}. */
+  public ReaderPool(
+      Supplier<Path> file, int readersMax, int waitersMax, NodeShares.Account shares) {
     this(
         file,
         readersMax,
         waitersMax,
-        Math.max(Runtime.getRuntime().maxMemory() / 4, 3L * Limits.ROW_BYTES_MAX));
+        Math.max(Runtime.getRuntime().maxMemory() / 4, 3L * Limits.ROW_BYTES_MAX),
+        shares);
   }
 
-  ReaderPool(Supplier<Path> file, int readersMax, int waitersMax, long openRowsBytesMax) {
-    this.openRows = new MemoryBudget(openRowsBytesMax);
+  ReaderPool(
+      Supplier<Path> file,
+      int readersMax,
+      int waitersMax,
+      long openRowsBytesMax,
+      NodeShares.Account shares) {
+    this.share = shares.of(Resource.READERS);
+    this.openRows = new MemoryBudget(openRowsBytesMax, shares.of(Resource.CURSOR_BYTES));
     this.file = file;
     this.readersMax = readersMax;
     this.waitersMax = waitersMax;
@@ -104,8 +116,9 @@ public final class ReaderPool implements AutoCloseable {
   }
 
   private synchronized CompletableFuture<Lease> queue() {
-    if (!closed && leased < readersMax) {
-      leased++;
+    admitWaiters();
+    if (!closed && hasRoom()) {
+      share.add(1);
       return CompletableFuture.completedFuture(new Lease());
     }
     if (closed || waiting() >= waitersMax) {
@@ -124,6 +137,8 @@ public final class ReaderPool implements AutoCloseable {
     List<PooledReader> unused = new ArrayList<>();
     Path current = file.get();
     synchronized (this) {
+      // Another database may have freed slots.
+      admitWaiters();
       for (Iterator<Idle> each = idle.iterator(); each.hasNext(); ) {
         Idle candidate = each.next();
         if (nanoTime - candidate.sinceNanos() > IDLE_NANOS
@@ -152,7 +167,7 @@ public final class ReaderPool implements AutoCloseable {
   }
 
   public synchronized int leased() {
-    return leased;
+    return (int) share.used();
   }
 
   public synchronized int waiting() {
@@ -193,24 +208,26 @@ public final class ReaderPool implements AutoCloseable {
       if (keep) {
         idle.push(new Idle(reader, System.nanoTime()));
       }
-      passOn();
+      share.add(-1);
+      admitWaiters();
     }
     if (reader != null && !keep) {
       closeQuietly(reader);
     }
   }
 
-  /**
-   * Gives the pool slot of a lease that has just ended to the caller that has waited longest. Frees
-   * the slot if nobody is waiting.
-   */
-  private void passOn() {
-    while (!waiters.isEmpty()) {
-      if (waiters.poll().complete(new Lease())) {
-        return;
+  private boolean hasRoom() {
+    return share.used() < share.limit(readersMax);
+  }
+
+  /** Gives the free slots to the callers that have waited longest. */
+  private void admitWaiters() {
+    while (!waiters.isEmpty() && hasRoom()) {
+      share.add(1);
+      if (!waiters.poll().complete(new Lease())) {
+        share.add(-1);
       }
     }
-    leased--;
   }
 
   private static void closeQuietly(PooledReader reader) {

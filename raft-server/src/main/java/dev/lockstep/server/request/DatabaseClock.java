@@ -3,6 +3,7 @@ package dev.lockstep.server.request;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Supplies the timestamps that the leader assigns to writes. Thread-safe.
@@ -66,7 +67,7 @@ public final class DatabaseClock {
   }
 
   /** The latest comparison with the other members' clocks, or null before the first comparison. */
-  private volatile Compared compared;
+  private final AtomicReference<Compared> compared;
 
   /**
    * Whether an operator is setting the database clock back. New writes then get the current time,
@@ -82,6 +83,21 @@ public final class DatabaseClock {
 
   /** When a jump of the system clock was first noticed, according to {@code System.nanoTime()}. */
   private long leaptNanos;
+
+  public DatabaseClock() {
+    this(new AtomicReference<>());
+  }
+
+  private DatabaseClock(AtomicReference<Compared> compared) {
+    this.compared = compared;
+  }
+
+  /**
+   * Returns a clock that follows this one's comparisons, but is {@linkplain #reset reset} alone.
+   */
+  public DatabaseClock forDatabase() {
+    return new DatabaseClock(compared);
+  }
 
   /**
    * Returns the timestamp for a new write.
@@ -109,7 +125,7 @@ public final class DatabaseClock {
   }
 
   public long now(long ownMillis, long nanoTime) {
-    Compared known = compared;
+    Compared known = compared.get();
     return known == null || isNear(ownMillis, known.right(nanoTime))
         ? ownMillis
         : known.right(nanoTime);
@@ -141,7 +157,7 @@ public final class DatabaseClock {
   }
 
   public boolean isDoubtful(long ownMillis, long nanoTime) {
-    Compared known = compared;
+    Compared known = compared.get();
     return known == null || !isNear(ownMillis, known.own(nanoTime));
   }
 
@@ -174,7 +190,7 @@ public final class DatabaseClock {
       // far behind. Correct the time by the largest amount by which a whole majority differs. For
       // example, if the other two of three nodes are 60 s and 90 s ahead, add 60 s.
       long right = (behind.size() >= majority ? behind : ahead).get(majority - 1);
-      compared = new Compared(nanoTime, ownMillis + right, ownMillis);
+      compared.set(new Compared(nanoTime, ownMillis + right, ownMillis));
       return -right;
     }
     if (clocks - behind.size() >= majority && clocks - ahead.size() >= majority) {
@@ -202,7 +218,7 @@ public final class DatabaseClock {
   }
 
   private void believe(long ownMillis, long nanoTime) {
-    compared = new Compared(nanoTime, ownMillis, ownMillis);
+    compared.set(new Compared(nanoTime, ownMillis, ownMillis));
     hadLeapt = false;
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.request;
 
 import dev.lockstep.server.share.NodeShares;
+import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,12 @@ public record DatabasePools(
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     return new DatabasePools(
         timer,
-        new Workers(QUICK_WORKERS_MAX, limits.workersMax(), limits.workQueueMax(), timer),
+        new Workers(
+            QUICK_WORKERS_MAX,
+            limits.workersMax(),
+            limits.workQueueMax(),
+            timer,
+            shares.of(Resource.WORKERS)),
         shares,
         queries);
   }

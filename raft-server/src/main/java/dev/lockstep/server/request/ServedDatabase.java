@@ -29,7 +29,7 @@ public final class ServedDatabase {
   private final StatementAnalyzer analyzer;
   private final DatabasePools pools;
   private final FirstDatabase first;
-  private final DatabaseClock clock = new DatabaseClock();
+  private final DatabaseClock clock;
   private final SecureRandom random = new SecureRandom();
 
   private volatile boolean stopping;
@@ -43,7 +43,9 @@ public final class ServedDatabase {
       TransactionRegistry transactions,
       StatementAnalyzer analyzer,
       DatabasePools pools,
-      FirstDatabase first) {
+      FirstDatabase first,
+      DatabaseClock clock) {
+    this.clock = clock;
     this.options = options;
     this.membership = membership;
     this.initialFormat = initialFormat;

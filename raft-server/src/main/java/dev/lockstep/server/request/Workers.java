@@ -2,6 +2,7 @@ package dev.lockstep.server.request;
 
 import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.share.Share;
 import dev.lockstep.server.thread.StackSizes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +33,10 @@ public final class Workers {
 
   private static final int BACKLOG_MIN = 3;
 
+  /** With fewer threads, one long query would stall its whole database. */
+  private static final int SHARE_MIN = 2;
+
+  private final Share share;
   private final int quickMax;
   private final int runningMax;
   private final int queueMax;
@@ -64,9 +69,11 @@ public final class Workers {
    *
    * @param quickMax the maximum number of threads running short tasks
    * @param runningMax the maximum number of running threads, not counting threads blocked in a wait
+   * @param share this database's part of those threads
    */
-  public Workers(int quickMax, int runningMax, int queueMax, ScheduledExecutorService timer) {
-    this(quickMax, runningMax, queueMax, timer, System::nanoTime);
+  public Workers(
+      int quickMax, int runningMax, int queueMax, ScheduledExecutorService timer, Share share) {
+    this(quickMax, runningMax, queueMax, timer, share, System::nanoTime);
   }
 
   Workers(
@@ -74,7 +81,9 @@ public final class Workers {
       int runningMax,
       int queueMax,
       ScheduledExecutorService timer,
+      Share share,
       LongSupplier nanoTime) {
+    this.share = share;
     AtomicInteger number = new AtomicInteger();
     this.quickMax = quickMax;
     this.runningMax = runningMax;
@@ -118,6 +127,7 @@ public final class Workers {
         synchronized (Workers.this) {
           sinceNanos = nanoTime.getAsLong();
           running.add(this);
+          share.set(running.size());
         }
         Run.endWaiting();
       }
@@ -161,7 +171,8 @@ public final class Workers {
       if (waking || running.size() >= runningMax || queue.isEmpty()) {
         return true;
       }
-      if (areEnoughQuick(nanoTime.getAsLong())) {
+      // Other databases do not report that they have freed a thread, so the poll finds out.
+      if (isShareUsedUp() || areEnoughQuick(nanoTime.getAsLong())) {
         keptWaiting = true;
         schedulePoll();
         return true;
@@ -189,6 +200,10 @@ public final class Workers {
       quick += worker.wasSlow || worker.isSlow(now) ? 0 : 1;
     }
     return quick >= quickMax;
+  }
+
+  private boolean isShareUsedUp() {
+    return running.size() >= SHARE_MIN && running.size() >= share.limit(runningMax);
   }
 
   private void schedulePoll() {
@@ -249,11 +264,13 @@ public final class Workers {
     Worker worker = (Worker) Thread.currentThread();
     long now = nanoTime.getAsLong();
     worker.wasSlow = running.remove(worker) && worker.isSlow(now);
-    if (queue.isEmpty() || running.size() >= runningMax || areEnoughQuick(now)) {
+    if (queue.isEmpty() || running.size() >= runningMax || isShareUsedUp() || areEnoughQuick(now)) {
+      share.set(running.size());
       return null;
     }
     worker.sinceNanos = now;
     running.add(worker);
+    share.set(running.size());
     return queue.remove();
   }
 
@@ -263,6 +280,7 @@ public final class Workers {
   private void leave() {
     synchronized (this) {
       running.remove((Worker) Thread.currentThread());
+      share.set(running.size());
     }
     wakeIfWanted();
   }

@@ -15,6 +15,11 @@ public final class NodeShares {
     }
   }
 
+  /** Returns the number of open accounts. */
+  public int databases() {
+    return all.get(Resource.WORKERS).size();
+  }
+
   /** Opens an account for one more database. */
   public Account open() {
     return new Account();

@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.server.disk.MappedLongs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -8,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +20,9 @@ import org.slf4j.LoggerFactory;
  * being applied, and how many crashes that entry has caused. The file is never fsynced and may be
  * stale after a power failure, so a crash is not counted if the machine has rebooted. Nor is it
  * counted if the process was killed after being asked to stop.
+ *
+ * <p>A crash counts against the running entries of all databases. Those entries are therefore
+ * retried one at a time, so that a second crash blames only the one that has caused it.
  *
  * <p>Only the apply thread may call {@link #set}; any thread may call {@link #stopping}.
  */
@@ -32,6 +39,12 @@ public final class ApplyingMark implements AutoCloseable {
   private static final int STOPPING = 32;
   private static final int BYTES = 40;
 
+  /** Held while an entry runs that was running in a crash. It is static because processes crash. */
+  private static final Semaphore RETRY = new Semaphore(1, true);
+
+  private static final long STOP_POLL_MILLIS = 100;
+
+  private final AtomicBoolean retries = new AtomicBoolean();
   private final Path path;
 
   /** The memory-mapped file. Mapping avoids a system call for every applied entry. */
@@ -66,6 +79,7 @@ public final class ApplyingMark implements AutoCloseable {
    */
   @Override
   public void close() {
+    endRetry();
     values.close();
     try {
       if (values.getLong(INDEX) == 0 && unfinished() == 0) {
@@ -153,9 +167,31 @@ public final class ApplyingMark implements AutoCloseable {
     return path;
   }
 
-  /** Records the index of the entry being applied; 0 for none. */
+  /** Records the index of the entry being applied; 0 for none. May wait for another retry. */
   public void set(long newIndex) {
-    values.putLong(INDEX, newIndex);
+    if (newIndex != 0 && newIndex == unfinished() && deaths() > 0) {
+      beginRetry();
+      values.putLong(INDEX, newIndex);
+    } else {
+      values.putLong(INDEX, newIndex);
+      endRetry();
+    }
+  }
+
+  private void beginRetry() {
+    // During a stop, a crash does not count.
+    while (!retries.get() && stopNanos == null) {
+      values.putLong(INDEX, 0);
+      retries.set(
+          Uninterruptibles.tryAcquireUninterruptibly(
+              RETRY, STOP_POLL_MILLIS, TimeUnit.MILLISECONDS));
+    }
+  }
+
+  private void endRetry() {
+    if (retries.get() && retries.getAndSet(false)) {
+      RETRY.release();
+    }
   }
 
   /** Returns the index that was last {@linkplain #set set}. */

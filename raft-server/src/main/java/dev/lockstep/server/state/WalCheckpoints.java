@@ -1,6 +1,6 @@
 package dev.lockstep.server.state;
 
-import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.server.thread.OnDemandThread;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.file.SqliteCheckpoint;
 import dev.lockstep.sql.file.SqliteCheckpoint.Progress;
@@ -74,12 +74,12 @@ public final class WalCheckpoints implements AutoCloseable {
 
   private final Consumer<ReplicaFault> onFault;
   private final Supplier<Path> currentFile;
-  private final Thread thread;
+  private final OnDemandThread thread;
   private final Object monitor = new Object();
   private final ReaderGaps gaps = new ReaderGaps(System::nanoTime);
   private final WalLimit limit = new WalLimit(System::nanoTime);
   private long checkedNanos = System.nanoTime();
-  private boolean requested;
+  private boolean failed;
   private boolean running;
   private boolean closed;
   private int commits;
@@ -98,7 +98,7 @@ public final class WalCheckpoints implements AutoCloseable {
   private long requestedAt;
 
   /**
-   * Starts the checkpoint thread.
+   * Prepares the checkpoint thread.
    *
    * @param currentFile the database file, which changes when a snapshot is installed
    * @param onFault called at most once, on that thread, if a checkpoint fails in a way that makes
@@ -108,8 +108,7 @@ public final class WalCheckpoints implements AutoCloseable {
       String database, Supplier<Path> currentFile, Consumer<ReplicaFault> onFault) {
     this.currentFile = currentFile;
     this.onFault = onFault;
-    thread = DaemonThreads.create("lockstep-checkpoint-" + database, this::run);
-    thread.start();
+    thread = new OnDemandThread("lockstep-checkpoint-" + database, this::run);
   }
 
   /**
@@ -205,8 +204,7 @@ public final class WalCheckpoints implements AutoCloseable {
     synchronized (monitor) {
       if (((due && !finishes) || needsGap()) && !running) {
         requestedAt = progress.walPages();
-        requested = true;
-        monitor.notifyAll();
+        thread.wake();
       } else if ((left > BEHIND_PAGES || overflows) && running) {
         awaitWhile(() -> running, WAIT_MILLIS_MAX);
       }
@@ -231,41 +229,33 @@ public final class WalCheckpoints implements AutoCloseable {
   }
 
   private void run() {
-    while (true) {
-      synchronized (monitor) {
-        while (!requested && !closed) {
-          try {
-            monitor.wait();
-          } catch (InterruptedException e) {
-            return;
-          }
-        }
-        if (closed) {
-          return;
-        }
-        requested = false;
+    synchronized (monitor) {
+      if (closed || failed) {
+        return;
       }
-      Path file = currentFile.get();
-      try (Connection connection = Connections.checkpointer(file)) {
-        BackgroundWal wal = new BackgroundWal(connection);
-        if (needsForcedGap()) {
-          LOG.warn("the WAL of {} exceeds its limit, so old snapshots are ended", file);
-          gaps.force(wal, limit);
-        } else if (needsGap()) {
-          gaps.attempt(wal);
-        } else {
-          wal.checkpoint();
-        }
-      } catch (SQLException e) {
-        try {
-          tolerate(e, file);
-        } catch (SQLException fault) {
-          onFault.accept(ReplicaFault.of(fault));
-          return;
-        }
-      } catch (OutOfMemoryError e) {
-        LOG.warn("the WAL of {} was not checkpointed, because memory ran out", file);
+    }
+    Path file = currentFile.get();
+    try (Connection connection = Connections.checkpointer(file)) {
+      BackgroundWal wal = new BackgroundWal(connection);
+      if (needsForcedGap()) {
+        LOG.warn("the WAL of {} exceeds its limit, so old snapshots are ended", file);
+        gaps.force(wal, limit);
+      } else if (needsGap()) {
+        gaps.attempt(wal);
+      } else {
+        wal.checkpoint();
       }
+    } catch (SQLException e) {
+      try {
+        tolerate(e, file);
+      } catch (SQLException fault) {
+        synchronized (monitor) {
+          failed = true;
+        }
+        onFault.accept(ReplicaFault.of(fault));
+      }
+    } catch (OutOfMemoryError e) {
+      LOG.warn("the WAL of {} was not checkpointed, because memory ran out", file);
     }
   }
 
@@ -331,16 +321,6 @@ public final class WalCheckpoints implements AutoCloseable {
       closed = true;
       monitor.notifyAll();
     }
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    thread.close();
   }
 }

@@ -10,6 +10,7 @@ import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.policy.TransactionPolicy;
+import dev.lockstep.server.share.Share;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.server.transaction.TransactionState.Phase;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
@@ -55,7 +56,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   // The bytes reserved by each transaction, by transaction id. Guarded by {@code this}.
   private final Map<Long, Long> heldBytes = new HashMap<>();
   private long stepBytesMax = STEP_BYTES_MAX;
-  private long stepBytes;
+  private Share stepBytes = Share.whole();
   private long lastId;
   private boolean leads;
 
@@ -88,6 +89,11 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return registry;
   }
 
+  /** Shares the memory for statements with other databases. Call before the first transaction. */
+  public synchronized void shareMemory(Share share) {
+    stepBytes = share;
+  }
+
   private final class Host implements ActiveTransaction.Host {
     /**
      * Sets a transaction's memory reservation, or returns false if the budget would be exceeded. A
@@ -96,16 +102,16 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     @Override
     public boolean reserveMemory(long id, long bytes) {
       synchronized (TransactionRegistry.this) {
-        long others = stepBytes - heldBytes.getOrDefault(id, 0L);
+        long others = stepBytes.used() - heldBytes.getOrDefault(id, 0L);
         if (!open.containsKey(id)) {
           // Reserve nothing: the transaction has already ended, so the memory would never be
           // released.
           return true;
-        } else if (others > 0 && others + bytes > stepBytesMax) {
+        } else if (others > 0 && others + bytes > stepBytes.limit(stepBytesMax)) {
           return false;
         }
         heldBytes.put(id, bytes);
-        stepBytes = others + bytes;
+        stepBytes.set(others + bytes);
         return true;
       }
     }
@@ -114,7 +120,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     public void ended(long id) {
       synchronized (TransactionRegistry.this) {
         open.remove(id);
-        stepBytes -= Objects.requireNonNullElse(heldBytes.remove(id), 0L);
+        stepBytes.add(-Objects.requireNonNullElse(heldBytes.remove(id), 0L));
       }
     }
   }
@@ -254,7 +260,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     values.put("transactions.turnsLent", String.valueOf(context.locks.revocations()));
     values.put("transactions.deadlocks", String.valueOf(context.locks.deadlocks()));
     synchronized (this) {
-      values.put("transactions.heldBytes", String.valueOf(stepBytes));
+      values.put("transactions.heldBytes", String.valueOf(stepBytes.used()));
     }
     context.counters.describe(values);
     context.policy.rules().describe(values);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.sql.file.SqliteCheckpoint;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -31,7 +32,7 @@ final class PooledReaderTest {
     writer = SqliteWriter.open(file);
     writer.createInternalTable("CREATE TABLE sqlite_lockstep_state(applied_index)");
     writer.execute("INSERT INTO sqlite_lockstep_state VALUES (7)");
-    readers = new ReaderPool(() -> file, 1, 1);
+    readers = new ReaderPool(() -> file, 1, 1, new NodeShares().open());
     for (int i = 0; i <= PooledReader.CALM_QUERIES; i++) {
       assertThat(read(7)).isEqualTo(7);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.share.NodeShares;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ final class QueryCursorTest {
   @BeforeEach
   void leaseAReader(@TempDir Path directory) throws IOException {
     Path file = Files.createFile(directory.resolve("empty.db"));
-    readers = new ReaderPool(() -> file, 1, 1, 3 * MIB);
+    readers = new ReaderPool(() -> file, 1, 1, 3 * MIB, new NodeShares().open());
     lease = readers.take();
   }
 

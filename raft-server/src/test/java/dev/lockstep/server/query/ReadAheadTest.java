@@ -7,6 +7,7 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ final class ReadAheadTest {
   @BeforeEach
   void leaseAReader(@TempDir Path directory) throws IOException {
     Path file = Files.createFile(directory.resolve("empty.db"));
-    readers = new ReaderPool(() -> file, 1, 1, MEMORY_BYTES);
+    readers = new ReaderPool(() -> file, 1, 1, MEMORY_BYTES, new NodeShares().open());
     lease = readers.take();
   }
 

@@ -3,13 +3,15 @@ package dev.lockstep.server.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.share.NodeShares;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ReaderPoolTest {
-  private final ReaderPool readers = new ReaderPool(() -> Path.of("none"), 1, 1);
+  private final ReaderPool readers =
+      new ReaderPool(() -> Path.of("none"), 1, 1, new NodeShares().open());
 
   @AfterEach
   void close() {

@@ -3,6 +3,7 @@ package dev.lockstep.server.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.share.Share;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,8 +20,8 @@ class WorkersTest {
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final AtomicLong nanos = new AtomicLong();
-  private final Workers workers = new Workers(1, 1, QUEUE_MAX, timer);
-  private final Workers oneQuick = new Workers(1, 4, 1_000, timer, nanos::get);
+  private final Workers workers = new Workers(1, 1, QUEUE_MAX, timer, Share.whole());
+  private final Workers oneQuick = new Workers(1, 4, 1_000, timer, Share.whole(), nanos::get);
 
   @AfterEach
   void close() {
@@ -119,7 +120,7 @@ class WorkersTest {
   @Test
   void taskThatTakesLongKeepsNoneBehindItFromAFreeThread() throws Exception {
     int threads = 4;
-    Workers several = new Workers(1, threads, 0, timer);
+    Workers several = new Workers(1, threads, 0, timer, Share.whole());
     try {
       for (int round = 0; round < 200; round++) {
         CountDownLatch all = new CountDownLatch(threads);

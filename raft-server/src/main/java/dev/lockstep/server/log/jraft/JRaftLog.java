@@ -23,6 +23,7 @@ import dev.lockstep.server.log.jraft.internals.EngineFields;
 import dev.lockstep.server.log.jraft.internals.EngineSettings;
 import dev.lockstep.server.log.jraft.internals.EngineVersion;
 import dev.lockstep.server.log.jraft.internals.FailedStart;
+import dev.lockstep.server.log.jraft.internals.GroupThreads;
 import dev.lockstep.server.log.jraft.internals.RaftNode;
 import dev.lockstep.server.log.jraft.internals.TaskQueue;
 import dev.lockstep.server.log.jraft.request.EngineFailures;
@@ -133,6 +134,8 @@ public final class JRaftLog implements ReplicatedLog {
             new ProposalBatcher(this::enqueue, this::after, System::nanoTime));
     this.server =
         PeerServer.acquire(peers.self().getEndpoint(), options.cluster(), options.group(), access);
+    throttle.shareRate(server.snapshotRate(options.snapshots().bytesPerSecond()));
+    GroupThreads.retain(options.qualifiedGroup());
     this.background =
         new ScheduledThreadPoolExecutor(
             1, DaemonThreads.factory("lockstep-log-" + options.group()));
@@ -548,6 +551,7 @@ public final class JRaftLog implements ReplicatedLog {
     }
     storage.close();
     copier.shutdown();
+    GroupThreads.release(options.qualifiedGroup());
     server.release(options.group());
     if (interrupted) {
       Thread.currentThread().interrupt();

@@ -1,22 +1,22 @@
 package dev.lockstep.server.node.membership;
 
-import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Detects a wrong system clock by comparing this node's clock with those of the other members, on
- * the thread {@code lockstep-clock-<database>}. A leader that is handling writes compares every 5
- * seconds, because it timestamps them. Other nodes compare once a minute.
+ * the thread {@code lockstep-clock-<node>}, once for all databases. A leader that is handling
+ * writes compares every 5 seconds, because it timestamps them. Other nodes compare once a minute.
  *
  * <p>If its clock seems wrong, even a follower compares at once, because read-only transactions use
  * its clock and it may soon become leader.
@@ -30,10 +30,10 @@ public final class ClockSkewMonitor implements AutoCloseable {
 
   private final String node;
   private final Members members;
-  private final ReplicatedLog log;
-  private final PeerStatuses statuses;
+  private final Hosted databases;
+  private final Supplier<PeerStatuses> statuses;
   private final DatabaseClock clock;
-  private final LongSupplier appliedIndex;
+
   private final Thread thread;
   private final CountDownLatch closing = new CountDownLatch(1);
 
@@ -47,20 +47,31 @@ public final class ClockSkewMonitor implements AutoCloseable {
    */
   private int wrong;
 
+  /** The databases that use the clock. */
+  public interface Hosted {
+    /** Whether this node leads any of them. */
+    boolean leadsAny();
+
+    /** Returns a number that changes when one that this node leads applies an entry. */
+    long progress();
+
+    /** Receives the other nodes' statuses after each comparison. May block. */
+    void heard(Collection<PeerStatus> nodes);
+  }
+
   public ClockSkewMonitor(
       NodeConfig config,
       Members members,
-      ReplicatedLog log,
-      PeerStatuses statuses,
+      Supplier<PeerStatuses> statuses,
       DatabaseClock clock,
-      LongSupplier appliedIndex) {
+      Hosted databases) {
     this.node = config.node();
     this.members = members;
-    this.log = log;
+    this.databases = databases;
     this.statuses = statuses;
     this.clock = clock;
-    this.appliedIndex = appliedIndex;
-    this.thread = DaemonThreads.create("lockstep-clock-" + config.database(), this::run);
+
+    this.thread = DaemonThreads.create("lockstep-clock-" + node, this::run);
   }
 
   public void start() {
@@ -94,8 +105,8 @@ public final class ClockSkewMonitor implements AutoCloseable {
     // Each comparison of clocks sends a request to every other node, so an idle leader compares as
     // rarely as a follower. A leader compares often if it has applied new entries, if its clock was
     // wrong last time, or if it is the only node.
-    boolean matters = members.isAlone() || wrong != 0 || appliedIndex.getAsLong() != comparedIndex;
-    return isDue(log.status().leads() && matters, doubtful, System.nanoTime() - comparedNanos);
+    boolean matters = members.isAlone() || wrong != 0 || databases.progress() != comparedIndex;
+    return isDue(databases.leadsAny() && matters, doubtful, System.nanoTime() - comparedNanos);
   }
 
   static boolean isDue(boolean leads, boolean doubtful, long nanosSince) {
@@ -105,9 +116,10 @@ public final class ClockSkewMonitor implements AutoCloseable {
   private void compare() {
     List<Long> ahead = new ArrayList<>();
     comparedNanos = System.nanoTime();
-    comparedIndex = appliedIndex.getAsLong();
+    comparedIndex = databases.progress();
     int count = members.others().size() + 1;
-    for (PeerStatus status : statuses.ask().values()) {
+    Collection<PeerStatus> answers = statuses.get().ask().values();
+    for (PeerStatus status : answers) {
       if (status.belongsTo(members.identity().clusterId()) && status.clockMillis().isPresent()) {
         // Compute how far the peer's clock is ahead of ours. There is no correction for network
         // delay, because the peer's answer is at most a second old.
@@ -130,6 +142,7 @@ public final class ClockSkewMonitor implements AutoCloseable {
           wrongMillis > 0 ? "ahead of" : "behind");
     }
     wrong = side;
+    databases.heard(answers);
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,18 +35,24 @@ public final class PeerStatuses implements NodeStatuses {
 
   private final Members members;
   private final NodeConfig config;
+  private final SilentNodes silent;
   private final int timeoutMillis;
   private volatile Map<String, PeerStatus> latest = Map.of();
 
-  public PeerStatuses(Members members, NodeConfig config) {
-    this(members, config, ANSWER_MILLIS);
+  public PeerStatuses(Members members, NodeConfig config, SilentNodes silent) {
+    this(members, config, silent, ANSWER_MILLIS);
   }
 
-  /** For callers that can wait longer than the usual second for a busy node. */
-  public PeerStatuses(Members members, NodeConfig config, int timeoutMillis) {
+  private PeerStatuses(Members members, NodeConfig config, SilentNodes silent, int timeoutMillis) {
+    this.silent = silent;
     this.members = members;
     this.config = config;
     this.timeoutMillis = timeoutMillis;
+  }
+
+  /** For callers that can wait longer than the usual second for a busy node. */
+  public PeerStatuses withTimeout(int millis) {
+    return new PeerStatuses(members, config, silent, millis);
   }
 
   /** Sends a request to one node and returns the result. */
@@ -78,19 +85,14 @@ public final class PeerStatuses implements NodeStatuses {
     for (Member member : others) {
       CompletableFuture<T> answer = new CompletableFuture<>();
       answers.add(answer);
-      DaemonThreads.create(
-              "lockstep-ask-" + member.id(),
-              () ->
-                  answer.complete(
-                      ask(
-                              login,
-                              member.id(),
-                              member.host(),
-                              member.clientPort(),
-                              timeoutMillis,
-                              question)
-                          .orElse(null)))
-          .start();
+      if (login.databaseId().isEmpty() || silent.mayAsk(member.id(), System.nanoTime())) {
+        DaemonThreads.create(
+                "lockstep-ask-" + member.id(),
+                () -> answer.complete(answerOf(member, login, question)))
+            .start();
+      } else {
+        answer.complete(null);
+      }
     }
     Map<String, T> all = new LinkedHashMap<>();
     for (int i = 0; i < others.size(); i++) {
@@ -133,22 +135,29 @@ public final class PeerStatuses implements NodeStatuses {
 
   /** Fetches a node's status; empty if it does not respond. */
   static Optional<PeerStatus> ask(PeerLogin login, String id, String host, int clientPort) {
-    return ask(login, id, host, clientPort, ANSWER_MILLIS, PeerStatuses::status);
-  }
-
-  private static <T> Optional<T> ask(
-      PeerLogin login,
-      String id,
-      String host,
-      int clientPort,
-      int timeoutMillis,
-      Question<T> question) {
     try (AdminClient client =
-        AdminClient.open(login, host, clientPort, "", timeoutMillis).client()) {
-      return Optional.of(question.ask(client));
+        AdminClient.open(login, host, clientPort, "", ANSWER_MILLIS).client()) {
+      return Optional.of(status(client));
     } catch (IOException | RuntimeException e) {
       LOG.debug("{} does not say how it is", id, e);
       return Optional.empty();
+    }
+  }
+
+  /** Returns null if the member does not answer. */
+  private <T> T answerOf(Member member, PeerLogin login, Question<T> question) {
+    boolean connected = false;
+    try (AdminClient client =
+        AdminClient.open(login, member.host(), member.clientPort(), "", timeoutMillis).client()) {
+      connected = true;
+      silent.tried(member.id(), false, System.nanoTime());
+      return question.ask(client);
+    } catch (IOException | RuntimeException e) {
+      // A late answer on an open connection concerns only this database.
+      silent.tried(
+          member.id(), !connected && e instanceof SocketTimeoutException, System.nanoTime());
+      LOG.debug("{} does not say how it is", member.id(), e);
+      return null;
     }
   }
 

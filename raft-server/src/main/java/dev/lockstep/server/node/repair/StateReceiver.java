@@ -69,6 +69,7 @@ public final class StateReceiver implements Rebuild.Source {
   public StateReceiver(
       NodeConfig config,
       Members members,
+      TransferThrottle rate,
       Path directory,
       Path log,
       StateOptions options,
@@ -81,6 +82,7 @@ public final class StateReceiver implements Rebuild.Source {
     this.options = options;
     this.room = new RebuildSpaceCheck(directory, log, options.directory(), condemned);
     this.throttle = new TransferThrottle(config.snapshots().bytesPerSecond());
+    throttle.shareRate(rate);
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.DatabaseDirectories;
+import dev.lockstep.server.node.membership.ClockSkewMonitor;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.thread.DaemonThreads;
@@ -61,6 +62,7 @@ public final class Databases {
   private final ReadWriteLock lifetime = new ReentrantReadWriteLock();
 
   private final CountDownLatch stopped = new CountDownLatch(1);
+  private final CloseStack monitors = new CloseStack();
   private volatile HostedDatabase first;
 
   private Databases(
@@ -114,6 +116,15 @@ public final class Databases {
   /** Accepts clients, and opens the additional databases. One that fails is tried again later. */
   public void start() {
     node.listener().startAccepting();
+    monitors
+        .push(
+            new ClockSkewMonitor(
+                config,
+                first.members(),
+                () -> first.latest().statuses(),
+                node.clock,
+                new ClockUsers(this)))
+        .start();
     inParallel("open", additional.values(), this::openOrRetry);
   }
 
@@ -295,6 +306,7 @@ public final class Databases {
         LOG.info("node {} stops", config.node());
         closePort.accept(node.listener());
       }
+      monitors.close();
       inParallel("stop", all(), each -> each.stop(how));
       node.close();
       all().forEach(each -> unlock(each.directory()));

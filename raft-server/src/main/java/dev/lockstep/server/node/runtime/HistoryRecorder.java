@@ -4,11 +4,9 @@ import dev.lockstep.server.history.ClusterHistory;
 import dev.lockstep.server.history.Observation;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.RepeatedTask;
-import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.membership.Members;
-import dev.lockstep.server.node.membership.PeerStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
@@ -18,13 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills a node's {@link ClusterHistory}, on the thread {@code lockstep-history-<node>}. It asks all
- * members for their status at a fixed interval, and also when the leader changes.
+ * Fills the {@link ClusterHistory} of a node's databases, on the thread {@code
+ * lockstep-history-<node>}. It asks all members for their status at a fixed interval, and also when
+ * the leader changes. An additional database is recorded from the first time that somebody reads
+ * its history.
  */
 public final class HistoryRecorder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryRecorder.class);
@@ -33,32 +32,20 @@ public final class HistoryRecorder implements AutoCloseable {
   /** Long enough that a busy member is not recorded as failed. */
   private static final int TIMEOUT_MILLIS = 5_000;
 
-  private final NodeConfig config;
-  private final Members members;
-  private final PeerStatuses peers;
-  private final ClusterHistory history;
-  private final Supplier<Database> database;
+  private final Databases databases;
   private final ScheduledExecutorService timer;
 
-  // The time and the Raft state of the latest observation. Confined to the timer's thread.
-  private long observedNanos;
-  private LogStatus observedStatus;
+  /** The latest observation of each database. Confined to the timer's thread. */
+  private final Map<HostedDatabase, Observed> observed = new HashMap<>();
 
-  /**
-   * Creates a recorder, which has no thread until it is started.
-   *
-   * @param database supplies the node's current database, which a rebuild replaces
-   */
-  public HistoryRecorder(
-      NodeConfig config, Members members, ClusterHistory history, Supplier<Database> database) {
-    this.config = config;
-    this.members = members;
-    this.peers = new PeerStatuses(members, config, TIMEOUT_MILLIS);
-    this.history = history;
-    this.database = database;
+  private record Observed(long nanos, LogStatus status) {}
+
+  /** Creates a recorder, which has no thread until it is started. */
+  public HistoryRecorder(Databases databases) {
+    this.databases = databases;
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
-            DaemonThreads.factory("lockstep-history-" + config.node()));
+            DaemonThreads.factory("lockstep-history-" + databases.first().config().node()));
   }
 
   public void start(Duration interval) {
@@ -67,19 +54,28 @@ public final class HistoryRecorder implements AutoCloseable {
   }
 
   private void observeIfDue(Duration interval) {
-    LogStatus status = database.get().log().status();
-    if (!status.equals(observedStatus) || System.nanoTime() - observedNanos >= interval.toNanos()) {
-      observedStatus = status;
-      observedNanos = System.nanoTime();
-      observe();
+    List<HostedDatabase> all = databases.all();
+    observed.keySet().retainAll(all);
+    for (HostedDatabase hosted : all) {
+      if (hosted.isFirst() || hosted.history().wasRead()) {
+        LogStatus status = hosted.latest().log().status();
+        Observed last = observed.get(hosted);
+        if (last == null
+            || !status.equals(last.status())
+            || System.nanoTime() - last.nanos() >= interval.toNanos()) {
+          observed.put(hosted, new Observed(System.nanoTime(), status));
+          observe(hosted);
+        }
+      }
     }
   }
 
-  private void observe() {
+  private void observe(HostedDatabase hosted) {
+    Members members = hosted.members();
     long timeMillis = System.currentTimeMillis();
     Map<String, Map<String, String>> statuses = new HashMap<>();
-    statuses.put(config.node(), database.get().status().values());
-    Map<String, PeerStatus> answers = peers.ask();
+    statuses.put(hosted.config().node(), hosted.latest().status().values());
+    Map<String, PeerStatus> answers = hosted.latest().statuses().withTimeout(TIMEOUT_MILLIS).ask();
     if (timer.isShutdown()) {
       // The wait was interrupted, so a missing answer is no failure of that member.
       return;
@@ -88,21 +84,23 @@ public final class HistoryRecorder implements AutoCloseable {
       PeerStatus answer = answers.getOrDefault(member.id(), PeerStatus.UNKNOWN);
       if (answer.isFrom(member.id(), members.identity().clusterId())) {
         statuses.put(member.id(), answer.values());
-        backfillIfOlder(member, answer);
+        backfillIfOlder(hosted, member, answer);
       }
     }
     List<String> ids = members.all().stream().map(Member::id).toList();
-    history.record(new Observation(timeMillis, ids, statuses));
+    hosted.history().record(new Observation(timeMillis, ids, statuses));
   }
 
   /** Copies a member's history if it begins earlier, so that a rolling restart forgets nothing. */
-  private void backfillIfOlder(Member member, PeerStatus status) {
+  private static void backfillIfOlder(HostedDatabase hosted, Member member, PeerStatus status) {
+    ClusterHistory history = hosted.history();
     String since = status.values().get(ClusterHistory.SINCE_KEY);
     if (since == null || Long.parseLong(since) >= history.sinceMillis()) {
       return;
     }
     try (AdminClient client =
-        AdminClient.open(config.login(), member.host(), member.clientPort(), "", TIMEOUT_MILLIS)
+        AdminClient.open(
+                hosted.config().login(), member.host(), member.clientPort(), "", TIMEOUT_MILLIS)
             .client()) {
       history.backfill(client.history(0), Long.parseLong(since));
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.node.runtime;
 
+import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.net.ClientListener;
 import dev.lockstep.server.net.ClientRouter;
@@ -7,6 +8,8 @@ import dev.lockstep.server.net.ListenerOptions;
 import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.membership.SilentNodes;
+import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.thread.DaemonThreads;
@@ -23,6 +26,10 @@ final class NodeResources implements AutoCloseable {
   final Measurements measurements;
   final NodeShares shares = new NodeShares();
   final FirstDatabaseView first = new FirstDatabaseView();
+  final DatabaseClock clock = new DatabaseClock();
+  final SilentNodes silent = new SilentNodes();
+  final TransferThrottle snapshotRate;
+  final TransferThrottle repairRate;
   final QueryMemoryGuard queries;
   private final ScheduledThreadPoolExecutor memoryTimer =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-memory"));
@@ -39,6 +46,8 @@ final class NodeResources implements AutoCloseable {
     this.measurements = measurements;
     this.options = ComponentOptions.listener(config);
     this.router = router;
+    this.snapshotRate = new TransferThrottle(config.snapshots().bytesPerSecond());
+    this.repairRate = new TransferThrottle(config.snapshots().bytesPerSecond());
     this.queries = QueryMemoryGuard.ofThisProcess(memoryTimer);
     memoryTimer.setKeepAliveTime(THREAD_IDLE_SECONDS, TimeUnit.SECONDS);
     memoryTimer.allowCoreThreadTimeOut(true);

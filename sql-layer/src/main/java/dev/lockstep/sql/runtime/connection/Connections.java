@@ -35,8 +35,8 @@ public final class Connections {
   /** The size to which a larger WAL file is truncated when the WAL is reset. */
   private static final int WAL_BYTES_KEPT = 64 << 20;
 
-  /** The writer's page cache size. SQLite reads a negative value as KiB. */
-  private static final int WRITER_CACHE = -32_768;
+  /** The size of the page cache with which a writer opens. */
+  public static final int WRITER_CACHE_KIB = 32_768;
 
   static final int READER_CACHE_KIB = 4_096;
 
@@ -46,7 +46,7 @@ public final class Connections {
     SQLiteConfig config = common();
     config.setJournalMode(SQLiteConfig.JournalMode.WAL);
     config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
-    config.setCacheSize(WRITER_CACHE);
+    config.setCacheSize(-WRITER_CACHE_KIB);
     config.setJournalSizeLimit(WAL_BYTES_KEPT);
     return withoutOwnCommits(open(file, config));
   }

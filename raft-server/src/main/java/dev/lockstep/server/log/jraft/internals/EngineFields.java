@@ -21,6 +21,7 @@ public final class EngineFields {
               ApplyThread.class,
               FailedStart.class,
               FirstEntry.class,
+              GroupThreads.class,
               RaftNode.class,
               TaskQueue.class)) {
         MethodHandles.lookup().ensureInitialized(user);
@@ -45,6 +46,15 @@ public final class EngineFields {
       return method;
     } catch (NoSuchMethodException e) {
       throw new LinkageError("this version of the engine has no method " + name, e);
+    }
+  }
+
+  static VarHandle findStatic(Class<?> owner, String name, Class<?> type) {
+    try {
+      return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+          .findStaticVarHandle(owner, name, type);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of the engine has no field " + name, e);
     }
   }
 

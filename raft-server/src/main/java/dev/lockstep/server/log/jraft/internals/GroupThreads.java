@@ -3,10 +3,12 @@ package dev.lockstep.server.log.jraft.internals;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.netty.channel.EventLoop;
+import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -34,11 +36,18 @@ public final class GroupThreads extends ThreadPoolExecutor {
   private static final String SENDS_ENTRIES =
       "com.alipay.sofa.jraft.storage.impl.LogManagerImpl$$Lambda";
 
-  /** The executors by group name. SOFAJRaft keeps them for the life of the JVM. */
+  /** The executors by group name. */
   private static final Map<String, GroupThreads> OF_GROUP = new ConcurrentHashMap<>();
+
+  /** SOFAJRaft's own map of them, from which it never removes a group. */
+  private static final VarHandle REGISTERED =
+      EngineFields.findStatic(ThreadPoolsFactory.class, "GROUP_THREAD_POOLS", ConcurrentMap.class);
 
   /** The event loops of the group's members in this process. Only tests have more than one. */
   private final List<EventLoop> eventLoops = new CopyOnWriteArrayList<>();
+
+  /** The number of the group's open members. Guarded by the class. */
+  private int members;
 
   private GroupThreads() {
     super(
@@ -59,6 +68,19 @@ public final class GroupThreads extends ThreadPoolExecutor {
           ThreadPoolsFactory.registerThreadPool(name, threads);
           return threads;
         });
+  }
+
+  /** Keeps the group's executor for a member that opens. */
+  public static synchronized void retain(String group) {
+    of(group).members++;
+  }
+
+  /** Forgets the group once its last member has closed. Idle threads end by themselves. */
+  public static synchronized void release(String group) {
+    if (--of(group).members == 0) {
+      ((Map<?, ?>) REGISTERED.get()).remove(group);
+      OF_GROUP.remove(group);
+    }
   }
 
   public void add(EventLoop eventLoop) {

@@ -113,6 +113,12 @@ final class AcceptedPeer extends PeerFrames {
     }
   }
 
+  /** Whether the peer was accepted as a member of this group. Thread-safe. */
+  boolean isOf(String group) {
+    PeerGreeting known = caller;
+    return known != null && known.group().equals(group);
+  }
+
   @Override
   void arriving(int length) {
     if (AdaptiveTimeout.isLarge(length) && caller != null && server.hears(caller)) {

@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.google.protobuf.Message;
+import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.jraft.snapshot.SnapshotRequests;
 import dev.lockstep.server.tls.NodeTls;
 import io.netty.bootstrap.Bootstrap;
@@ -95,6 +96,7 @@ public final class PeerServer {
   private final List<Runnable> whenClosed = new CopyOnWriteArrayList<>();
   private final PeerQuestions questions = new PeerQuestions(this::execute);
   private Channel acceptor;
+  private TransferThrottle snapshotRate;
 
   /** The cluster id and access settings of a Raft group that uses this server. */
   private record Group(String cluster, PeerAccess access) {
@@ -152,6 +154,13 @@ public final class PeerServer {
     synchronized (OPEN) {
       groups.remove(group);
       questions.forget(group);
+      // Their handshakes must not count for a later group of the same name.
+      for (Channel channel : accepted) {
+        AcceptedPeer peer = channel.pipeline().get(AcceptedPeer.class);
+        if (peer != null && peer.isOf(group)) {
+          channel.close();
+        }
+      }
       if (groups.isEmpty()) {
         OPEN.remove(address);
         NodeManager.getInstance().removeAddress(address);
@@ -323,6 +332,14 @@ public final class PeerServer {
    */
   AdaptiveTimeout adaptiveTimeout() {
     return adaptiveTimeout;
+  }
+
+  /** Returns the rate that all groups share for copies of snapshots. The first caller sets it. */
+  public synchronized TransferThrottle snapshotRate(long bytesPerSecond) {
+    if (snapshotRate == null) {
+      snapshotRate = new TransferThrottle(bytesPerSecond);
+    }
+    return snapshotRate;
   }
 
   public PeerQuestions questions() {
