@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.server.FreePorts;
+import dev.lockstep.server.command.Checkpoint;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.node.CheckOptions;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
@@ -28,6 +30,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -180,42 +183,39 @@ final class DatabaseIsolationIT {
   }
 
   @Test
-  void equalIndexesWithOtherContentCondemnNobody() {
-    // Every entry becomes a checkpoint, until the two databases have had one at the same index.
-    await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              Database shop = leader("shop");
-              Database mail = leader("mail");
-              long shopIndex = shop.replica().appliedIndex();
-              long mailIndex = mail.replica().appliedIndex();
-              if (shopIndex == mailIndex
-                  && values("shop", "checkpoint.settled")
-                      .equals(values("mail", "checkpoint.settled"))
-                  && values("mail", "checkpoint.settled").stream()
-                      .allMatch(String.valueOf(mailIndex)::equals)) {
-                return true;
-              }
-              if (shopIndex != mailIndex
-                  || !endsWithCheckpoint(shop)
-                  || !endsWithCheckpoint(mail)) {
-                checkpoint(shopIndex < mailIndex ? shop : mail);
-              }
-              return false;
-            });
+  void equalIndexesWithOtherContentCondemnNobody() throws Exception {
+    long common =
+        Math.max(leader("shop").replica().appliedIndex(), leader("mail").replica().appliedIndex())
+            + 10;
+    for (String name : List.of("shop", "mail")) {
+      while (leader(name).replica().appliedIndex() < common) {
+        checkpoint(leader(name));
+      }
+    }
+
+    for (String name : List.of("shop", "mail")) {
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  values(name, "checkpoint.settled").stream()
+                      .allMatch(index -> Long.parseLong(index) >= common));
+    }
     assertThat(values("shop", "fault")).containsOnly("");
     assertThat(values("mail", "fault")).containsOnly("");
     assertThat(values("mail", "rebuild.count")).containsOnly("0");
   }
 
-  private static boolean endsWithCheckpoint(Database database) {
-    return database.replica().lastChangeIndex() < database.replica().appliedIndex();
-  }
-
   private static void checkpoint(Database database) throws Exception {
-    /*CP*/
+    CompletableFuture<Object> outcome = new CompletableFuture<>();
+    Command command = new Checkpoint(database.served().name(), new byte[0], 1_000, 1 << 20);
+    database
+        .log()
+        .propose(
+            database.log().status().term(),
+            CommandProposal.of(
+                command, (result, index) -> outcome.complete(index), outcome::complete));
+    assertThat(outcome.get()).isInstanceOf(Long.class);
   }
 
   @Test

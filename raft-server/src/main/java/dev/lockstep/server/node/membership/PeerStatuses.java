@@ -39,6 +39,11 @@ public final class PeerStatuses implements NodeStatuses {
   private final int timeoutMillis;
   private volatile Map<String, PeerStatus> latest = Map.of();
 
+  public PeerStatuses(Members members, NodeConfig config) {
+    this(members, config, new SilentNodes());
+  }
+
+  /** Lets an additional database skip a node that another database is already waiting for. */
   public PeerStatuses(Members members, NodeConfig config, SilentNodes silent) {
     this(members, config, silent, ANSWER_MILLIS);
   }

@@ -15,7 +15,6 @@ import dev.lockstep.server.node.NodeHealth;
 import dev.lockstep.server.node.NodeStatus;
 import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.node.directory.DataDirectory;
-import dev.lockstep.server.node.membership.ClockSkewMonitor;
 import dev.lockstep.server.node.membership.FormatUpgrader;
 import dev.lockstep.server.node.membership.MemberChanges;
 import dev.lockstep.server.node.membership.Members;
@@ -33,6 +32,7 @@ import dev.lockstep.server.node.repair.VoidingPeers;
 import dev.lockstep.server.request.DatabasePools;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceOptions;
+import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateException;
@@ -105,7 +105,7 @@ public final class Database {
     this.members = context.members();
     this.options =
         ComponentOptions.service(config, members, directory, SqliteVersion.requireSafe());
-    this.statuses = new PeerStatuses(members, config);
+    this.statuses = new PeerStatuses(members, config, node.silent);
     this.pools =
         DatabasePools.open(options.limits(), resources.push(node.shares.open()), node.queries);
     // Resources are closed in reverse order, so each thread pool stops before the layer that its
@@ -166,6 +166,7 @@ public final class Database {
     replica = storage.push(Replica.open(ComponentOptions.state(config, directory)));
     origin().runsWith(options.sqliteVersion());
     replica.limitWal(config.limits().work().walBytesMax());
+    replica.shareWith(node.shares, node.snapshotRate);
     replica.room().watch(directory.logOf(config.database()));
     analyzer = storage.push(StatementAnalyzer.open(replica.currentFile()));
     events =
@@ -185,6 +186,7 @@ public final class Database {
                 config.transactions(),
                 System::nanoTime,
                 new AlarmThread(config.database())));
+    transactions.shareMemory(pools.shares().of(Resource.TRANSACTION_BYTES));
     replica.addListener(members);
     replica.addListener(context.listener());
   }
@@ -264,7 +266,16 @@ public final class Database {
     MemberChanges changes = new MemberChanges(config, members, log, proposer, statuses, successors);
     served =
         new ServedDatabase(
-            options, changes, formats, log, replica, transactions, analyzer, pools, node.first);
+            options,
+            changes,
+            formats,
+            log,
+            replica,
+            transactions,
+            analyzer,
+            pools,
+            node.first,
+            node.clock.forDatabase());
     service =
         serving.push(
             new DatabaseService(served, pools, description, statuses, context.measurements()));
@@ -274,11 +285,7 @@ public final class Database {
   /** Starts the background work. */
   private void start() {
     description.add(clients::describe);
-    serving
-        .push(
-            new ClockSkewMonitor(
-                config, members, log, statuses, service.clock(), replica::appliedIndex))
-        .start();
+
     divergence.start();
     reconciler.start();
     Runnable pushTopology = () -> clients.push(service.topology());
@@ -290,6 +297,10 @@ public final class Database {
         });
     events.to(pushTopology);
     pushTopology.run();
+  }
+
+  PeerStatuses statuses() {
+    return statuses;
   }
 
   DatabaseClients clients() {

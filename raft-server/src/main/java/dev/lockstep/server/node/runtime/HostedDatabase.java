@@ -83,6 +83,7 @@ public final class HostedDatabase {
             new StateReceiver(
                 config,
                 members,
+                node.repairRate,
                 directory.receivedOf(config.database()),
                 directory.logOf(config.database()),
                 ComponentOptions.state(config, directory),
