@@ -5,12 +5,12 @@ import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.execute.CallFrame.Cursor;
-import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RaisedStates;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.trigger.RowEvents;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
@@ -30,6 +30,7 @@ final class Interpreter {
   private final ScriptConnection connection;
   private final StatementRunner.Run run;
   private final Fuel fuel;
+  private final AfterTriggers triggers;
   private final ProgramMemory memory = new ProgramMemory();
 
   /** The client's values, followed by the leader's hidden ones. */
@@ -41,18 +42,18 @@ final class Interpreter {
   /** The result of the {@link Op.Answer}, or null. */
   private StatementResult answer;
 
-  private SessionValues afterAnswer;
-
   Interpreter(
       RoutineProgram program,
       ProgramStatements statements,
       ScriptConnection connection,
+      RowEvents rowEvents,
       StatementRunner.Run run) {
     this.program = program;
     this.statements = statements;
     this.connection = connection;
     this.run = run;
     this.fuel = run.script().fuel();
+    this.triggers = new AfterTriggers(rowEvents, statements, run.script(), memory, this::invoke);
   }
 
   /** Returns the program's rows, if it has columns, and one update count. */
@@ -65,15 +66,6 @@ final class Interpreter {
       throw e.uncaught();
     }
     if (answer != null) {
-      // As in SQLite, the writes of triggers change neither last_insert_rowid() nor changes().
-      SessionValues now = run.script().values();
-      run.script()
-          .setValues(
-              new SessionValues(
-                  afterAnswer.lastInsertRowid(),
-                  afterAnswer.changes(),
-                  now.totalChanges(),
-                  now.taken()));
       return new StatementResult(new long[] {countOf(answer)}, answer.rows());
     }
     List<Column> columns =
@@ -155,7 +147,6 @@ final class Interpreter {
       statements.probe(op.sql(), argumentsOf(op.sql()));
     } else if (any instanceof Op.Answer op) {
       answer = execute(op.sql(), 0);
-      afterAnswer = run.script().values();
     } else if (any instanceof Op.Call op) {
       CallFrame called = invoke(op.routine(), frame.values(op.arguments()));
       frame.setAll(op.into(), called.returned);
@@ -185,7 +176,9 @@ final class Interpreter {
 
   private StatementResult execute(Op.Sql sql, long rowsMax)
       throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
-    return statements.execute(sql, argumentsOf(sql), rowsMax);
+    return sql.reactions().isEmpty()
+        ? statements.execute(sql, argumentsOf(sql), rowsMax)
+        : triggers.writeAndFire(sql, argumentsOf(sql), rowsMax);
   }
 
   private Object[] argumentsOf(Op.Sql sql) throws StatementRefused {

@@ -422,13 +422,18 @@ public final class ScriptRunner {
 
   private List<StatementResult> runAll(List<StatementCommand> list, StatementRunner.Run run)
       throws SQLException, StatementRefused, RowidCheckNeeded, Interrupted {
-    if (list.size() == 1) {
+    if (list.size() == 1 && list.get(0).kind() != Kind.DEFINITION) {
       return List.of(run(list.get(0), run));
     }
     List<StatementResult> results = new ArrayList<>(list.size());
+    boolean defines = false;
     for (StatementCommand statement : list) {
       if (connection.writer().isStopRequested()) {
         throw new Interrupted();
+      }
+      if (defines != (statement.kind() == Kind.DEFINITION)) {
+        defines = !defines;
+        reportRowEvents(!defines);
       }
       if (statement.updatesWrittenTexts()) {
         connection.writer().checkTransaction();
@@ -437,7 +442,21 @@ public final class ScriptRunner {
         results.add(run(statement, run));
       }
     }
+    if (defines) {
+      reportRowEvents(true);
+    }
     return results;
+  }
+
+  /** Turns the reports for AFTER triggers off before a series of definitions, and on after it. */
+  private void reportRowEvents(boolean on) throws SQLException {
+    connection.writer().checkTransaction();
+    connection.defining();
+    if (on) {
+      connection.rowEvents().install();
+    } else {
+      connection.rowEvents().remove();
+    }
   }
 
   private StatementResult run(StatementCommand statement, StatementRunner.Run run)
@@ -455,7 +474,11 @@ public final class ScriptRunner {
       }
       if (statement.kind() == Kind.CHANGE && statement.isProgram()) {
         return statements.runProgram(
-            statement, run, this::run, new BlockSavepoints(connection, numbers));
+            statement,
+            run,
+            this::run,
+            new BlockSavepoints(connection, numbers),
+            connection.rowEvents());
       }
       return switch (statement.kind()) {
         case CHANGE -> change(statement, run);

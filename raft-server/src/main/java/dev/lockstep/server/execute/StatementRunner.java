@@ -21,6 +21,7 @@ import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.trigger.RowEvents;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ResultColumns;
@@ -247,7 +248,7 @@ public final class StatementRunner {
   public StatementResult run(StatementCommand command, Run run)
       throws SQLException, StatementRefused, RowidCheckNeeded {
     if (command.isProgram()) {
-      return runProgram(command, run, this::run, null);
+      return runProgram(command, run, this::run, null, null);
     }
     run.advance();
     if (command.kind() == Kind.CHANGE) {
@@ -282,7 +283,8 @@ public final class StatementRunner {
       StatementCommand command,
       Run run,
       ProgramStatements.Runner runner,
-      BlockSavepoints savepoints)
+      BlockSavepoints savepoints,
+      RowEvents rowEvents)
       throws SQLException, StatementRefused, RowidCheckNeeded {
     run.advance();
     RoutineProgram program = RoutineProgram.parse(command.call().sql());
@@ -295,7 +297,8 @@ public final class StatementRunner {
       run.row = row;
       run.script.nextStatement();
       ProgramStatements parts = new ProgramStatements(command, run, runner, savepoints);
-      StatementResult result = new Interpreter(program, parts, connection, run).run(parameters);
+      StatementResult result =
+          new Interpreter(program, parts, connection, rowEvents, run).run(parameters);
       updateCounts[row++] = result.updateCounts()[0];
       if (result.rows() != null && command.rows() != Rows.NONE) {
         returned.add(result.rows());

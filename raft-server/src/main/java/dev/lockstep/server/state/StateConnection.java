@@ -16,6 +16,7 @@ import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
+import dev.lockstep.sql.runtime.trigger.RowEvents;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -75,6 +76,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private final ReusableStatement writeApplied;
   private final StoredSessions sessions;
   private final FeedCapture feeds;
+  private final RowEvents rowEvents;
   private boolean schemaTouched;
 
   /** The cached result of {@link #schemaDigest}, or 0. */
@@ -103,6 +105,8 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     format = readFormat();
     formatCommitted();
     feeds = FeedCapture.install(writer);
+    rowEvents = new RowEvents(writer);
+    rowEvents.install();
   }
 
   private void formatCommitted() throws SQLException {
@@ -223,6 +227,10 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   public FeedCapture feeds() {
     return feeds;
+  }
+
+  public RowEvents rowEvents() {
+    return rowEvents;
   }
 
   public StoredCluster cluster() {

@@ -73,13 +73,17 @@ final class SchemaCopy implements AutoCloseable {
    * cancelled.
    */
   static SchemaCopy of(Connection source, Cancellation cancellation) throws SQLException {
-    SchemaCopy copy = of(source);
+    return of(source).stoppedBy(cancellation);
+  }
+
+  /** Lets a cancellation interrupt this copy's statements. Closes the copy if that fails. */
+  SchemaCopy stoppedBy(Cancellation cancellation) throws SQLException {
     try {
-      CancellationHandler.install(copy.connection).use(cancellation);
-      copy.impatient = true;
-      return copy;
+      CancellationHandler.install(connection).use(cancellation);
+      impatient = true;
+      return this;
     } catch (SQLException | RuntimeException | Error failure) {
-      copy.close();
+      close();
       throw failure;
     }
   }

@@ -7,6 +7,7 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import java.util.TreeSet;
 
 /**
  * The view that stores a routine or a function trigger. As a part of the schema, it is replicated
@@ -21,7 +22,7 @@ public record RoutineView(String name, String definition, String comment, boolea
   public static final String TRIGGER_PREFIX = "lockstep_trigger_";
 
   private static final String MARK = FormatGate.mark("a stored routine");
-  private static final int TOKENS = 20;
+  private static final int TOKENS = 24;
 
   public static String nameOf(String routine) {
     return ROUTINE_PREFIX + SqlNames.lower(routine);
@@ -57,13 +58,15 @@ public record RoutineView(String name, String definition, String comment, boolea
   }
 
   /**
-   * Returns the stored definition. Its last column tells replicas, which do not parse the trigger,
+   * Returns the stored definition. Its last columns tell replicas, which do not parse the trigger,
    * whose changes they must queue.
    */
   public String sql() {
     boolean firesAfter = isTrigger() && isEnabled && !trigger().isBefore();
     return head()
         + ", "
+        + (firesAfter ? Words.string(new TreeSet<>(trigger().events()).toString()) : "NULL")
+        + " AS after_events, "
         + (firesAfter ? Words.string(trigger().table()) : "NULL")
         + " AS after_table";
   }

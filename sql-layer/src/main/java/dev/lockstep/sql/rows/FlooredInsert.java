@@ -256,11 +256,11 @@ public final class FlooredInsert {
   /** Returns the rewritten INSERT of a program, which reads its floor from the given operand. */
   public Op.Sql inProgram(Op.Sql insert, int operand, long floor) {
     if (parameterized == null) {
-      return new Op.Sql(insert.effect(), withLiteral(floor), insert.arguments());
+      return insert.with(withLiteral(floor), insert.arguments());
     }
     List<Integer> arguments = new ArrayList<>(insert.arguments());
     arguments.add(parameterized.parameter(), operand);
-    return new Op.Sql(insert.effect(), parameterized.sql(), arguments);
+    return insert.with(parameterized.sql(), arguments);
   }
 
   private String withLiteral(long floor) {

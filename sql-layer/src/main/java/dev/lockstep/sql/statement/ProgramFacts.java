@@ -69,8 +69,7 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
               }
               Op.Sql sql = answer.sql();
               answers.add(sql.text());
-              return new Op.Answer(
-                  op.line(), new Op.Sql(sql.effect(), sql.text() + clause, sql.arguments()));
+              return new Op.Answer(op.line(), sql.with(sql.text() + clause, sql.arguments()));
             });
     List<Part> all = new ArrayList<>(parts);
     for (Part part : parts) {

@@ -36,11 +36,48 @@ public sealed interface Op {
    * One statement in SQLite's dialect.
    *
    * @param arguments the register for each parameter, beginning with {@code ?1}
+   * @param reactions its AFTER triggers, which fire when it has ended and count as part of it
    */
-  record Sql(Effect effect, String text, List<Integer> arguments) {
+  record Sql(Effect effect, String text, List<Integer> arguments, List<Reaction> reactions) {
     public Sql {
       arguments = List.copyOf(arguments);
+      reactions = List.copyOf(reactions);
     }
+
+    public Sql(Effect effect, String text, List<Integer> arguments) {
+      this(effect, text, arguments, List.of());
+    }
+
+    /** Returns another form of this statement. */
+    public Sql with(String newText, List<Integer> newArguments) {
+      return new Sql(effect, newText, newArguments, reactions);
+    }
+  }
+
+  /**
+   * What a write fires for each row that it changes in one table by one operation. A write fails if
+   * it changes a row that has AFTER triggers but no reaction.
+   *
+   * @param table in lower case
+   * @param operation INSERT, UPDATE or DELETE
+   * @param level the table's depth in the write's cascade; rows fire by depth, and then in order
+   * @param routines are called with the columns of the old row, and then those of the new one
+   */
+  record Reaction(
+      String table, String operation, int level, List<Integer> routines, CascadeUse cascadeUse) {}
+
+  /**
+   * Which tables further down the cascade the routines of a {@link Reaction} use. They would see
+   * the cascade complete, where PostgreSQL shows it half done. So they are refused if rows have
+   * cascaded.
+   */
+  enum CascadeUse {
+    NONE,
+
+    /** Only direct children. That is allowed if the write changes one row of its own table. */
+    CHILDREN,
+
+    ANY
   }
 
   /** An instruction that executes SQL. */

@@ -84,10 +84,25 @@ final class ProgramReader {
   }
 
   private Op.Sql sql() {
+    List<Op.Reaction> reactions = List.of();
+    if (text.startsWith(ProgramWriter.FIRING, position)) {
+      position += ProgramWriter.FIRING.length();
+      reactions = list(size(), this::reaction);
+    }
     return new Op.Sql(
         Op.Effect.valueOf(word()),
         string(),
-        list(size(), () -> number(-REGISTERS_MAX, registerCount - 1)));
+        list(size(), () -> number(-REGISTERS_MAX, registerCount - 1)),
+        reactions);
+  }
+
+  private Op.Reaction reaction() {
+    return new Op.Reaction(
+        string(),
+        string(),
+        number(0, Short.MAX_VALUE),
+        list(size(), () -> number(0, routineCount - 1)),
+        Op.CascadeUse.valueOf(word()));
   }
 
   private List<Integer> registers() {

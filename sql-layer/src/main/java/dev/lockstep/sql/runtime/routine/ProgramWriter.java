@@ -10,6 +10,9 @@ final class ProgramWriter {
 
   static final String START = "PROGRAM ";
 
+  /** Introduces the reactions before a statement, if it has any. */
+  static final String FIRING = "FIRING ";
+
   private final StringBuilder out = new StringBuilder(START);
 
   private ProgramWriter() {}
@@ -88,7 +91,13 @@ final class ProgramWriter {
         fields(list.size());
         fields(list.toArray());
       } else if (field instanceof Op.Sql sql) {
+        if (!sql.reactions().isEmpty()) {
+          out.append(FIRING);
+          fields(sql.reactions());
+        }
         fields(sql.effect(), sql.text(), sql.arguments());
+      } else if (field instanceof Op.Reaction each) {
+        fields(each.table(), each.operation(), each.level(), each.routines(), each.cascadeUse());
       } else if (field instanceof Op.Handler handler) {
         fields(handler.prefix(), handler.target());
       } else if (field instanceof RoutineProgram.Column column) {

@@ -77,6 +77,23 @@ public record Routine(
     }
   }
 
+  public Routine withBody(PlStatement.Block other) {
+    return new Routine(
+        sql,
+        kind,
+        name,
+        parameters,
+        returns,
+        returnsSet,
+        language,
+        volatility,
+        isStrict,
+        isSecurityDefiner,
+        variableConflict,
+        source,
+        other);
+  }
+
   public List<Parameter> inputs() {
     return parameters.stream().filter(Parameter::isInput).toList();
   }
