@@ -152,3 +152,17 @@ test("a search that never ends can be withdrawn", async () => {
   await click(rows, /^Remove filter/);
   assert.match(await shown(), /^1 2 3 /);
 });
+
+test("routines and their triggers are shown", { skip: SQL_MODE !== "standard" }, async () => {
+  await connect(CONSOLE_URL)(
+    "CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.tie := '1'; RETURN NEW; END $$",
+    "CREATE TRIGGER stamped BEFORE UPDATE ON pair FOR EACH ROW EXECUTE FUNCTION stamp()",
+  );
+  await open("item");
+  await open("pair");
+  await see(card(page, "Definition"), "CREATE TRIGGER stamped BEFORE UPDATE");
+  const list = page.getByRole("navigation", { name: "Tables" });
+  assert.doesNotMatch(await list.textContent(), /lockstep_/);
+  await list.getByRole("link", { name: "stamp" }).click();
+  await see(card(page, "stamp"), "NEW.tie := '1';");
+});

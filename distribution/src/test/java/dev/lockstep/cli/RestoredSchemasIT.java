@@ -40,6 +40,9 @@ final class RestoredSchemasIT {
         "ALTER TABLE log ADD g AS (exp(x)); CREATE INDEX i ON log (g); CREATE INDEX j ON log"
             + " (sin(x))",
         "CREATE TABLE lockstep_removed_rows (v)",
+        STANDARD
+            + "CREATE FUNCTION f(a text) RETURNS text RETURN lower(a); CREATE VIEW v AS SELECT f(s)"
+            + " FROM log",
         "CREATE TABLE u (x, g AS (exp(x)), h AS (-g) UNIQUE); INSERT INTO u SELECT x FROM log",
         STANDARD
             + "CREATE INDEX i ON log (sqrt(power(x, 2) + 1)); CREATE INDEX j ON log (lower(s))",

@@ -28,11 +28,12 @@ final class PostgresTypesReplicaIT {
               + " (tags)",
           "SELECT id FROM t WHERE c = 'ANN' AND m = 'ok'");
 
-  /** Queries that need the definition of a type. */
+  /** Queries that need the definition of a type or routine. */
   private static final List<String> TYPED =
       List.of(
           "SELECT m FROM t ORDER BY m",
           "SELECT max(m) FROM t",
+          "SELECT twice(id) FROM t ORDER BY id",
           "SELECT id FROM t WHERE m < 'ok' ORDER BY id",
           "SELECT id FROM t ORDER BY m::text::mood",
           "SELECT (m::text)::mood < 'ok', id::amount FROM t ORDER BY id",
@@ -53,11 +54,17 @@ final class PostgresTypesReplicaIT {
               + " a amount, n SERIAL)",
           "CREATE INDEX ON t (jsonb_typeof(d)) WHERE m < 'ok'",
           "INSERT INTO t VALUES (1, 'ok', '{\"n\":1.50}', '{a b}', '\\x00ff', 'Ann', 1.5, 1)",
+          "CREATE FUNCTION twice(i bigint) RETURNS bigint RETURN 2 * i",
+          "CREATE PROCEDURE bump() LANGUAGE sql AS 'UPDATE t SET a = a + 1'",
+          "CREATE FUNCTION edit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.n := OLD.n + 1;"
+              + " RETURN NEW; END'",
+          "CREATE TRIGGER edited BEFORE UPDATE OF a ON t FOR EACH ROW EXECUTE FUNCTION edit()",
           "CREATE FEED catalog ON t KEEP 1 HOUR");
       try (Connection replica = connect(url(url(cluster), directory.resolve("replica")))) {
         for (String change :
             List.of(
                 "UPDATE t SET a = 2",
+                "CALL bump()",
                 "INSERT INTO t VALUES (2, 'sad', '1.50', '{NULL}', '', '007', 0, 2)",
                 "ALTER TYPE mood ADD VALUE 'tired' BEFORE 'sad'",
                 "INSERT INTO t (m, d) VALUES ('tired', 'null')",

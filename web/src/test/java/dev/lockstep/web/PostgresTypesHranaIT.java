@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PostgreSQL's types over HTTP. */
+/** PostgreSQL's types and routines over HTTP. */
 final class PostgresTypesHranaIT {
   private static final List<String> TYPES =
       List.of("JSONB", "TEXT[]", "INTEGER[]", "mood", "CITEXT", "BYTEA");
@@ -68,6 +68,30 @@ final class PostgresTypesHranaIT {
           new EventClient(client, "events/query", "{\"sql\": \"SELECT * FROM t\"}")) {
         assertThat(events.next().data().findValuesAsText("decltype")).isEqualTo(TYPES);
       }
+    }
+  }
+
+  @Test
+  void callReturnsItsOutputsNoticesAndErrors(@TempDir Path directory) throws Exception {
+    try (LocalCluster cluster = TestPorts.startCluster(directory, 1);
+        WebPort port = TestPorts.open(cluster, WebOptions.loopback(0), TestPorts.limits(10))) {
+      WebClient client = new WebClient(port.uri());
+      client.run(
+          "ALTER DATABASE SET sql_mode = standard",
+          "CREATE TABLE t (n INT)",
+          """
+          CREATE PROCEDURE put(a int, OUT total bigint) LANGUAGE plpgsql AS $$ BEGIN
+            INSERT INTO t VALUES ($1);
+            IF a < 0 THEN RAISE 'negative?'; END IF;
+            RAISE NOTICE 'added %', a;
+            total := sum(n) FROM t;
+          END $$
+          """,
+          "CREATE FUNCTION twice(int) RETURNS int RETURN $1 * 2");
+
+      assertThat(execute(client, "CALL put(?, NULL)", "2").toString()).contains("total", "added 2");
+      assertThat(execute(client, "CALL put(?, NULL)", "-1").toString()).contains("negative?");
+      assertThat(values(client, "CALL put(twice(?), NULL)", "3")).containsExactly("8");
     }
   }
 

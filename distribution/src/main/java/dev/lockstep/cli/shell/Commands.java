@@ -3,6 +3,7 @@ package dev.lockstep.cli.shell;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.csv.RowImport;
 import dev.lockstep.cli.login.DatabaseUrl;
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.UserTypes;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,6 +30,8 @@ final class Commands {
     TABLES("\\dt", "", "tables"),
     VIEWS("\\dv", "", "views"),
     TYPES("\\dT", "", "enums and domains"),
+    ROUTINES("\\df", "", "functions and procedures"),
+    SOURCE("\\sf", "ROUTINE", "the definition of a function or procedure"),
     INDEXES("\\di", "", "indexes"),
     DATABASES("\\l", "", "databases"),
     CONNECT("\\c", "[DATABASE]", "connect to another database, with the same login"),
@@ -76,6 +79,10 @@ final class Commands {
       "SELECT name, type FROM sqlite_schema WHERE type IN (%s) AND name NOT LIKE 'sqlite\\_%%'"
           + " ESCAPE '\\' AND name NOT GLOB '"
           + UserTypes.VIEW_PREFIX
+          + "*' AND name NOT GLOB '"
+          + RoutineView.ROUTINE_PREFIX
+          + "*' AND name NOT GLOB '"
+          + RoutineView.TRIGGER_PREFIX
           + "*' ORDER BY name";
 
   private static final String TYPES =
@@ -103,6 +110,11 @@ final class Commands {
       case TABLES -> shell.query(OBJECTS.formatted("'table'"));
       case VIEWS -> shell.query(OBJECTS.formatted("'view'"));
       case TYPES -> shell.query(TYPES);
+      case ROUTINES -> new RoutineDescriptions(shell).printList();
+      case SOURCE ->
+          new RoutineDescriptions(shell)
+              .printDefinition(
+                  unquoted(required(Name.SOURCE, rest).replaceFirst("\\s*\\(.*\\)$", "")));
       case INDEXES ->
           shell.query(
               "SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"

@@ -23,10 +23,10 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
           + " ORDER BY type DESC, name";
 
   /**
-   * Generates the DROP statements for the user's objects. Views go before the tables that they
-   * read. A virtual table goes before its content, without which FTS4 cannot load it, and takes its
-   * shadow tables with it. Those are listed all the same, since a user's table can be named like
-   * one.
+   * Generates the DROP statements for the user's objects. The views that store triggers and
+   * routines go first. Other views go before the tables that they read. A virtual table goes before
+   * its content, without which FTS4 cannot load it, and takes its shadow tables with it. Those are
+   * listed all the same, since a user's table can be named like one.
    */
   private static final String DROP_STATEMENTS =
       """
@@ -36,6 +36,8 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
       WHERE schema = 'main' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
       ORDER BY CASE
           WHEN type IN ('table', 'shadow') THEN 4
+        WHEN name GLOB 'lockstep_trigger_*' THEN -1
+        WHEN name GLOB 'lockstep_routine_*' THEN 0
           WHEN type = 'virtual' THEN 2
           WHEN EXISTS (SELECT 1 FROM sqlite_schema WHERE lower(sql)
               GLOB 'create virtual*fts4*content=*' || lower(listed.name) || '[^a-z0-9_]*') THEN 3

@@ -16,6 +16,7 @@ public final class StatementBoundary {
   private boolean executes;
   private boolean afterSemicolon;
   private boolean afterEnd;
+  private boolean beforeKind;
   private boolean routine;
   private boolean afterBegin;
 
@@ -50,7 +51,11 @@ public final class StatementBoundary {
       // The body may be empty.
       afterSemicolon = true;
     }
-    routine |= create && (token.isWord(text, "FUNCTION") || token.isWord(text, "PROCEDURE"));
+    routine |= beforeKind && (token.isWord(text, "FUNCTION") || token.isWord(text, "PROCEDURE"));
+    beforeKind =
+        create
+            && (words == 4
+                || (beforeKind && (token.isWord(text, "OR") || token.isWord(text, "REPLACE"))));
     afterBegin = routine && token.isWord(text, "BEGIN");
   }
 
