@@ -7,6 +7,7 @@ import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.CallerView;
 import dev.lockstep.sql.statement.Privilege;
 import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.system.SystemRead;
@@ -142,7 +143,14 @@ final class AccessSchema implements AutoCloseable {
       AnalyzedStatement explained = statement.explanation().statement();
       return explained == null ? RequiredRights.NOTHING : required(explained);
     }
-    return required(StatementShape.of(statement.sql()), statement.kind());
+    return ofText(statement);
+  }
+
+  private RequiredRights ofText(AnalyzedStatement statement) throws SQLException {
+    CallerView view = statement.callerView();
+    return view == null
+        ? required(StatementShape.of(statement.sql()), statement.kind())
+        : view.with(required(StatementShape.of(view.sql()), statement.kind()));
   }
 
   private RequiredRights required(StatementShape shape, StatementKind kind) throws SQLException {
@@ -181,7 +189,7 @@ final class AccessSchema implements AutoCloseable {
     }
     try (AccessSchema schema = AccessSchema.of(source)) {
       SystemSchema.attach(schema.copy.connection(), null);
-      return schema.required(StatementShape.of(statement.sql()), statement.kind());
+      return schema.ofText(statement);
     }
   }
 

@@ -15,6 +15,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.translate.fold.TriggerFolding;
 import dev.lockstep.sql.translate.written.Workspace;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -56,6 +57,12 @@ final class ScriptSchema implements Workspace, AutoCloseable {
 
   boolean isStandard() {
     return compiler.mode().isStandard();
+  }
+
+  /** Returns the folding of triggers for the present {@link #schema}. */
+  TriggerFolding triggerFolding() throws StatementException, SQLException {
+    schema();
+    return new TriggerFolding(compiler.mode().catalog(), new Expansion(compiler));
   }
 
   /** Returns the statements added since the last call. */

@@ -1,33 +1,23 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.ddl.CompoundDefinition;
 import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
 import dev.lockstep.sql.translate.ddl.NextValues;
-import dev.lockstep.sql.translate.ddl.SequenceCalls;
-import dev.lockstep.sql.translate.expand.BareFunctions;
-import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.FurtherSchemas;
-import dev.lockstep.sql.translate.expand.StatementForms;
-import dev.lockstep.sql.translate.information.InformationSchema;
-import dev.lockstep.sql.translate.query.QueryTranslation;
-import dev.lockstep.sql.translate.type.DeclaredTypes;
-import dev.lockstep.sql.translate.type.UserTypeExpander;
+import dev.lockstep.sql.translate.fold.FunctionFolding;
+import dev.lockstep.sql.translate.fold.TriggerFolding;
 import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Takes a statement of the standard mode through the pipeline: parse, expand, translate queries or
- * plan a definition, bind and lower. Each stage decides from the tree. The text is parsed again
- * only after a stage has changed it.
+ * Takes a statement of the standard mode through the pipeline: parse, fold functions, expand,
+ * translate queries or plan a definition, bind and lower, fold triggers.
  */
 final class StandardModeCompiler {
   private final StatementCompiler compiler;
@@ -70,7 +60,7 @@ final class StandardModeCompiler {
       throws StatementException, SQLException {
     ParsedStatement written;
     try {
-      written = parse(shape.sql());
+      written = Expansion.parse(shape.sql());
     } catch (StatementException e) {
       // The text may be in SQLite's dialect, apart from a locking clause.
       AnalyzedStatement locking = locks.analyze(shape);
@@ -100,76 +90,38 @@ final class StandardModeCompiler {
       throws StatementException, SQLException {
     ParsedStatement statement = written;
     try {
-      statement = next(statement, InformationSchema.expand(statement, compiler.connection()));
-      statement =
-          next(statement, UserTypeExpander.expand(statement, compiler.mode().catalog().types()));
-      statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
-      statement =
-          next(statement, DeclaredTypes.withStoredNames(statement, compiler.mode().catalog()));
-      statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
-      statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
-      statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
-      statement = next(statement, Expander.expand(statement));
-      statement = next(statement, withQueriesTranslated(statement));
-      return DefinitionPlanner.plans(statement.tree())
-          ? definitions.analyze(statement)
-          : List.of(new Lowering(compiler).ofStatement(statement));
+      Expansion expansion = new Expansion(compiler);
+      FunctionFolding functions = new FunctionFolding(compiler.mode().catalog(), expansion);
+      statement = expansion.next(statement, functions.fold(statement));
+      statement = expansion.of(statement);
+
+      if (DefinitionPlanner.plans(statement.tree())) {
+        return definitions.analyze(statement);
+      }
+      AnalyzedStatement lowered = new Lowering(compiler).ofStatement(statement);
+      AnalyzedStatement folded = withTriggers(written.tree(), lowered);
+      return List.of(
+          functions.hasFolded() || !folded.sql().equals(lowered.sql())
+              ? folded.withCallerView(functions.callerView(written, lowered.sql()))
+              : folded);
     } catch (StatementException e) {
       throw e.tracedBack(statement.sql(), written.sql());
     }
   }
 
-  private String withQueriesTranslated(ParsedStatement statement)
+  private AnalyzedStatement withTriggers(StatementTree written, AnalyzedStatement lowered)
       throws StatementException, SQLException {
+    String sql =
+        new TriggerFolding(compiler.mode().catalog(), new Expansion(compiler))
+            .fold(written, lowered.sql());
     try {
-      return QueryTranslation.translate(statement, compiler.mode().catalog());
-    } catch (UntranslatableException e) {
-      throw e.asRefusal();
-    } catch (SQLException e) {
-      throw new StatementException(SqliteCompiler.statementError(e));
-    }
-  }
-
-  /** Returns the input of the next stage, given the text that a stage has produced. */
-  private ParsedStatement next(ParsedStatement statement, String sql)
-      throws StatementException, SQLException {
-    if (sql.equals(statement.sql())) {
-      return statement;
-    }
-    try {
-      compiler.sqlite().checkText(StatementShape.of(sql));
-      return parse(sql);
+      return sql.equals(lowered.sql())
+          ? lowered
+          : compiler
+              .compileOrRefuse(StatementShape.of(sql))
+              .withMode(lowered.mode(), lowered.columns());
     } catch (StatementException e) {
-      throw e.tracedBack(sql, statement.sql());
-    }
-  }
-
-  private static ParsedStatement parse(String sql) throws StatementException {
-    try {
-      return ParsedStatement.of(sql, Dialect.EXTENDED);
-    } catch (StatementException failure) {
-      ParsedStatement statement =
-          failure.error().sqlState().equals(Refusal.SYNTAX) ? inSqlitesDialect(sql) : null;
-      if (statement == null) {
-        throw failure;
-      }
-      return statement;
-    }
-  }
-
-  /**
-   * Parses a text that uses a word such as OFFSET as a name, or returns null. Tables are excepted:
-   * SQLite would take a misplaced AUTO_INCREMENT for a part of the type.
-   */
-  private static ParsedStatement inSqlitesDialect(String sql) {
-    try {
-      ParsedStatement statement = ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE);
-      return statement.tree() instanceof Definition.CreateTable
-              || statement.tree() instanceof Definition.AlterTable
-          ? null
-          : statement;
-    } catch (StatementException invalid) {
-      return null;
+      throw e.withoutPlace();
     }
   }
 }

@@ -93,7 +93,7 @@ public final class TextAnalysis implements AutoCloseable {
       String sql, Connection connection, StatementCompiler present)
       throws StatementException, SQLException {
     try (TextAnalysis analysis = new TextAnalysis(connection, present, Cancellation.ENDLESS)) {
-      return analysis.nextWithHints(sql, true);
+      return analysis.next(sql, true);
     }
   }
 
@@ -136,7 +136,7 @@ public final class TextAnalysis implements AutoCloseable {
         piece = normalized(piece);
         boolean endsRequest = isLast && i == pieces.size() - 1;
         List<AnalyzedStatement> analyzed =
-            temporary.translate(piece, sql -> nextWithHints(sql, endsRequest));
+            temporary.translate(piece, sql -> next(sql, endsRequest));
         statements.addAll(analyzed);
         List<String> updates = written.takeUpdates();
         if (!updates.isEmpty()) {
@@ -174,6 +174,11 @@ public final class TextAnalysis implements AutoCloseable {
           Refusal.SYNTAX, "dollar quotes, arrays and escaped quotes need the standard mode");
     }
     return piece;
+  }
+
+  private List<AnalyzedStatement> next(String piece, boolean isLast)
+      throws StatementException, SQLException {
+    return new TriggerRenewal(schema).around(piece, () -> nextWithHints(piece, isLast));
   }
 
   private List<AnalyzedStatement> nextWithHints(String piece, boolean isLast)

@@ -226,6 +226,17 @@ public final class Catalog {
         .toList();
   }
 
+  /** Returns the tables whose changes can update a table through its foreign keys. */
+  public List<String> parentsThatUpdate(String table) throws SQLException {
+    return rows(
+            "SELECT `table` FROM pragma_foreign_key_list(?, 'main') WHERE on_delete GLOB 'SET*'"
+                + " OR on_update NOT IN ('NO ACTION', 'RESTRICT')",
+            table)
+        .stream()
+        .map(row -> row.get(0))
+        .toList();
+  }
+
   /** Returns the foreign keys that refer to the given table, including self-references. */
   public List<Reference> referencesTo(String table) throws SQLException {
     List<Reference> references = new ArrayList<>();

@@ -15,6 +15,10 @@ import java.util.TreeMap;
  * asked for. Names are compared without case. Not thread-safe.
  */
 public final class Routines {
+
+  /** Begins the names of the SQLite triggers that are derived from BEFORE triggers. */
+  public static final String DERIVED_PREFIX = "lockstep_before_";
+
   private final Map<String, RoutineView> views = new TreeMap<>();
   private final Map<String, Routine> parsed = new HashMap<>();
   private List<FunctionTrigger> triggers;
@@ -78,5 +82,9 @@ public final class Routines {
               .toList();
     }
     return triggers;
+  }
+
+  public static boolean isDerivedTrigger(String name) {
+    return name.startsWith(DERIVED_PREFIX);
   }
 }

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
  * @param cost the estimated cost
  * @param mode the conversions and warnings added by the SQL mode
  * @param waitClause the query's WAIT clause, which is not part of {@code sql}; or null
+ * @param callerView what the client needs rights for, if routines are folded in; or null
  * @param plain whether it uses only what {@link dev.lockstep.sql.rules.PlainRules} lists
  * @param program the program whose text {@code sql} is, or null for SQL
  */
@@ -52,6 +53,7 @@ public record AnalyzedStatement(
     StatementCost cost,
     ModeEffects mode,
     WaitClause waitClause,
+    CallerView callerView,
     boolean plain,
     ProgramFacts program) {
   public AnalyzedStatement {
@@ -83,6 +85,10 @@ public record AnalyzedStatement(
 
   public AnalyzedStatement withPlain(boolean isPlain) {
     return isPlain == plain ? this : copy().plain(isPlain).build();
+  }
+
+  public AnalyzedStatement withCallerView(CallerView view) {
+    return copy().callerView(view).build();
   }
 
   private StatementBuilder copy() {

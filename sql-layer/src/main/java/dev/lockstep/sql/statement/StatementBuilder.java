@@ -26,6 +26,7 @@ public final class StatementBuilder {
   private StatementCost cost = StatementCost.UNKNOWN;
   private ModeEffects mode = ModeEffects.NONE;
   private WaitClause waitClause;
+  private CallerView callerView;
   private boolean plain = true;
   private ProgramFacts program;
 
@@ -54,6 +55,7 @@ public final class StatementBuilder {
     cost = original.cost();
     mode = original.mode();
     waitClause = original.waitClause();
+    callerView = original.callerView();
     plain = original.plain();
     program = original.program();
   }
@@ -153,6 +155,11 @@ public final class StatementBuilder {
     return this;
   }
 
+  StatementBuilder callerView(CallerView value) {
+    callerView = value;
+    return this;
+  }
+
   public AnalyzedStatement build() {
     return new AnalyzedStatement(
         sql,
@@ -173,6 +180,7 @@ public final class StatementBuilder {
         cost,
         mode,
         waitClause,
+        callerView,
         plain,
         program);
   }

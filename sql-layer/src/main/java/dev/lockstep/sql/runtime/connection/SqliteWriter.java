@@ -5,6 +5,7 @@ import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
+import dev.lockstep.sql.runtime.function.ForeignKeysFunction;
 import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.NamedLocks;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
@@ -412,6 +413,7 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     if (!offersFamilies) {
       FunctionFamilies.register(connection);
       CurrentValueFunctions.register(connection, context);
+      ForeignKeysFunction.register(connection, this::enforcesForeignKeys);
       offersFamilies = true;
     }
   }

@@ -7,6 +7,7 @@ import dev.lockstep.sql.runtime.compute.ConversionFamily;
 import dev.lockstep.sql.runtime.compute.DateFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
+import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.runtime.compute.StandardFunctions;
 import dev.lockstep.sql.runtime.format.TextFamily;
 import dev.lockstep.sql.runtime.regex.RegexFamily;
@@ -30,13 +31,15 @@ public final class FunctionFamilies {
           ConversionFamily.FUNCTIONS,
           DateFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,
+          RaisedError.FUNCTIONS,
           RegexFamily.FUNCTIONS,
           StandardFunctions.PLACEHOLDERS,
           TextFamily.FUNCTIONS);
 
   public static final Set<String> NAMES =
       Stream.concat(
-              Stream.of(CurrentValueFunctions.GET, CurrentValueFunctions.SET),
+              Stream.of(
+                  CurrentValueFunctions.GET, CurrentValueFunctions.SET, ForeignKeysFunction.NAME),
               ALL.stream()
                   .flatMap(
                       family ->

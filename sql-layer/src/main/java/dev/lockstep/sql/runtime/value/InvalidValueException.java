@@ -1,6 +1,7 @@
 package dev.lockstep.sql.runtime.value;
 
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.routine.RaisedStates;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,11 +32,28 @@ public final class InvalidValueException extends Exception {
    */
   private static final Pattern JSON_PATH_ERROR = Pattern.compile("bad JSON path: '(.*)'");
 
+  /** Begins an error that a routine has raised, which may have almost any SQLSTATE. */
+  private static final String RAISED_PREFIX = "lockstep_raise:";
+
+  private static final Pattern RAISED =
+      Pattern.compile(RAISED_PREFIX + "([0-9A-Z]{5}):(.*)", Pattern.DOTALL);
+
+  private final String prefix;
   private final String sqlState;
 
   public InvalidValueException(String sqlState, String message) {
+    this(PREFIX, sqlState, message);
+  }
+
+  private InvalidValueException(String prefix, String sqlState, String message) {
     super(message, null, false, false);
+    this.prefix = prefix;
     this.sqlState = sqlState;
+  }
+
+  /** Returns the error of a RAISE statement. */
+  public static InvalidValueException raised(String sqlState, String message) {
+    return new InvalidValueException(RAISED_PREFIX, RaisedStates.forClient(sqlState), message);
   }
 
   public String sqlState() {
@@ -47,7 +65,7 @@ public final class InvalidValueException extends Exception {
    * string as its error.
    */
   public String encoded() {
-    return PREFIX + sqlState + ":" + getMessage();
+    return prefix + sqlState + ":" + getMessage();
   }
 
   /**
@@ -65,6 +83,10 @@ public final class InvalidValueException extends Exception {
    * message.
    */
   public static InvalidValueException decode(String message) {
+    Matcher raise = RAISED.matcher(message);
+    if (raise.matches()) {
+      return raised(raise.group(1), raise.group(2));
+    }
     Matcher path = JSON_PATH_ERROR.matcher(message);
     Matcher parts = ENCODED.matcher(path.matches() ? path.group(1) : message);
     return parts.matches() ? new InvalidValueException(parts.group(1), parts.group(2)) : null;

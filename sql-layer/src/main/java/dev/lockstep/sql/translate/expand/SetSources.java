@@ -285,7 +285,7 @@ final class SetSources extends FormExpander {
     }
   }
 
-  private static boolean isCall(Expression node) {
+  static boolean isCall(Expression node) {
     return node.form() == Form.CALL && SetFunctions.find(node.name()) != null;
   }
 

@@ -44,7 +44,13 @@ public final class StatementForms {
     }
   }
 
-  private static ParsedStatement withNumberedParameters(ParsedStatement statement)
+  /** Whether a node calls a built-in function that returns rows. */
+  public static boolean returnsSet(Expression node) {
+    return SetSources.isCall(node);
+  }
+
+  /** Writes each parameter as {@code ?n}, so that it can be moved and repeated. */
+  public static ParsedStatement withNumberedParameters(ParsedStatement statement)
       throws StatementException, SQLException {
     FormExpander numbering =
         new FormExpander(statement) {

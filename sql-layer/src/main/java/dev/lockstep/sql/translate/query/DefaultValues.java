@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  * Translates DEFAULT in VALUES and SET. A column that is DEFAULT in every row of an INSERT is left
  * out. Elsewhere the column's default expression takes the keyword's place.
  */
-final class DefaultValues {
+public final class DefaultValues {
   private final EditedText text;
   private final Catalog schema;
 
@@ -117,7 +117,8 @@ final class DefaultValues {
     }
   }
 
-  private static String expressionOf(CatalogTable.Column column) {
+  /** Returns the SQL for a column's default, in its stored form. */
+  public static String expressionOf(CatalogTable.Column column) {
     String declared = column.defaultText();
     if (declared == null || column.rowid()) {
       return "NULL";

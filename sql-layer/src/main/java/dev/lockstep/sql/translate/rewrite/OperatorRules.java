@@ -37,8 +37,19 @@ final class OperatorRules {
           new SignatureRules(context, casts).matches(node, name, operands);
       case "AT TIME ZONE" ->
           new TimeZoneRules(context, casts).atTimeZone(node, operands.get(0), operands.get(1));
+      case "IN MESSAGE" -> new Operand(node, inMessage(operands.get(0)), OperandType.TEXT);
       case "@@" -> refuseTextSearch();
       default -> throw context.located(undefined(name, operands), node);
+    };
+  }
+
+  /** Writes a value as RAISE does. Unlike a cast, it accepts decimals without a fixed scale. */
+  private String inMessage(Operand value) throws StatementException {
+    return switch (value.type().kind()) {
+      case BOOLEAN -> "substr(" + casts.toText(value).sql() + ", 1, 1)";
+      case DECIMAL ->
+          "lockstep_digits(" + value.sql() + ", " + Math.max(0, value.type().scale()) + ")";
+      default -> TypeMarker.around(casts.toText(value).sql(), OperandType.TEXT);
     };
   }
 

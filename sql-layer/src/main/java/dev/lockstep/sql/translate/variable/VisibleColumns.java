@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The names of the columns that an expression can see in its query and in the enclosing ones. */
-final class VisibleColumns {
+public final class VisibleColumns {
 
   private record Source(String alias, List<String> columns) {}
 
@@ -98,6 +98,11 @@ final class VisibleColumns {
         .filter(source -> qualifier == null || SqlNames.same(qualifier, source.alias()))
         .flatMap(source -> source.columns().stream())
         .toList();
+  }
+
+  /** Returns the names of a query's columns, with null for each that has no usable one. */
+  public static List<String> labelsOf(QueryTree query, Catalog catalog) throws SQLException {
+    return new VisibleColumns(catalog, null).labels(query);
   }
 
   private List<String> labels(QueryTree query) throws SQLException {

@@ -100,6 +100,23 @@ final class Recompilation {
     dropOutdated(all);
   }
 
+  /** Drops some views and triggers, and all that use them. */
+  void drop(List<StoredDefinition> objects) throws StatementException, SQLException {
+    List<StoredDefinition> all = StoredDefinition.ofTypes(workspace.schema(), "view", "trigger");
+    for (StoredDefinition object : objects) {
+      visit(object, all);
+    }
+    dropOutdated(all);
+  }
+
+  /** Creates only those triggers again that were dropped for the sake of their order. */
+  void abandon() throws StatementException, SQLException {
+    if (dropped.removeIf(outdated::containsKey)) {
+      create();
+      texts.prune();
+    }
+  }
+
   private void dropOutdated(List<StoredDefinition> all) {
     // A view may name an index.
     dropped.addAll(0, ofType(all, "index").filter(outdated::containsKey).toList());

@@ -97,9 +97,11 @@ final class RoutineChanges {
     }
     signatures.checkReplacement(old, routine);
     RoutineView view = viewOf(old);
+    Recompilation callers = new FunctionCallers(patch, name).dropForReplacement();
     boolean gainsRights = routine.isSecurityDefiner() && !old.isSecurityDefiner();
     store.put(
         new RoutineView(view.name(), definition, view.comment(), view.isEnabled() && !gainsRights));
+    callers.create();
   }
 
   private void requireUnused(String name, Routine routine) throws StatementException, SQLException {
@@ -146,12 +148,19 @@ final class RoutineChanges {
         }
         store.remove(trigger);
       }
+      FunctionCallers callers = new FunctionCallers(patch, routine.name());
+      if (drop.cascades()) {
+        callers.drop();
+      } else {
+        callers.refuse("drop");
+      }
       store.remove(viewOf(routine));
     }
   }
 
   private void rename(Routine routine, String name) throws StatementException, SQLException {
     requireUnused(name, routine);
+    new FunctionCallers(patch, routine.name()).refuse("rename");
     RoutineView view = viewOf(routine);
     store.put(
         new RoutineView(

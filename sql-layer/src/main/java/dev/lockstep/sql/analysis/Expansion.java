@@ -1,0 +1,106 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.translate.ddl.NextValues;
+import dev.lockstep.sql.translate.ddl.SequenceCalls;
+import dev.lockstep.sql.translate.expand.BareFunctions;
+import dev.lockstep.sql.translate.expand.Expander;
+import dev.lockstep.sql.translate.expand.StatementForms;
+import dev.lockstep.sql.translate.fold.Translator;
+import dev.lockstep.sql.translate.information.InformationSchema;
+import dev.lockstep.sql.translate.query.QueryTranslation;
+import dev.lockstep.sql.translate.type.DeclaredTypes;
+import dev.lockstep.sql.translate.type.UserTypeExpander;
+import java.sql.SQLException;
+
+/**
+ * The stages of the standard mode that take a statement to SQLite's dialect. Each stage decides
+ * from the tree. The text is parsed again only after a stage has changed it.
+ */
+record Expansion(StatementCompiler compiler) implements Translator {
+
+  ParsedStatement of(ParsedStatement written) throws StatementException, SQLException {
+    ParsedStatement statement = written;
+    try {
+      statement = next(statement, InformationSchema.expand(statement, compiler.connection()));
+      statement =
+          next(statement, UserTypeExpander.expand(statement, compiler.mode().catalog().types()));
+      statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
+      statement =
+          next(statement, DeclaredTypes.withStoredNames(statement, compiler.mode().catalog()));
+      statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
+      statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
+      statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
+      statement = next(statement, Expander.expand(statement));
+      statement = next(statement, withQueriesTranslated(statement));
+      return statement;
+    } catch (StatementException e) {
+      throw e.tracedBack(statement.sql(), written.sql());
+    }
+  }
+
+  @Override
+  public String lower(String sql) throws StatementException, SQLException {
+    return compiler.mode().rewriter().rewrite(of(parse(sql))).sql();
+  }
+
+  private String withQueriesTranslated(ParsedStatement statement)
+      throws StatementException, SQLException {
+    try {
+      return QueryTranslation.translate(statement, compiler.mode().catalog());
+    } catch (UntranslatableException e) {
+      throw e.asRefusal();
+    } catch (SQLException e) {
+      throw new StatementException(SqliteCompiler.statementError(e));
+    }
+  }
+
+  /** Returns the input of the next stage, given the text that a stage has produced. */
+  ParsedStatement next(ParsedStatement statement, String sql)
+      throws StatementException, SQLException {
+    if (sql.equals(statement.sql())) {
+      return statement;
+    }
+    try {
+      compiler.sqlite().checkText(StatementShape.of(sql));
+      return parse(sql);
+    } catch (StatementException e) {
+      throw e.tracedBack(sql, statement.sql());
+    }
+  }
+
+  static ParsedStatement parse(String sql) throws StatementException {
+    try {
+      return ParsedStatement.of(sql, Dialect.EXTENDED);
+    } catch (StatementException failure) {
+      ParsedStatement statement =
+          failure.error().sqlState().equals(Refusal.SYNTAX) ? inSqlitesDialect(sql) : null;
+      if (statement == null) {
+        throw failure;
+      }
+      return statement;
+    }
+  }
+
+  /**
+   * Parses a text that uses a word such as OFFSET as a name, or returns null. Tables are excepted:
+   * SQLite would take a misplaced AUTO_INCREMENT for a part of the type.
+   */
+  private static ParsedStatement inSqlitesDialect(String sql) {
+    try {
+      ParsedStatement statement = ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE);
+      return statement.tree() instanceof Definition.CreateTable
+              || statement.tree() instanceof Definition.AlterTable
+          ? null
+          : statement;
+    } catch (StatementException invalid) {
+      return null;
+    }
+  }
+}

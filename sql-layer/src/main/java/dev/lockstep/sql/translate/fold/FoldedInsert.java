@@ -1,0 +1,160 @@
+package dev.lockstep.sql.translate.fold;
+
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.query.DefaultValues;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Folds BEFORE INSERT triggers into the rows of an INSERT. VALUES stays VALUES where possible,
+ * because the leader then draws its keys and locks only its rows.
+ */
+final class FoldedInsert {
+
+  private static final String SOURCE = "lockstep_source";
+
+  /** With more rows, the triggers are written once around all of them. */
+  private static final int ROWS_MAX = 16;
+
+  private final StatementTree.Insert insert;
+  private final RowTransform transform;
+  private final CatalogTable table;
+  private final EditedText text;
+
+  /** The columns for which the statement has values. */
+  private final List<String> written;
+
+  /** The columns of the folded statement. */
+  private final List<String> columns;
+
+  private final String carrier;
+
+  FoldedInsert(StatementTree.Insert insert, RowTransform transform, EditedText text) {
+    this.insert = insert;
+    this.transform = transform;
+    this.table = transform.table;
+    this.text = text;
+    List<String> all = table.insertable().stream().map(CatalogTable.Column::name).toList();
+    written =
+        insert.rows() != null && insert.columns().isEmpty()
+            ? all
+            : insert.columns().stream().map(name -> table.column(name).name()).toList();
+    carrier = transform.carrierAmong(all);
+    columns =
+        Stream.of(
+                written.stream(),
+                all.stream().filter(transform::readsGiven),
+                transform.assignedColumns().stream(),
+                Stream.of(carrier))
+            .flatMap(names -> names)
+            .distinct()
+            .toList();
+  }
+
+  void fold() throws StatementException {
+    String rows = asValues();
+    Span head = insert.target().span();
+    text.replace(
+        head.through(insert.source()),
+        "%s (%s) %s"
+            .formatted(
+                text.original(head),
+                columns.stream().map(Words::name).collect(Collectors.joining(", ")),
+                rows == null ? asQuery() : rows));
+  }
+
+  /** Returns a VALUES clause, or null if the rows need a query. */
+  private String asValues() throws StatementException {
+    QueryTree query = insert.rows();
+    List<List<String>> rows = List.of(List.of());
+    if (query != null) {
+      if (!query.with().isEmpty()
+          || query.selects().size() > ROWS_MAX
+          || !query.selects().get(0).isValues()
+          || !query.connectors().stream().allMatch(QueryTree.Connector.NEXT_ROW::equals)) {
+        return null;
+      }
+      rows =
+          query.selects().stream()
+              .map(row -> row.outputs().stream().map(each -> text.original(each.span())).toList())
+              .toList();
+    }
+    StringJoiner clause = new StringJoiner(", ", "VALUES ", "");
+    for (List<String> row : rows) {
+      Bindings bound = bind(row);
+      Set<String> computed = new HashSet<>();
+      StringJoiner values = new StringJoiner(", ", "(", ")");
+      for (String result : transform.results(bound, columns, carrier)) {
+        for (String name : bound.neededBy(List.of(result))) {
+          // Two values cannot share one random number.
+          if (!computed.add(name) && Fragment.of(bound.sql(name)).isVolatile()) {
+            return null;
+          }
+        }
+        values.add(new LetExpression(bound, List.of(result), false).value());
+      }
+      clause.add(values.toString());
+    }
+    return clause.toString();
+  }
+
+  private String asQuery() throws StatementException {
+    List<String> names =
+        IntStream.range(0, Math.max(1, written.size())).mapToObj(i -> Bindings.PREFIX + i).toList();
+    Bindings bound = bind(names);
+    bound.replace(bound.row(), names.get(0));
+    LetExpression let = new LetExpression(bound, transform.results(bound, columns, carrier), false);
+    // WHERE keeps SQLite from taking a following ON CONFLICT for a join's condition.
+    return "WITH %s (%s) AS (%s) %s WHERE 1"
+        .formatted(
+            SOURCE,
+            String.join(", ", names),
+            insert.rows() == null ? "SELECT 1" : text.original(insert.source()),
+            let.select("(SELECT * FROM " + SOURCE + LetExpression.FENCE + ")"));
+  }
+
+  private Bindings bind(List<String> row) throws StatementException {
+    Map<String, String> values = new HashMap<>();
+    for (String name : columns) {
+      CatalogTable.Column column = table.column(name);
+      int position = written.indexOf(name);
+      String value = position < 0 ? DefaultValues.expressionOf(column) : row.get(position);
+      if (column.rowid()
+          && transform.readsGiven(name)
+          && Fragment.of(table.createTable()).names().contains("autoincrement")) {
+        value = knownKey(name, value);
+      }
+      values.put(name, value);
+    }
+    return transform.bind(null, values);
+  }
+
+  /** Keeps a trigger from seeing NULL for a key that is generated only when the row is stored. */
+  private String knownKey(String column, String value) throws StatementException {
+    String message =
+        ("%s reads NEW.%s before it is generated; give the column DEFAULT nextval(…), or use an"
+                + " AFTER trigger")
+            .formatted(transform.label(), column);
+    if (SqlNames.same("NULL", value)) {
+      throw Refusal.unsupported(message);
+    }
+    return "coalesce(%s, %s)"
+        .formatted(value, new InvalidValueException(Refusal.UNSUPPORTED, message).raisingSql());
+  }
+}
