@@ -85,9 +85,9 @@ final class OperationCount extends ProgressHandler {
     interrupted = false;
   }
 
-  /** Whether a stop was requested, or the time is over. */
+  /** Whether a stop was requested, or the time is over. False while paused. */
   boolean mustStop() {
-    return stopRequested || (timeIsOver != null && timeIsOver.getAsBoolean());
+    return !paused && (stopRequested || (timeIsOver != null && timeIsOver.getAsBoolean()));
   }
 
   @Override

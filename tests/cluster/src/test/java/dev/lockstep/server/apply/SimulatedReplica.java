@@ -88,7 +88,7 @@ public record SimulatedReplica(
             @Override
             protected int progress() {
               meanwhile.run();
-              return connection.writer().isStopRequested() ? 1 : 0;
+              return connection.writer().mustStop() ? 1 : 0;
             }
           });
     } catch (SQLException e) {
