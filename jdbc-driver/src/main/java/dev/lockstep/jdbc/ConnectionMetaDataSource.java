@@ -6,6 +6,7 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 
 /** Adapts a connection to the interface that the database metadata needs. */
@@ -22,6 +23,16 @@ final class ConnectionMetaDataSource implements MetaDataSource {
   @Override
   public Connection connection() {
     return connection;
+  }
+
+  @Override
+  public String database() {
+    return connection.client().database();
+  }
+
+  @Override
+  public List<String> databases() throws SQLException {
+    return connection.client().databases();
   }
 
   @Override

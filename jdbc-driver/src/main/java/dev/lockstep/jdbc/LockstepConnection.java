@@ -44,6 +44,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   private final ConnectionSettings settings;
   private final ClusterClient client;
+  private final ConnectionCatalog catalog;
   private final MomentFormat moments;
   private final boolean readsFollowers;
   private final ExplicitTransaction explicit;
@@ -57,6 +58,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   LockstepConnection(ConnectionSettings settings, ClusterClient client) {
     this.settings = settings;
     this.client = client;
+    this.catalog = new ConnectionCatalog(client);
     this.moments = settings.momentFormat();
     this.explicit = new ExplicitTransaction(client);
     this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
@@ -494,13 +496,13 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public String getCatalog() throws SQLException {
     checkOpen();
-    return null;
+    return catalog.get();
   }
 
-  /** Does nothing, as JDBC requires of a driver without catalogs. */
   @Override
-  public void setCatalog(String catalog) throws SQLException {
+  public void setCatalog(String name) throws SQLException {
     checkOpen();
+    catalog.set(name);
   }
 
   @Override

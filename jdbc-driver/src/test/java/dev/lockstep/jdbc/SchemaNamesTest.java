@@ -79,6 +79,16 @@ final class SchemaNamesTest {
     }
 
     @Override
+    public String database() {
+      return "only";
+    }
+
+    @Override
+    public List<String> databases() {
+      return List.of(database());
+    }
+
+    @Override
     public String url() {
       return "jdbc:lockstep://db1/shop";
     }

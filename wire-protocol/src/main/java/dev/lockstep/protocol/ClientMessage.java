@@ -83,6 +83,9 @@ public sealed interface ClientMessage extends Message {
     /** The ASCII bytes of "LKST". */
     public static final int MAGIC = 0x4C4B5354;
 
+    /** The property in which a returning client repeats the cluster id of its first Welcome. */
+    public static final String KNOWN_CLUSTER = "knownCluster";
+
     public Hello {
       properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
     }

@@ -19,6 +19,7 @@ import dev.lockstep.protocol.SessionId;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -83,7 +84,16 @@ public final class ClusterClient implements AutoCloseable {
    *     reject the client
    */
   public static ClusterClient connect(ClientOptions options) throws SQLException {
-    return establish(new ClusterClient(options, true));
+    ClusterClient client = new ClusterClient(options, true);
+    try {
+      return establish(client);
+    } catch (SQLException e) {
+      if (!client.cluster().isDropped()) {
+        throw e;
+      }
+      // Older connections knew a database that is gone. Its name may belong to a new one.
+      return establish(new ClusterClient(options, true));
+    }
   }
 
   /**
@@ -375,6 +385,33 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
+   * Returns the names of the cluster's databases, beginning with the first. Starts no transaction.
+   */
+  public List<String> databases() throws SQLException {
+    lock.lock();
+    try {
+      checkOpen();
+      ServerMessage answer =
+          sender
+              .exchange(
+                  new IdempotentRequest(new ClientMessage.GetStatus()),
+                  0,
+                  options.readTarget() != ReadTarget.PRIMARY)
+              .message();
+      if (!(answer instanceof ServerMessage.StatusReport status)) {
+        throw RequestSender.unexpected(answer);
+      }
+      return List.of(status.values().getOrDefault("database.names", options.database()).split(" "));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  public String database() {
+    return options.database();
+  }
+
+  /**
    * Fetches the next rows of a result. If the node that held the result is gone, runs the query
    * again on another node. The new node skips the rows that the client has already received.
    *
@@ -509,7 +546,7 @@ public final class ClusterClient implements AutoCloseable {
       if (replicaReads != null) {
         replicaReads.close();
       }
-      Clusters.release(options.seeds(), options.database());
+      Clusters.release(links.cluster());
     }
   }
 

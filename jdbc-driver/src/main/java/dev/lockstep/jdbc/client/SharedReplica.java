@@ -67,8 +67,7 @@ final class SharedReplica {
     // Acquire a separate reference to the shared Cluster object, which tracks this process's
     // writes. The replica needs that object even after the application's last connection has
     // closed.
-    this.floor =
-        Clusters.acquire(first.upstream().seeds(), first.upstream().database()).addReplicaFloor();
+    this.floor = Clusters.retain(key.cluster()).addReplicaFloor();
   }
 
   /**
@@ -110,7 +109,7 @@ final class SharedReplica {
       OPEN.remove(key);
     }
     key.cluster().removeReplicaFloor(floor);
-    Clusters.release(options.upstream().seeds(), options.upstream().database());
+    Clusters.release(key.cluster());
     replica.close();
   }
 

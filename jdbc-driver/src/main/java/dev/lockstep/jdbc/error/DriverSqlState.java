@@ -60,6 +60,8 @@ public enum DriverSqlState {
   INVALID_AUTHORIZATION("28000"),
   INVALID_TRANSACTION_TERMINATION("2D000"),
   INVALID_SAVEPOINT("3B001"),
+  /** The cluster has no database of that name. */
+  UNKNOWN_DATABASE("3D000"),
   TRANSACTION_LOST("40001"),
   /** A JDBC escape is malformed. */
   SYNTAX_ERROR("42601"),

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The state shared by all connections to one cluster: the members, the leader, and the backoff of
+ * The state shared by all connections to one database: the members, the leader, and the backoff of
  * unreachable nodes. Thread-safe, and performs no I/O.
  */
 public final class Cluster {
@@ -40,7 +40,8 @@ public final class Cluster {
   private final ReentrantLock search = new ReentrantLock();
 
   private Topology topology = Topology.UNKNOWN;
-  private String clusterId = "";
+  private volatile String clusterId = "";
+  private volatile boolean dropped;
 
   /** Counts topology changes, so that waiting threads can detect them. */
   private long topologyVersion;
@@ -71,6 +72,20 @@ public final class Cluster {
 
   public Cluster(List<NodeAddress> seeds) {
     this.seeds = List.copyOf(seeds);
+  }
+
+  /** Returns the identity that the first node has stated, or "" before that. */
+  String id() {
+    return clusterId;
+  }
+
+  void dropped() {
+    dropped = true;
+  }
+
+  /** Whether the database was dropped. A new one of the same name needs a new instance. */
+  public boolean isDropped() {
+    return dropped;
   }
 
   boolean speaksTls() {

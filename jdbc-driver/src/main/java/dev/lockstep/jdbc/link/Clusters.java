@@ -9,7 +9,10 @@ import java.util.concurrent.locks.ReentrantLock;
 /** A reference-counted registry of the clusters that this JVM is connected to. Thread-safe. */
 public final class Clusters {
   private static final ReentrantLock LOCK = new ReentrantLock();
-  private static final Map<Key, Entry> ENTRIES = new HashMap<>();
+  private static final Map<Key, Cluster> CURRENT = new HashMap<>();
+
+  /** Also counts for dropped databases, which new connections no longer get. */
+  private static final Map<Cluster, Integer> REFERENCES = new HashMap<>();
 
   private record Key(List<String> seeds, String database) {
     static Key of(List<NodeAddress> seeds, String database) {
@@ -19,40 +22,41 @@ public final class Clusters {
     }
   }
 
-  private static final class Entry {
-    private final Cluster cluster;
-    private int connections;
-
-    private Entry(Cluster cluster) {
-      this.cluster = cluster;
-    }
-  }
-
   private Clusters() {}
 
   /** Returns the shared state of a cluster. Each call must be paired with {@link #release}. */
   public static Cluster acquire(List<NodeAddress> seeds, String database) {
     LOCK.lock();
     try {
-      Entry entry =
-          ENTRIES.computeIfAbsent(Key.of(seeds, database), key -> new Entry(new Cluster(seeds)));
-      entry.connections++;
-      return entry.cluster;
+      return retain(
+          CURRENT.compute(
+              Key.of(seeds, database),
+              (key, known) -> known == null || known.isDropped() ? new Cluster(seeds) : known));
     } finally {
       LOCK.unlock();
     }
   }
 
-  public static void release(List<NodeAddress> seeds, String database) {
+  /** Takes another reference to a cluster, which must be released too. */
+  public static Cluster retain(Cluster cluster) {
     LOCK.lock();
     try {
-      Key key = Key.of(seeds, database);
-      Entry entry = ENTRIES.get(key);
-      if (entry == null || entry.connections <= 0) {
-        throw new IllegalStateException("released more often than acquired: " + key);
+      REFERENCES.merge(cluster, 1, Integer::sum);
+      return cluster;
+    } finally {
+      LOCK.unlock();
+    }
+  }
+
+  public static void release(Cluster cluster) {
+    LOCK.lock();
+    try {
+      if (!REFERENCES.containsKey(cluster)) {
+        throw new IllegalStateException("a cluster was released more often than acquired");
       }
-      if (--entry.connections == 0) {
-        ENTRIES.remove(key);
+      if (REFERENCES.merge(cluster, -1, Integer::sum) == 0) {
+        REFERENCES.remove(cluster);
+        CURRENT.values().remove(cluster);
       }
     } finally {
       LOCK.unlock();
@@ -63,7 +67,7 @@ public final class Clusters {
   static int count() {
     LOCK.lock();
     try {
-      return ENTRIES.size();
+      return REFERENCES.size();
     } finally {
       LOCK.unlock();
     }

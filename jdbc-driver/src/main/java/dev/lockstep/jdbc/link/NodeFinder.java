@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,21 +37,25 @@ public final class NodeFinder {
 
   private final Cluster cluster;
   private final ClientOptions options;
-  private final Hello hello;
 
   /** The most recent "too many connections" error from a node, or null. */
   private volatile HandshakeRefusedException full;
 
+  /** Why a node has last sent this client on to others, in parentheses; or empty. */
+  private volatile String redirection = "";
+
   public NodeFinder(Cluster cluster, ClientOptions options) {
     this.cluster = cluster;
     this.options = options;
-    this.hello =
-        new Hello(
-            Frame.OLDEST_VERSION,
-            Frame.VERSION,
-            options.database(),
-            options.user(),
-            options.properties());
+  }
+
+  private Hello hello() {
+    Map<String, String> properties = new LinkedHashMap<>(options.properties());
+    if (!cluster.id().isEmpty()) {
+      properties.put(Hello.KNOWN_CLUSTER, cluster.id());
+    }
+    return new Hello(
+        Frame.OLDEST_VERSION, Frame.VERSION, options.database(), options.user(), properties);
   }
 
   /**
@@ -112,6 +117,9 @@ public final class NodeFinder {
     Map<NodeAddress, IOException> failures = round.failures();
     if (link.isEmpty()) {
       throwIfFinal(failures.values(), true);
+      if (!patient) {
+        throwIfUnknown(round);
+      }
       if (!patient && failures.keySet().containsAll(candidates)) {
         throw notEstablished(failures.values());
       }
@@ -126,7 +134,7 @@ public final class NodeFinder {
     return full != null
         ? exception(full)
         : DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
-            "no leader was found in " + options.loginTimeoutMillis() + " ms");
+            "no leader was found in " + options.loginTimeoutMillis() + " ms" + redirection);
   }
 
   /** Connects to the given node. */
@@ -142,7 +150,13 @@ public final class NodeFinder {
           && refused.failure().sqlState().equals(DriverSqlState.TOO_MANY_CONNECTIONS.code())) {
         full = refused;
       }
-      cluster.unreachable(address);
+      if (Redirects.isDropped(e)) {
+        cluster.dropped();
+      } else if (Redirects.targets(e).isEmpty()) {
+        cluster.unreachable(address);
+      } else {
+        redirection = " (" + e.getMessage() + ")";
+      }
       throw e;
     }
     try {
@@ -187,7 +201,7 @@ public final class NodeFinder {
   private Link connect(NodeAddress address, TlsClient tls, int timeoutMillis) throws IOException {
     return new Link(
         address,
-        hello,
+        hello(),
         options.credentials(),
         tls,
         timeoutMillis,
@@ -231,8 +245,11 @@ public final class NodeFinder {
       Optional<Link> link = round.run(candidates, deadline);
       Map<NodeAddress, IOException> failures = round.failures();
       if (link.isEmpty()) {
-        boolean allFailed = failures.keySet().containsAll(candidates);
+        boolean allFailed = !round.wasWelcomed() && failures.keySet().containsAll(candidates);
         throwIfFinal(failures.values(), allFailed);
+        if (!patient) {
+          throwIfUnknown(round);
+        }
         if (!patient && allFailed && !mayPass(failures.values())) {
           throw notEstablished(failures.values());
         }
@@ -246,7 +263,8 @@ public final class NodeFinder {
   /**
    * Returns whether the failure to connect to any node may be temporary, so that the search should
    * continue. That is assumed if one node answered that it is joining or stopping, while another
-   * did not answer at all. The latter may just be a slow leader.
+   * did not answer at all. The latter may just be a slow leader. It is also assumed if a node has
+   * named others to try.
    */
   static boolean mayPass(Collection<IOException> failures) {
     boolean unavailable = false;
@@ -259,7 +277,17 @@ public final class NodeFinder {
         silent = true;
       }
     }
-    return unavailable && silent;
+    return (unavailable && silent)
+        || failures.stream().anyMatch(failure -> !Redirects.targets(failure).isEmpty());
+  }
+
+  /** Throws if a node is certain that the database does not exist, and none has served it. */
+  private static void throwIfUnknown(ProbeRound round) throws SQLException {
+    for (IOException failure : round.failures().values()) {
+      if (Redirects.isUnknownName(failure) && !round.wasWelcomed()) {
+        throw exception((HandshakeRefusedException) failure);
+      }
+    }
   }
 
   private boolean leads(Link link) {

@@ -2,10 +2,12 @@ package dev.lockstep.jdbc.link;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +18,7 @@ import java.util.function.Predicate;
 /**
  * Connects to several nodes in parallel and keeps the first suitable connection, so that an
  * unresponsive node causes no delay. The other connections are closed as they open. Each attempt
- * runs on a short-lived thread.
+ * runs on a short-lived thread. The nodes that a refusal names are tried too.
  */
 final class ProbeRound {
   private static final ThreadPoolExecutor THREADS =
@@ -39,11 +41,20 @@ final class ProbeRound {
     Link open(NodeAddress address) throws IOException;
   }
 
+  /**
+   * How long silent nodes are awaited once a node has denied that the database exists. That node
+   * might belong to another cluster.
+   */
+  private static final long AFTER_DENIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final Opener opener;
   private final Predicate<Link> suits;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition progress = lock.newCondition();
   private final Map<NodeAddress, IOException> failures = new LinkedHashMap<>();
+  private final Set<NodeAddress> tried = new HashSet<>();
+  private long endNanos;
+  private boolean welcomed;
   private int running;
   private boolean finished;
   private Link found;
@@ -60,12 +71,10 @@ final class ProbeRound {
   Optional<Link> run(List<NodeAddress> addresses, long deadline) throws InterruptedException {
     lock.lock();
     try {
-      for (NodeAddress address : addresses) {
-        THREADS.execute(() -> probe(address));
-        running++;
-      }
+      endNanos = deadline;
+      addresses.forEach(this::begin);
       while (found == null && running > 0) {
-        long left = deadline - System.nanoTime();
+        long left = endNanos - System.nanoTime();
         if (left <= 0 || progress.awaitNanos(left) <= 0) {
           break;
         }
@@ -74,6 +83,32 @@ final class ProbeRound {
     } finally {
       finished = true;
       lock.unlock();
+    }
+  }
+
+  private void begin(NodeAddress address) {
+    if (!finished && tried.add(address)) {
+      THREADS.execute(() -> probe(address));
+      running++;
+    }
+  }
+
+  /** Whether any node has accepted this client, even one that does not suit. */
+  boolean wasWelcomed() {
+    lock.lock();
+    try {
+      return welcomed;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void failed(NodeAddress address, IOException failure) {
+    failures.put(address, failure);
+    Redirects.targets(failure).forEach(this::begin);
+    long soon = System.nanoTime() + AFTER_DENIAL_NANOS;
+    if ((Redirects.isUnknownName(failure) || Redirects.isDropped(failure)) && soon - endNanos < 0) {
+      endNanos = soon;
     }
   }
 
@@ -102,8 +137,9 @@ final class ProbeRound {
     lock.lock();
     try {
       running--;
+      welcomed |= failure == null;
       if (failure != null) {
-        failures.put(address, failure);
+        failed(address, failure);
       } else if (!finished && found == null && suits.test(link)) {
         found = link;
       } else {

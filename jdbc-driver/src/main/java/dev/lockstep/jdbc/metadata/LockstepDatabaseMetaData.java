@@ -118,7 +118,13 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
 
   @Override
   public ResultSet getCatalogs() throws SQLException {
-    return result(ResultShape.CATALOGS, List.of());
+    List<String> names = source.databases();
+    // With one database, tools need no level for catalogs.
+    return result(
+        ResultShape.CATALOGS,
+        names.size() == 1
+            ? List.of()
+            : names.stream().sorted().map(name -> new Object[] {name}).toList());
   }
 
   @Override
@@ -567,13 +573,16 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
   }
 
   /**
-   * Returns whether the catalog name and schema pattern select the schema {@code main}. Lockstep
-   * has no catalogs, but accepts "main" as a catalog name for the sake of Liquibase. Liquibase
+   * Returns whether the catalog name and schema pattern select the schema {@code main}. The catalog
+   * is the connection's database, but "main" is accepted too for the sake of Liquibase. Liquibase
    * finds a table in the schema main, and then asks for its columns in the catalog MAIN. In the
    * standard mode, {@code public} is another name of the schema.
    */
   private boolean isHere(String catalogName, String schemaPattern) {
-    return (catalogName == null || catalogName.isEmpty() || catalogName.equalsIgnoreCase(SCHEMA))
+    return (catalogName == null
+            || catalogName.isEmpty()
+            || catalogName.equalsIgnoreCase(SCHEMA)
+            || catalogName.equalsIgnoreCase(source.database()))
         && (schemaPattern == null
             || schemaPattern.isEmpty()
             || matches(SCHEMA, schemaPattern)

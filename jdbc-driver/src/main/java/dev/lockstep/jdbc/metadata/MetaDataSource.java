@@ -13,6 +13,11 @@ public interface MetaDataSource {
 
   String url();
 
+  String database();
+
+  /** Returns the names of all databases of the cluster. */
+  List<String> databases() throws SQLException;
+
   /** Returns the user name, or an empty string if there is none. */
   String user();
 

@@ -105,13 +105,13 @@ final class ClusterTest {
     int before = Clusters.count();
     Cluster first = Clusters.acquire(List.of(A, B), "shop");
     assertThat(Clusters.acquire(List.of(B, A), "shop")).isSameAs(first);
-    assertThat(Clusters.acquire(List.of(A, B), "other")).isNotSameAs(first);
+    Cluster other = Clusters.acquire(List.of(A, B), "other");
+    assertThat(other).isNotSameAs(first);
     assertThat(Clusters.count()).isEqualTo(before + 2);
-    Clusters.release(List.of(A, B), "shop");
-    Clusters.release(List.of(A, B), "other");
-    Clusters.release(List.of(A, B), "shop");
+    Clusters.release(first);
+    Clusters.release(other);
+    Clusters.release(first);
     assertThat(Clusters.count()).isEqualTo(before);
-    assertThatThrownBy(() -> Clusters.release(List.of(A, B), "shop"))
-        .isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> Clusters.release(first)).isInstanceOf(IllegalStateException.class);
   }
 }

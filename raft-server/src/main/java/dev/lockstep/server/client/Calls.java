@@ -51,6 +51,7 @@ import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.Outcomes;
 import dev.lockstep.server.write.Writes;
+import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.error.SqlState;
 import java.util.EnumSet;
 import java.util.List;
@@ -260,7 +261,9 @@ final class Calls {
    * @return the answer, or null if another component answers the request
    */
   ServerMessage answer(Request request, Plan known) throws RefusedException {
-    if (request.message() instanceof Execute execute && outcomes.answerAgain(request, execute)) {
+    if (request.message() instanceof Execute execute
+        && (known != null || !createsOrDropsDatabase(execute))
+        && outcomes.answerAgain(request, execute)) {
       return ANSWERED_ELSEWHERE;
     }
     if (known != null && known.writes()) {
@@ -278,6 +281,12 @@ final class Calls {
     } finally {
       running.leave();
     }
+  }
+
+  /** The stored result of such a statement is not its answer: the nodes may still be at work. */
+  private static boolean createsOrDropsDatabase(Execute execute) {
+    return execute.calls().size() == 1
+        && AccessStatements.createsOrDropsDatabase(execute.calls().get(0).sql());
   }
 
   private ServerMessage notAdmitted(Request request, Failure why) {
@@ -383,6 +392,9 @@ final class Calls {
       plan = known != null ? known : statements.plan(request, execute, Plan.Purpose.AUTOCOMMIT);
       if (known != null) {
         ModeAnswers.attach(request, known);
+      }
+      if (plan.databaseCommand() != null) {
+        return database.first().cluster().execute(request, plan.databaseCommand());
       }
       if (plan.writes()) {
         writes.execute(request, execute, plan, traits, foreignKeys, known == null);

@@ -11,6 +11,8 @@ final class NodeReports {
           "cluster",
           "node",
           "database",
+          "database.first",
+          "database.names",
           "role",
           "leader",
           "term",

@@ -25,6 +25,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -434,6 +436,23 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   }
 
   private void greet(Frame frame) {
+    CompletableFuture<ServerMessage.Failure> refusal = handshake.prepare(this, frame.message());
+    if (refusal == null) {
+      greetNow(frame);
+      return;
+    }
+    delayHandshake(
+        refusal,
+        () -> {
+          if (refusal.join() == null) {
+            greetNow(frame);
+          } else {
+            closeWith(frame.requestId(), refusal.join());
+          }
+        });
+  }
+
+  private void greetNow(Frame frame) {
     try {
       greeted(frame.requestId(), handshake.take(this, frame.message()));
     } catch (ProtocolException e) {
@@ -446,19 +465,21 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       answerHandshake(requestId, greeting);
       return;
     }
+    delayHandshake(greeting.due(), () -> answerHandshake(requestId, greeting));
+  }
+
+  private void delayHandshake(CompletionStage<?> due, Runnable next) {
     delayed = true;
-    greeting
-        .due()
-        .thenRun(
-            () ->
-                execute(
-                    () -> {
-                      delayed = false;
-                      if (state == State.HANDSHAKE) {
-                        answerHandshake(requestId, greeting);
-                        readFrames();
-                      }
-                    }));
+    due.thenRun(
+        () ->
+            execute(
+                () -> {
+                  delayed = false;
+                  if (state == State.HANDSHAKE) {
+                    next.run();
+                    readFrames();
+                  }
+                }));
   }
 
   private void answerHandshake(int requestId, ClientService.Greeting greeting) {

@@ -10,6 +10,7 @@ import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.client.ClientService.Greeting;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.sql.error.SqlState;
+import java.util.concurrent.CompletableFuture;
 
 /** Handles a client's messages until it has logged in. Confined to the connection's event loop. */
 final class Handshake {
@@ -32,6 +33,14 @@ final class Handshake {
     this.router = router;
     this.options = options;
     this.overLimit = overLimit;
+  }
+
+  /** Returns what must complete before the message is taken; see {@link ClientRouter#prepare}. */
+  CompletableFuture<Failure> prepare(ClientChannel connection, Message message) {
+    boolean refusedAnyway = overLimit || (options.tls() != null && connection.tls() == null);
+    return login == null && !refusedAnyway && message instanceof ClientMessage.Hello hello
+        ? router.prepare(hello)
+        : null;
   }
 
   /**

@@ -33,8 +33,7 @@ public record CopyReport(
     ADMITTED,
     /** It has never seen itself in a committed member list. */
     JOINING,
-    /** It has seen that its removal was committed. */
-    REMOVED,
+
     /** It is open, has no fault, and knows a leader. */
     HEALTHY,
     LEADS,
@@ -53,9 +52,7 @@ public record CopyReport(
    * @param voters known to the leader only
    */
   public record Group(
-      String clusterId, long term, long version, Map<String, String> members, Set<String> voters) {
-    public static final Group UNKNOWN = new Group("", 0, 0, Map.of(), Set.of());
-  }
+      String clusterId, long term, long version, Map<String, String> members, Set<String> voters) {}
 
   public boolean is(Flag flag) {
     return flags.contains(flag);

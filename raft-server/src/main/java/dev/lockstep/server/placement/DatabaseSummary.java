@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A further database as an operator sees it.
+ * A database as an operator sees it.
  *
  * @param state {@code creating}, {@code ready} or {@code moving}
  * @param nodes the members now; empty if no copy answers
@@ -50,14 +50,16 @@ public record DatabaseSummary(
     }
   }
 
+  public static long catalogVersion(Map<String, String> status) {
+    return Long.parseLong(status.getOrDefault(VERSION, "0"));
+  }
+
   /** Lists the databases by name, given each answering node's status of the first database. */
   public static List<DatabaseSummary> ofStatuses(Collection<Map<String, String>> statuses) {
     Survey survey = new Survey(statuses.stream().map(NodeReport::ofStatus).toList());
     Map<String, String> newest =
         statuses.stream()
-            .max(
-                Comparator.comparingLong(
-                    status -> Long.parseLong(status.getOrDefault(VERSION, "0"))))
+            .max(Comparator.comparingLong(DatabaseSummary::catalogVersion))
             .orElse(Map.of());
     List<DatabaseSummary> summaries = new ArrayList<>();
     NodeReport.below(ENTRY, newest)

@@ -26,10 +26,7 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
               CopyReport copy = own.copies().get(entry.id());
               return copy == null
                   ? isWanted(entry)
-                  : !isWanted(entry)
-                      || !copy.is(Flag.HEALTHY)
-                      || copy.is(Flag.JOINING)
-                      || copy.is(Flag.REMOVED);
+                  : !isWanted(entry) || !copy.is(Flag.HEALTHY) || copy.is(Flag.JOINING);
             });
   }
 
@@ -69,11 +66,10 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
 
   private boolean isObsolete(DatabaseEntry entry, CopyReport copy, CopyReport.Group group) {
     String listed = group.members().get(own.node());
-    if (copy.is(Flag.REMOVED)) {
-      // While the copy is listed, its vote may be needed to complete the removal.
-      return listed == null;
-    } else if (copy.incarnation().equals(listed)
-        || !copy.group().clusterId().equals(group.clusterId())) {
+    if (copy.incarnation().equals(listed)) {
+      // Even a member that is leaving may have to vote, so that its removal can complete.
+      return false;
+    } else if (!copy.group().clusterId().equals(group.clusterId())) {
       // After "lockstep recover" elsewhere, this copy may have rows that the new group lacks.
       return false;
     } else if (copy.is(Flag.JOINING)) {
@@ -82,7 +78,7 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
           || listed != null
           || Collections.disjoint(copy.group().members().keySet(), group.members().keySet());
     }
-    return group.version() > copy.group().version();
+    return group.version() >= copy.group().version();
   }
 
   /** Returns null if there is nothing to do now. */

@@ -18,6 +18,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -224,7 +225,9 @@ public final class Permissions {
       for (AnalyzedStatement statement : analyses.get(i).statements()) {
         check(statement, i);
         mode.check(statement);
-        if (DatabaseSettings.isChange(statement.sql())) {
+        if (statement.access() != null && statement.access().database() != null) {
+          checkInFirstDatabase(statement.access().summary());
+        } else if (DatabaseSettings.isChange(statement.sql())) {
           checkFormat("ALTER DATABASE", DatabaseSettings.formatOf(statement.sql()));
         } else if (statement.kind() == StatementKind.DDL
             && FeedStatement.isMeantBy(statement.sql())) {
@@ -335,6 +338,15 @@ public final class Permissions {
         && analyses.stream()
             .flatMap(analysis -> analysis.statements().stream())
             .anyMatch(statement -> FeedStatement.isMeantBy(statement.sql()));
+  }
+
+  private void checkInFirstDatabase(String statement) throws RefusedException {
+    if (!database.isFirst()) {
+      throw refused(
+          SqlState.NOT_IN_PREREQUISITE_STATE.code(),
+          statement + " needs a connection to the cluster's first database");
+    }
+    checkFormat(statement, DatabaseCatalog.FORMAT);
   }
 
   private void checkFormat(String feature, int format) throws RefusedException {

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.placement.DatabaseSummary;
 import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
@@ -71,6 +72,7 @@ public final class SystemTables implements SystemContent {
     switch (table) {
       case NODES -> nodes(rows);
       case DATABASES -> databases(connection, rows);
+      case ALL_DATABASES -> allDatabases(rows);
       case SESSIONS -> sessions(connection, rows);
       case LOCKS -> locks(connection, rows);
       case TRANSACTIONS -> transactions(rows);
@@ -140,6 +142,23 @@ public final class SystemTables implements SystemContent {
             state.getLong(4),
             state.getLong(5));
       }
+    }
+  }
+
+  private void allDatabases(Rows rows) throws SQLException {
+    List<DatabaseSummary> all = database.first().cluster().list();
+    for (DatabaseSummary each : all) {
+      rows.add(
+          each.name(),
+          each.id(),
+          each.equals(all.get(0)) ? 1 : 0,
+          each.state(),
+          String.join(" ", each.nodes()),
+          String.join(" ", each.wantedNodes()),
+          each.leader().isEmpty() ? null : each.leader(),
+          each.sizeBytes() < 0 ? null : each.sizeBytes(),
+          each.move().isEmpty() ? null : each.move(),
+          each.movePercent() < 0 ? null : each.movePercent());
     }
   }
 

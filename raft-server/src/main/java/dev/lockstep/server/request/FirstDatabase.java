@@ -30,6 +30,9 @@ public interface FirstDatabase {
   /** Returns the failed logins of its users, which count for all databases together. */
   LoginDelays loginDelays();
 
+  /** Returns all databases of the cluster. Null only before the node accepts clients. */
+  ClusterDatabases cluster();
+
   /** Completes when this node has applied all that is committed, or has given up on that. */
   CompletableFuture<Void> catchUp();
 }

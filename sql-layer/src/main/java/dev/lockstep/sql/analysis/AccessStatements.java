@@ -22,6 +22,8 @@ import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -58,6 +60,17 @@ public final class AccessStatements {
       case "CREATE", "DROP", "ALTER" -> isUser(shape.word(1)) || shape.word(1).equals("DATABASE");
       default -> false;
     };
+  }
+
+  /** Looks only at the first two words of a text. */
+  public static boolean createsOrDropsDatabase(String sql) {
+    SqlTokens tokens = new SqlTokens(sql);
+    SqlToken verb = tokens.next();
+    if (verb == null || !(verb.isWord(sql, "CREATE") || verb.isWord(sql, "DROP"))) {
+      return false;
+    }
+    SqlToken noun = tokens.next();
+    return noun != null && noun.isWord(sql, "DATABASE");
   }
 
   private static boolean isUser(String word) {

@@ -13,6 +13,10 @@ public enum SystemTable {
       "name TEXT, leader TEXT, term BIGINT, applied_index BIGINT, applied_term BIGINT,"
           + " size_bytes BIGINT, schema_version BIGINT",
       7),
+  ALL_DATABASES(
+      "name TEXT, id TEXT, is_first BOOLEAN, state TEXT, nodes TEXT, wanted_nodes TEXT,"
+          + " leader TEXT, size_bytes BIGINT, move TEXT, move_percent INTEGER",
+      10),
   SESSIONS(
       "session_id TEXT, opened_index BIGINT, last_used TIMESTAMP, last_sequence BIGINT,"
           + " last_index BIGINT, last_insert_rowid BIGINT, changes BIGINT, total_changes BIGINT,"
@@ -64,7 +68,12 @@ public enum SystemTable {
 
   /** Whether every user may read this table. The non-public tables reveal other users' activity. */
   public boolean isPublic() {
-    return this == NODES || this == DATABASES || this == USERS || this == GRANTS || this == FEEDS;
+    return this == NODES
+        || this == DATABASES
+        || this == ALL_DATABASES
+        || this == USERS
+        || this == GRANTS
+        || this == FEEDS;
   }
 
   public int columnCount() {

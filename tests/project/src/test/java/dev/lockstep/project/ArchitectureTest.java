@@ -257,6 +257,7 @@ final class ArchitectureTest {
       "node.membership",
       "node.repair",
       "node.runtime",
+      "node.placement",
       "monitor",
       "web",
       "cli.common",

@@ -18,6 +18,7 @@ import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.request.ClusterDatabases;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -229,7 +230,12 @@ public final class MemberCommand implements Runnable {
           throw e;
         }
         if (System.nanoTime() - deadline > 0) {
-          throw new IOException(e.getMessage() + "; nothing was changed", e);
+          throw new IOException(
+              e.getMessage()
+                  + (e.getMessage().contains(ClusterDatabases.MOVING_OFF)
+                      ? "; the moves go on, so repeat this command later"
+                      : "; nothing was changed"),
+              e);
         }
         if (!shown.equals(e.getMessage())) {
           shown = e.getMessage();

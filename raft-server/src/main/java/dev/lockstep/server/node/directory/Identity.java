@@ -83,6 +83,13 @@ public record Identity(
     return cluster + " (" + clusterId + ")";
   }
 
+  /** Returns the cluster id in a {@link #label}, or "" for other text. */
+  public static String clusterIdIn(String label) {
+    return label.endsWith(")")
+        ? label.substring(label.lastIndexOf('(') + 1, label.length() - 1)
+        : "";
+  }
+
   /**
    * Whether this node may use a database that has the given cluster id: the cluster's current id,
    * one of its former ids, or an empty id.

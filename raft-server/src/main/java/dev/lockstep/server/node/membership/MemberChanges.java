@@ -12,6 +12,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.ProductVersion;
+import dev.lockstep.server.request.FirstDatabase;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.Membership;
 import dev.lockstep.server.request.PeerStatus;
@@ -36,6 +37,7 @@ public final class MemberChanges implements Membership {
   private final MembershipProposer ledger;
   private final PeerStatuses statuses;
   private final Successors successors;
+  private final FirstDatabase first;
 
   public MemberChanges(
       NodeConfig config,
@@ -43,13 +45,15 @@ public final class MemberChanges implements Membership {
       ReplicatedLog log,
       MembershipProposer ledger,
       PeerStatuses statuses,
-      Successors successors) {
+      Successors successors,
+      FirstDatabase first) {
     this.config = config;
     this.members = members;
     this.log = log;
     this.ledger = ledger;
     this.statuses = statuses;
     this.successors = successors;
+    this.first = first;
   }
 
   @Override
@@ -95,10 +99,22 @@ public final class MemberChanges implements Membership {
     ClusterMember member = request.member();
     switch (request.change()) {
       case ADD -> add(member);
-      case REMOVE -> ledger.write(clusterId, list -> remove(list, member.id(), request.force()));
+      case REMOVE -> {
+        evacuate(member.id(), request.force());
+        ledger.write(clusterId, list -> remove(list, member.id(), request.force()));
+      }
       case PROMOTE -> ledger.write(clusterId, list -> promote(list, member.id()));
       case MOVE -> move(member);
       case LEAD -> lead(member.id());
+    }
+  }
+
+  /** Moves the further databases off a node, provided that the node could then be removed. */
+  private void evacuate(String id, boolean force) throws MemberChangeException {
+    if (config.databaseId().isEmpty()
+        && first.cluster().hasFurther()
+        && remove(members.list(), id, force) != null) {
+      first.cluster().evacuate(id);
     }
   }
 

@@ -9,6 +9,7 @@ import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.sql.error.SqlState;
+import java.util.concurrent.CompletableFuture;
 
 /** Finds the database that a Hello names among those of this node. Thread-safe. */
 final class DatabaseRouter implements ClientRouter {
@@ -21,6 +22,15 @@ final class DatabaseRouter implements ClientRouter {
 
   void use(Routing newRouting) {
     routing = newRouting;
+  }
+
+  @Override
+  public CompletableFuture<Failure> prepare(ClientMessage.Hello hello) {
+    HostedDatabase hosted = databases.named(hello.database()).orElse(null);
+    return hello.properties().containsKey(PeerLogin.DATABASE_ID)
+            || (hosted != null && hosted.isFirst())
+        ? null
+        : routing.prepare(hello, hosted);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.server.access.LoginDelays;
 import dev.lockstep.server.access.Users;
+import dev.lockstep.server.request.ClusterDatabases;
 import dev.lockstep.server.request.FirstDatabase;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ final class FirstDatabaseView implements FirstDatabase {
 
   private final LoginDelays delays = new LoginDelays();
   private volatile Database latest;
+  private volatile ClusterDatabases cluster;
   private volatile Optional<Users> formerUsers = Optional.empty();
   private volatile int formerFormat = 1;
 
@@ -38,6 +40,15 @@ final class FirstDatabaseView implements FirstDatabase {
   @Override
   public int format() {
     return Math.max(formerFormat, latest.replica().format());
+  }
+
+  void belongTo(ClusterDatabases all) {
+    cluster = all;
+  }
+
+  @Override
+  public ClusterDatabases cluster() {
+    return cluster;
   }
 
   @Override

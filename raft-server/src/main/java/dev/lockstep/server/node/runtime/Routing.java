@@ -2,9 +2,16 @@ package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
+import java.util.concurrent.CompletableFuture;
 
 /** Decides by the catalog whether a client may use an additional database on this node. */
 public interface Routing {
+  /** See {@link dev.lockstep.server.net.ClientRouter#prepare}. */
+  default CompletableFuture<ServerMessage.Failure> prepare(
+      ClientMessage.Hello hello, HostedDatabase hosted) {
+    return null;
+  }
+
   /**
    * Called on an event loop before the login; must not block. Questions between nodes skip it.
    *

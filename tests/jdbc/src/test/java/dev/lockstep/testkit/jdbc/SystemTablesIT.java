@@ -2,6 +2,7 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.io.IOException;
@@ -485,6 +486,7 @@ final class SystemTablesIT {
   void theirDefinitionsCanBeRead() throws SQLException {
     assertThat(new TreeSet<>(query("SELECT name FROM lockstep.sqlite_schema WHERE type = 'table'")))
         .containsExactly(
+            "all_databases",
             "connections",
             "databases",
             "feeds",
@@ -630,6 +632,7 @@ final class SystemTablesIT {
         try (ResultSet tables = metadata.getTables(null, "lockstep", "%", null)) {
           assertThat(names(tables, "TABLE_SCHEM", "TABLE_NAME", "TABLE_TYPE"))
               .containsExactly(
+                  "lockstep|all_databases|SYSTEM TABLE",
                   "lockstep|connections|SYSTEM TABLE",
                   "lockstep|databases|SYSTEM TABLE",
                   "lockstep|feeds|SYSTEM TABLE",

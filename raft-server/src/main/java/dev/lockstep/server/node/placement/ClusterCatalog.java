@@ -1,0 +1,149 @@
+package dev.lockstep.server.node.placement;
+
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.CloseSession;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandProposal;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.OpenSession;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.node.membership.PeerStatuses;
+import dev.lockstep.server.node.runtime.HostedDatabase;
+import dev.lockstep.server.placement.NodeChoice;
+import dev.lockstep.server.placement.NodeReport;
+import dev.lockstep.server.placement.Survey;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Reads and writes the catalog in the first database, and surveys the nodes. Thread-safe. */
+final class ClusterCatalog {
+  private final HostedDatabase first;
+  private final PeerStatuses peers;
+
+  /** Held from reading the catalog to storing its change, so that changes seldom conflict. */
+  private final ReentrantLock changing = new ReentrantLock(true);
+
+  ClusterCatalog(HostedDatabase first) {
+    this.first = first;
+    this.peers = new PeerStatuses(first.members(), first.config());
+  }
+
+  ServedDatabase first() {
+    return first.latest().served();
+  }
+
+  /** Returns this node's catalog. It may be outdated, and is empty during a repair. */
+  DatabaseCatalog local() {
+    return first().replica().databases();
+  }
+
+  /** Completes with null once the local catalog is current, or else with the reason. */
+  CompletableFuture<ServerMessage.Failure> catchUp() {
+    ServedDatabase database = first();
+    CompletableFuture<ServerMessage.Failure> done = new CompletableFuture<>();
+    database
+        .log()
+        .readIndex(
+            (index, failure) ->
+                done.complete(
+                    failure == null ? database.unavailable() : database.failureOfRead(failure)));
+    return done;
+  }
+
+  /** Returns the statuses of the nodes that answer within a second, this node's first. */
+  List<Map<String, String>> statuses() {
+    List<Map<String, String>> statuses = new ArrayList<>();
+    Blocking.run(
+        () ->
+            peers
+                .ask()
+                .forEach(
+                    (node, status) -> {
+                      if (status.isFrom(node, first.members().identity().clusterId())) {
+                        statuses.add(status.values());
+                      }
+                    }));
+    statuses.add(0, first.latest().status().values());
+    return statuses;
+  }
+
+  Survey survey() {
+    return new Survey(statuses().stream().map(NodeReport::ofStatus).toList());
+  }
+
+  /** Reads the catalog, and then surveys the nodes. */
+  NodeChoice choice() {
+    return new NodeChoice(local(), first.members().list().members(), survey());
+  }
+
+  void lock() {
+    Blocking.run(changing::lock);
+  }
+
+  void unlock() {
+    changing.unlock();
+  }
+
+  /** Stores the node's own change, unless the catalog is no longer {@code basis}. */
+  void store(DatabaseCatalog basis, List<DatabaseEntry> changes) throws RefusedException {
+    lock();
+    try {
+      if (changes.isEmpty() || local().version() != basis.version()) {
+        return;
+      }
+      SessionId session = SessionId.random();
+      propose(new OpenSession(first.name(), session, first().clockMillis()));
+      try {
+        write(session, 1, basis.change(changes));
+      } finally {
+        propose(new CloseSession(first.name(), session, first().clockMillis()));
+      }
+    } finally {
+      unlock();
+    }
+  }
+
+  /** Runs a session's write. If it was applied before, returns or throws its first result. */
+  ServerMessage write(SessionId session, long sequence, String sql) throws RefusedException {
+    StatementCommand statement =
+        new StatementCommand(new StatementCall(sql), StatementCommand.Kind.DEFINITION);
+    return propose(
+        new ExecuteCommand(
+            first.name(),
+            session,
+            sequence,
+            first().clockMillis(),
+            first().nextSeed(),
+            false,
+            List.of(statement)));
+  }
+
+  private ServerMessage propose(Command command) throws RefusedException {
+    ServedDatabase database = first();
+    CompletableFuture<ServerMessage> done = new CompletableFuture<>();
+    database
+        .log()
+        .propose(
+            database.log().status().term(),
+            CommandProposal.of(
+                command,
+                (result, index) -> done.complete(Failures.answer(index, result)),
+                failure -> done.complete(Failures.of(failure, database.topology()))));
+    ServerMessage answer = Blocking.join(done);
+    if (answer instanceof ServerMessage.Failure failure) {
+      throw new RefusedException(failure);
+    }
+    return answer;
+  }
+}

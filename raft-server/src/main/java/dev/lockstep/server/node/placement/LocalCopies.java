@@ -1,0 +1,229 @@
+package dev.lockstep.server.node.placement;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.log.LogMembers;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.node.runtime.Database;
+import dev.lockstep.server.node.runtime.Databases;
+import dev.lockstep.server.node.runtime.HostedDatabase;
+import dev.lockstep.server.placement.Action;
+import dev.lockstep.server.placement.CopyReport;
+import dev.lockstep.server.placement.CopyReport.Flag;
+import dev.lockstep.server.placement.NodePlan;
+import dev.lockstep.server.placement.NodeReport;
+import dev.lockstep.server.request.PeerStatus;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Reports on this node's copies of further databases, and carries out actions. Thread-safe. */
+final class LocalCopies {
+  private static final String ADMITTED_FILE = "node.admitted";
+  private static final int ANSWER_MILLIS = 15_000;
+  private static final long LONG_WORK_MILLIS = 500;
+  private static final int PROBLEM_CHARACTERS_MAX = 1_000;
+
+  private final Databases databases;
+  private final HostedDatabase first;
+  private final Set<String> admitted = ConcurrentHashMap.newKeySet();
+  private final Set<String> founded = ConcurrentHashMap.newKeySet();
+  private final Map<String, String> problems = new ConcurrentHashMap<>();
+
+  LocalCopies(Databases databases) {
+    this.databases = databases;
+    this.first = databases.first();
+    for (HostedDatabase copy : further()) {
+      if (Files.exists(admittedFile(copy))) {
+        admitted.add(copy.id());
+      }
+    }
+  }
+
+  private List<HostedDatabase> further() {
+    return databases.all().stream().filter(copy -> !copy.isFirst()).toList();
+  }
+
+  private static Path admittedFile(HostedDatabase copy) {
+    return copy.config().dataDirectory().resolve(ADMITTED_FILE);
+  }
+
+  boolean isAdmitted(HostedDatabase copy) {
+    return admitted.contains(copy.id());
+  }
+
+  NodePlan plan(DatabaseCatalog catalog) {
+    problems.keySet().removeIf(catalog::isDropped);
+    return new NodePlan(catalog, report(), Set.copyOf(founded));
+  }
+
+  NodeReport report() {
+    Map<String, CopyReport> copies = new TreeMap<>();
+    further().forEach(copy -> copies.put(copy.id(), report(copy)));
+    return new NodeReport(
+        first.config().node(), first.members().start(), copies, Map.copyOf(problems));
+  }
+
+  private CopyReport report(HostedDatabase copy) {
+    MemberList list = copy.members().list();
+    Optional<Database> open = copy.current();
+    Set<Flag> flags = open.map(database -> flagsOf(database, list)).orElseGet(HashSet::new);
+    if (isAdmitted(copy)) {
+      flags.add(Flag.ADMITTED);
+    }
+    if (list.version() == 0 && copy.members().identity().joined()) {
+      flags.add(Flag.JOINING);
+    }
+    CopyReport.Group group =
+        new CopyReport.Group(
+            list.clusterId(),
+            open.map(database -> database.log().status().term()).orElse(0L),
+            list.version(),
+            list.members().stream()
+                .collect(Collectors.toMap(ClusterMember::id, ClusterMember::incarnation)),
+            flags.contains(Flag.LEADS) ? voters(open.orElseThrow(), list) : Set.of());
+    return new CopyReport(
+        copy.config().node(),
+        copy.id(),
+        copy.name(),
+        copy.members().identity().incarnation(),
+        flags,
+        group,
+        open.map(database -> database.replica().appliedIndex()).orElse(0L),
+        open.map(database -> database.replica().stateBytes()).orElse(-1L),
+        copy.clients(),
+        open.map(LocalCopies::receivedPercent).orElse(0));
+  }
+
+  private static Set<Flag> flagsOf(Database database, MemberList list) {
+    Set<Flag> flags = new HashSet<>();
+    LogStatus status = database.log().status();
+    if (!status.leader().isEmpty()
+        && database.served().unavailable() == null
+        && database.served().fullDisk().isEmpty()) {
+      flags.add(Flag.HEALTHY);
+    }
+    if (status.leads()) {
+      flags.add(Flag.LEADS);
+      ServerMessage.Members members = database.served().membership().describe();
+      if (members.settled() && members.version() == list.version()) {
+        flags.add(Flag.SETTLED);
+      }
+      if (database.transactions().views().stream()
+          .anyMatch(view -> view.progress().workMillis() > LONG_WORK_MILLIS)) {
+        flags.add(Flag.BUSY);
+      }
+    }
+    return flags;
+  }
+
+  private static Set<String> voters(Database leader, MemberList list) {
+    Set<LogMembers.Address> voting =
+        leader.log().members().map(LogMembers::voters).orElse(Set.of());
+    return list.members().stream()
+        .filter(member -> member.role() == ClusterMember.Role.VOTER)
+        .filter(member -> voting.contains(new LogMembers.Address(member.host(), member.raftPort())))
+        .map(ClusterMember::id)
+        .collect(Collectors.toSet());
+  }
+
+  private static int receivedPercent(Database database) {
+    if (database.replica().appliedIndex() > 0) {
+      return 100;
+    }
+    Map<String, String> values = new HashMap<>();
+    database.log().describe(values);
+    PeerStatus status = PeerStatus.parse(values);
+    return (int)
+        Math.min(
+            100,
+            100 * status.snapshotReceivedBytes() / Math.max(1, status.snapshotExpectedBytes()));
+  }
+
+  /** Blocks. Only one action for each database may run at a time. */
+  void carryOut(Action action) throws IOException {
+    String id = action.id();
+    if (action instanceof Action.Found found) {
+      found(found);
+    } else if (action instanceof Action.Join join) {
+      databases.join(join.leader().name(), id, membersOf(join.leader()));
+    } else if (action instanceof Action.Admit) {
+      Path file = admittedFile(databases.withId(id).orElseThrow());
+      Files.write(file, new byte[0]);
+      new FileOperations().force(file.getParent());
+      admitted.add(id);
+    } else if (action instanceof Action.Delete) {
+      databases.delete(id);
+      admitted.remove(id);
+    } else if (action instanceof Action.Remove remove) {
+      ask(remove.leader(), ClientMessage.ChangeMember.Change.REMOVE, remove.node());
+    } else if (action instanceof Action.HandOver handOver) {
+      ask(handOver.leader(), ClientMessage.ChangeMember.Change.LEAD, handOver.node());
+    }
+  }
+
+  private void found(Action.Found found) throws IOException {
+    founded.add(found.id());
+    String token = found.origin().upload();
+    try {
+      databases.found(
+          found.name(),
+          found.id(),
+          found.origin().standardMode(),
+          token.isEmpty() ? null : file -> takeUpload(token, file));
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      String why = String.valueOf(e.getMessage());
+      problems.put(found.id(), why.substring(0, Math.min(why.length(), PROBLEM_CHARACTERS_MAX)));
+      throw e;
+    }
+  }
+
+  private void takeUpload(String token, Path target) throws IOException {
+    Path upload = first.latest().served().options().copies().resolve(token + ".db");
+    if (!Files.exists(upload)) {
+      throw new IOException("the uploaded file is missing");
+    }
+    Files.move(upload, target);
+  }
+
+  /** Returns the addresses of a group's members, the leader first. */
+  private List<NodeConfig.Member> membersOf(CopyReport leader) {
+    return first.members().all().stream()
+        .filter(member -> leader.group().members().containsKey(member.id()))
+        .sorted(Comparator.comparing(member -> !member.id().equals(leader.node())))
+        .toList();
+  }
+
+  private void ask(CopyReport leader, ClientMessage.ChangeMember.Change change, String node)
+      throws IOException {
+    LeaderCall.ask(
+        first.config().login().in(leader.name(), leader.id()),
+        membersOf(leader).stream()
+            .limit(1)
+            .map(member -> LeaderCall.address(member.host(), member.clientPort()))
+            .toList(),
+        ServerMessage.Done.class,
+        new ClientMessage.ChangeMember(
+            leader.group().clusterId(),
+            change,
+            new ClusterMember(node, "", 0, 0, ClusterMember.Role.VOTER, ""),
+            false),
+        ANSWER_MILLIS);
+  }
+}

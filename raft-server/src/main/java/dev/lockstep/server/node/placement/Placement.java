@@ -1,0 +1,158 @@
+package dev.lockstep.server.node.placement;
+
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.node.runtime.Database;
+import dev.lockstep.server.node.runtime.Databases;
+import dev.lockstep.server.placement.CatalogChanges;
+import dev.lockstep.server.placement.DatabaseSummary;
+import dev.lockstep.server.placement.NodeChoice;
+import dev.lockstep.server.request.ClusterDatabases;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry;
+import dev.lockstep.sql.syntax.DatabaseCommand;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A node's part in creating, moving and dropping the cluster's databases. Thread-safe. */
+public final class Placement implements ClusterDatabases, AutoCloseable {
+  private final ClusterCatalog catalog;
+  private final LocalCopies copies;
+  private final PlacementReconciler reconciler;
+
+  private Placement(Databases databases) {
+    this.catalog = new ClusterCatalog(databases.first());
+    this.copies = new LocalCopies(databases);
+    this.reconciler = new PlacementReconciler(catalog, copies);
+  }
+
+  /** Call once the first database is open, and before the node accepts clients. */
+  public static Placement attachTo(Databases databases) {
+    Placement placement = new Placement(databases);
+    databases.belongTo(placement);
+    databases.route(new CatalogRouting(placement.catalog, placement.copies));
+    databases.onOpen(placement::watch);
+    return placement;
+  }
+
+  private void watch(Database database) {
+    if (!database.served().isFirst()) {
+      return;
+    }
+    database
+        .replica()
+        .addListener(
+            new ReplicaListener() {
+              private long version;
+
+              @Override
+              public void applied(int entries, long nanos) {
+                if (version != database.replica().databases().version()) {
+                  version = database.replica().databases().version();
+                  reconciler.wake();
+                }
+              }
+
+              @Override
+              public void fileReplaced(Path file) {
+                reconciler.wake();
+              }
+
+              @Override
+              public void membersChanged(MemberList members) {
+                reconciler.wake();
+              }
+
+              @Override
+              public void leadershipGained(long term) {
+                reconciler.wake();
+              }
+            });
+    reconciler.wake();
+  }
+
+  @Override
+  public ServerMessage execute(Request request, DatabaseCommand command) throws RefusedException {
+    return new DatabaseStatement(catalog, request, command).run();
+  }
+
+  @Override
+  public boolean hasFurther() {
+    return !catalog.local().live().isEmpty();
+  }
+
+  @Override
+  public List<DatabaseSummary> list() {
+    ServerMessage.Members first = catalog.first().membership().describe();
+    List<String> nodes = first.members().stream().map(ClusterMember::id).sorted().toList();
+    List<DatabaseSummary> all = new ArrayList<>();
+    all.add(
+        new DatabaseSummary(
+            first.database(),
+            first.clusterId(),
+            "ready",
+            nodes,
+            nodes,
+            first.leader(),
+            catalog.first().replica().stateBytes(),
+            "",
+            -1));
+    all.addAll(DatabaseSummary.ofStatuses(catalog.statuses()));
+    return all;
+  }
+
+  @Override
+  public void evacuate(String node) throws MemberChangeException {
+    NodeChoice choice = catalog.choice();
+    CatalogChanges rules = new CatalogChanges(catalog.first().name(), choice);
+    List<String> left = rules.dependingOn(node).stream().map(DatabaseEntry::name).toList();
+    if (left.isEmpty()) {
+      return;
+    }
+    try {
+      catalog.store(choice.catalog(), rules.evacuate(node));
+    } catch (StatementException e) {
+      throw new MemberChangeException(e.error().message());
+    } catch (RefusedException e) {
+      throw busy(e.failure().message());
+    }
+    throw busy(MOVING_OFF + node + ": " + String.join(", ", left));
+  }
+
+  private static MemberChangeException busy(String why) {
+    return new MemberChangeException(new LogFailure(LogFailure.Kind.BUSY, why));
+  }
+
+  @Override
+  public void describe(boolean first, Map<String, String> status) {
+    DatabaseCatalog known = catalog.local();
+    String firstName = catalog.first().name();
+    status.put("database.first", firstName);
+    status.put(
+        "database.names",
+        Stream.concat(
+                Stream.of(firstName),
+                known.live().stream().filter(DatabaseEntry::admitsClients).map(DatabaseEntry::name))
+            .collect(Collectors.joining(" ")));
+    if (first) {
+      DatabaseSummary.describe(known, status);
+      copies.report().describe(status);
+    }
+  }
+
+  @Override
+  public void close() {
+    reconciler.close();
+  }
+}

@@ -1,0 +1,168 @@
+package dev.lockstep.server.node.placement;
+
+import dev.lockstep.server.node.membership.PollBackoff;
+import dev.lockstep.server.placement.Action;
+import dev.lockstep.server.placement.Coordinator;
+import dev.lockstep.server.placement.NodeChoice;
+import dev.lockstep.server.placement.NodePlan;
+import dev.lockstep.server.placement.Survey;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link NodePlan} in rounds, and on the first database's leader the {@link Coordinator}.
+ * One thread plans. Each action has a thread of its own, so a large file delays no other database.
+ */
+final class PlacementReconciler implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PlacementReconciler.class);
+  private static final long BRISK_MILLIS = 80;
+  private static final long BUSY_MILLIS = 400;
+  private static final long IDLE_MILLIS = 3_000;
+  private static final long RETRY_MILLIS = 500;
+  private static final String CATALOG = "the catalog";
+
+  private final ClusterCatalog catalog;
+  private final LocalCopies copies;
+  private final PollBackoff backoff = new PollBackoff(BRISK_MILLIS);
+
+  /** The ids of the databases for which an action runs, and {@link #CATALOG}. */
+  private final Set<String> running = ConcurrentHashMap.newKeySet();
+
+  /** The last failure for each of those, so that it is logged once. */
+  private final Map<String, String> failures = new ConcurrentHashMap<>();
+
+  /** Null unless this node leads. Confined to the planning thread. */
+  private Coordinator coordinator;
+
+  private boolean started;
+
+  PlacementReconciler(ClusterCatalog catalog, LocalCopies copies) {
+    this.catalog = catalog;
+    this.copies = copies;
+  }
+
+  /** Begins a round soon. A cluster that has only ever had one database needs no thread. */
+  synchronized void wake() {
+    backoff.stir();
+    if (!started && catalog.local().version() > 0) {
+      started = true;
+      DaemonThreads.create("lockstep-placement", this::run).start();
+    }
+  }
+
+  private void run() {
+    long pauseMillis;
+    do {
+      try {
+        pauseMillis = round();
+      } catch (RuntimeException | OutOfMemoryError e) {
+        if (!backoff.isClosed()) {
+          LOG.error("could not reconcile the placement of databases", e);
+        }
+        pauseMillis = IDLE_MILLIS;
+      }
+    } while (backoff.rest(pauseMillis));
+  }
+
+  /** Returns how long to wait for the next round. */
+  private long round() {
+    // An action that ends during the round outdates what the round knows of its database.
+    Set<String> skipped = new HashSet<>(running);
+    NodePlan plan = copies.plan(catalog.local());
+    begin(plan.next(Survey.NONE), skipped);
+    List<DatabaseEntry> live = plan.catalog().live();
+    if (!catalog.first().leads() || live.isEmpty()) {
+      coordinator = null;
+      if (!plan.needsSurvey()) {
+        return IDLE_MILLIS;
+      }
+    } else if (coordinator == null) {
+      coordinator = new Coordinator(() -> UUID.randomUUID().toString());
+    }
+    NodeChoice choice = catalog.choice();
+    if (plan.catalog().version() != catalog.local().version()) {
+      return BRISK_MILLIS;
+    }
+    begin(copies.plan(choice.catalog()).next(choice.survey()), skipped);
+    if (coordinator != null) {
+      coordinate(choice, skipped);
+    }
+    if (live.stream()
+        .anyMatch(entry -> !entry.admitsClients() && entry.origin().upload().isEmpty())) {
+      return BRISK_MILLIS;
+    }
+    return live.stream().allMatch(entry -> entry.state() == DatabaseEntry.State.READY)
+        ? IDLE_MILLIS
+        : BUSY_MILLIS;
+  }
+
+  private void coordinate(NodeChoice choice, Set<String> skipped) {
+    Coordinator.Decisions decisions =
+        coordinator.next(choice, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    begin(decisions.actions(), skipped);
+    if (!decisions.changes().isEmpty() && skipped.add(CATALOG)) {
+      begin(CATALOG, () -> catalog.store(choice.catalog(), decisions.changes()));
+    }
+  }
+
+  private void begin(List<Action> actions, Set<String> skipped) {
+    for (Action action : actions) {
+      if (skipped.add(action.id())) {
+        begin(action.id(), () -> copies.carryOut(action));
+      }
+    }
+  }
+
+  private void begin(String subject, Task task) {
+    if (backoff.isClosed()) {
+      return;
+    }
+    running.add(subject);
+    try {
+      DaemonThreads.create("lockstep-placement-step", () -> attempt(subject, task)).start();
+    } catch (OutOfMemoryError e) {
+      running.remove(subject);
+      throw e;
+    }
+  }
+
+  private interface Task {
+    void run() throws IOException, RefusedException;
+  }
+
+  private void attempt(String subject, Task task) {
+    try {
+      task.run();
+      failures.remove(subject);
+    } catch (IOException | RefusedException | RuntimeException e) {
+      String why =
+          e instanceof RefusedException refused ? refused.failure().message() : e.toString();
+      if (!why.equals(failures.put(subject, why)) && !backoff.isClosed()) {
+        LOG.info(
+            "a step for {} has failed: {}",
+            catalog.local().withId(subject).map(DatabaseEntry::name).orElse(subject),
+            why);
+      }
+      backoff.pause(RETRY_MILLIS);
+    } finally {
+      running.remove(subject);
+    }
+  }
+
+  /** Ends the rounds. Actions that still run end with the node's databases. */
+  @Override
+  public void close() {
+    backoff.close();
+  }
+}
