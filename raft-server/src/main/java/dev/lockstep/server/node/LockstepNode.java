@@ -5,6 +5,7 @@ import dev.lockstep.server.log.jraft.transport.PeerAccess;
 import dev.lockstep.server.log.jraft.transport.PeerFilter;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.placement.Placement;
 import dev.lockstep.server.node.runtime.Database;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HistoryRecorder;
@@ -19,11 +20,13 @@ import java.util.function.Function;
  */
 public final class LockstepNode implements AutoCloseable {
   private final Databases databases;
+  private final Placement placement;
   private final HistoryRecorder recorder;
 
   private LockstepNode(Databases databases) {
 
     this.databases = databases;
+    this.placement = Placement.attachTo(databases);
     this.recorder = new HistoryRecorder(databases);
   }
 
@@ -68,11 +71,15 @@ public final class LockstepNode implements AutoCloseable {
       NodeConfig config, Function<Members, LogFactory> logs, Measurements measurements)
       throws NodeStartException {
     Databases databases = Databases.open(config, logs, measurements);
+    LockstepNode node = null;
     try {
-      LockstepNode node = new LockstepNode(databases);
+      node = new LockstepNode(databases);
       databases.start();
       return node;
     } catch (RuntimeException e) {
+      if (node != null) {
+        node.placement.close();
+      }
       databases.kill();
       throw e;
     }
@@ -158,6 +165,7 @@ public final class LockstepNode implements AutoCloseable {
 
   private void stop(Runnable how) {
     recorder.close();
+    placement.close();
     how.run();
   }
 

@@ -43,6 +43,7 @@ import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -263,7 +264,8 @@ public final class Database {
     if (archive != null) {
       description.add(archive::describe);
     }
-    MemberChanges changes = new MemberChanges(config, members, log, proposer, statuses, successors);
+    MemberChanges changes =
+        new MemberChanges(config, members, log, proposer, statuses, successors, node.first);
     served =
         new ServedDatabase(
             options,
@@ -280,6 +282,10 @@ public final class Database {
         serving.push(
             new DatabaseService(served, pools, description, statuses, context.measurements()));
     description.add(service::describe);
+    description.add(
+        values ->
+            Optional.ofNullable(node.first.cluster())
+                .ifPresent(cluster -> cluster.describe(served.isFirst(), values)));
   }
 
   /** Starts the background work. */

@@ -12,6 +12,7 @@ import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.node.membership.ClockSkewMonitor;
 import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.request.ClusterDatabases;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.file.PlainFileMode;
@@ -189,6 +190,11 @@ public final class Databases {
   /** Looks an additional database up. */
   public Optional<HostedDatabase> withId(String id) {
     return additional.values().stream().filter(each -> each.id().equals(id)).findFirst();
+  }
+
+  /** Lets each database reach the others. Call before {@link #start}. */
+  public void belongTo(ClusterDatabases cluster) {
+    node.first.belongTo(cluster);
   }
 
   public void route(Routing routing) {
