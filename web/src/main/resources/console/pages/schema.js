@@ -186,7 +186,7 @@ async function rowsCard({ name, type }, signal) {
 async function definitionCard({ name }) {
   const objects = await query(
     `SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND name NOT GLOB 'sqlite_*'
-      ORDER BY type IN ('index', 'trigger'), type, name`,
+      AND name NOT GLOB 'lockstep_before_*' ORDER BY type IN ('index', 'trigger'), type, name`,
     name,
   );
   const statements = objects.map(({ sql }) => `${withoutTypeChecks(sql)};`);

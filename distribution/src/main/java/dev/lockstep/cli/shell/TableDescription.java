@@ -34,7 +34,8 @@ final class TableDescription {
   private static final String INDEXES_AND_TRIGGERS =
       """
       SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND sql IS NOT NULL
-        AND type IN ('index', 'trigger') AND name NOT GLOB 'sqlite_*' ORDER BY type, name
+        AND type IN ('index', 'trigger') AND name NOT GLOB 'sqlite_*'
+      AND name NOT GLOB 'lockstep_before_*' ORDER BY type, name
       """;
 
   private final Shell shell;

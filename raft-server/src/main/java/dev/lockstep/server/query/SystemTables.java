@@ -11,6 +11,7 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.feed.Feeds;
@@ -290,7 +291,9 @@ public final class SystemTables implements SystemContent {
       if (entry.rights() != 0 && !entry.kind().equals("user")) {
         rows.add(
             entry.grantee(),
-            entry.kind().equals("table") ? entry.object() : "ALL TABLES",
+            entry.kind().equals("table")
+                ? entry.object().replaceFirst("^" + RoutineView.ROUTINE_PREFIX, "ROUTINE ")
+                : "ALL TABLES",
             Privilege.describe(entry.rights()));
       }
     }

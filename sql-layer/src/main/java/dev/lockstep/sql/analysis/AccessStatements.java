@@ -7,6 +7,7 @@ import static dev.lockstep.sql.runtime.stored.AccessTable.INSERT_INTO;
 import static dev.lockstep.sql.runtime.stored.AccessTable.TABLE;
 import static dev.lockstep.sql.runtime.stored.AccessTable.UPDATE;
 
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -220,7 +221,11 @@ public final class AccessStatements {
             .mapToInt(Privilege::onTable)
             .reduce((some, more) -> some | more)
             .orElse(Privilege.ALL_ON_TABLES);
-    if (command.tables().isEmpty()) {
+    if (Privilege.EXECUTE.in(rights)
+        && (command.tables().size() != 1
+            || !command.tables().get(0).name().startsWith(RoutineView.ROUTINE_PREFIX))) {
+      throw Refusal.of(Refusal.SYNTAX, "write EXECUTE ON FUNCTION, or EXECUTE ON PROCEDURE");
+    } else if (command.tables().isEmpty()) {
       return statement(
           grants
               ? grant(grantees, "database", List.of(""), rights)

@@ -12,11 +12,13 @@ import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.SqliteGrouping;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.written.ExportedTexts;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -69,6 +71,9 @@ public final class DatabaseCopy {
                 rows.getString(1), rows.getString(2), rows.getString(3), rows.getString(4)));
       }
     }
+    // The target derives these triggers itself.
+    definitions.removeIf(
+        each -> each.type().equals("trigger") && Routines.isDerivedTrigger(each.name()));
     SchemaObject.sortForCreation(definitions);
   }
 
@@ -144,13 +149,15 @@ public final class DatabaseCopy {
   }
 
   private void adaptToStandardMode(Map<String, String> translated) throws SQLException {
+    Map<String, String> callers = ExportedTexts.ofCallers(source);
     for (int i = 0; i < definitions.size(); i++) {
       SchemaObject each = definitions.get(i);
       String sql = SqliteGrouping.explicit(each.sql());
+      String text = translated.getOrDefault(each.name(), callers.get(each.sql()));
       definitions.set(
           i,
-          translated.containsKey(each.name())
-              ? each.translated(translated.get(each.name()))
+          text != null
+              ? each.translated(text)
               : SchemaObject.of(each.type(), each.name(), each.table(), sql));
     }
   }

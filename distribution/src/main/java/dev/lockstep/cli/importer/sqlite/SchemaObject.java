@@ -62,7 +62,7 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
 
   /**
    * Sorts schema objects so that each view follows the tables and views that it references, as the
-   * standard SQL mode requires. Types come first, and triggers last.
+   * standard SQL mode requires. Types come first, routines before views, and triggers last.
    */
   static void sortForCreation(List<SchemaObject> definitions) {
     Map<String, SchemaObject> unplaced = new LinkedHashMap<>();
@@ -75,7 +75,7 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
             UserTypes.definitionIn(definition.sql).startsWith("CREATE TYPE") ? 0 : types,
             definition);
         types++;
-      } else if (definition.type.equals("view") && !definition.isTrigger()) {
+      } else if (definition.type.equals("view") && RoutineView.parse(definition.sql) == null) {
         unplaced.put(SqlNames.lower(definition.name), definition);
       } else if (!definition.isTrigger()) {
         sorted.add(definition);
@@ -115,7 +115,7 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
 
   private boolean isTrigger() {
     return type.equals("trigger")
-        || (type.equals("view") && name.startsWith(RoutineView.TRIGGER_PREFIX));
+        || (name.startsWith(RoutineView.TRIGGER_PREFIX) && RoutineView.parse(sql) != null);
   }
 
   boolean isTable() {

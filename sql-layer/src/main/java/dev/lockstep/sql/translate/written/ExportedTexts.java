@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.written;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -77,6 +79,29 @@ public final class ExportedTexts {
       }
     }
     return texts;
+  }
+
+  /**
+   * Returns the texts that may call a routine, by stored form. Only an object that is created from
+   * its text follows a replaced function.
+   */
+  public static Map<String, String> ofCallers(Connection file) throws SQLException {
+    if (!SqlMode.hasMarkerView(file)) {
+      return Map.of();
+    }
+    Map<String, String> texts = read(file);
+    List<StoredDefinition> objects = StoredDefinition.ofTypes(file, "view", "trigger");
+    Routines routines = new Routines(objects.stream().map(StoredDefinition::sql).toList());
+    Map<String, String> callers = new HashMap<>();
+    for (StoredDefinition object : objects) {
+      Words text = Words.of(texts.getOrDefault(checksum(object), ""));
+      if (IntStream.range(0, text.size())
+              .anyMatch(i -> text.isSymbol(i + 1, '(') && routines.view(text.unquoted(i)) != null)
+          && defines(text.sql(), object)) {
+        callers.put(object.sql(), text.sql());
+      }
+    }
+    return callers;
   }
 
   /** Stores the texts of the objects whose stored form is the exported one. */
