@@ -31,6 +31,7 @@ fails 42P13: CREATE FUNCTION f(a int = 1, b int) RETURNS int RETURN 1
 fails 42P13: CREATE FUNCTION f(a int, a int) RETURNS int RETURN 1
 fails 42P13: CREATE FUNCTION f() RETURNS int AS 'SELECT 1'
 fails 42P13: CREATE FUNCTION f() LANGUAGE sql AS 'SELECT 1'
+fails 42P13: CREATE FUNCTION f(OUT a int) RETURNS text RETURN 1
 fails 3F000: CREATE FUNCTION other.f() RETURNS int RETURN 1
 fails 42601: CREATE FUNCTION f() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN; END'
 fails 42804: CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS 'BEGIN RETURN 1; END'
@@ -40,7 +41,9 @@ fails 42601: CREATE PROCEDURE f() LANGUAGE plpgsql AS $$BEGIN RAISE '% %', 1; EN
 fails 42704: CREATE PROCEDURE f() LANGUAGE plpgsql AS 'BEGIN EXCEPTION WHEN nothing THEN END'
 CREATE OR REPLACE FUNCTION plus(a int, b int = 2) RETURNS integer RETURN a + b
 ALTER FUNCTION plus(int, int) IMMUTABLE SECURITY DEFINER
-ALTER ROUTINE plus RENAME TO added
+ALTER ROUTINE plus RENAME TO add
+SELECT add(1, add(2))
+ALTER ROUTINE add RENAME TO added
 warns: ALTER FUNCTION added OWNER TO CURRENT_USER
 COMMENT ON FUNCTION added(a int, b int) IS 'It''s a sum'
 REVOKE ALL ON FUNCTION added(int, int), half FROM PUBLIC
@@ -54,8 +57,14 @@ warns: DROP FUNCTION IF EXISTS added(text), other.f
 DROP FUNCTION added(int4, int4), half(float8)
 DROP PROCEDURE pay(int, timestamptz, numeric)
 
--- Signatures follow their types
+-- Signatures and conditions follow their types
+CREATE TABLE day (m mood, note text)
+CREATE TRIGGER t BEFORE INSERT ON day FOR EACH ROW WHEN (NEW.m = 'bad'::mood)
+  EXECUTE FUNCTION touch()
 ALTER TYPE mood RENAME TO temper
+refused 2BP01: ALTER TYPE temper RENAME VALUE 'bad' TO 'poor'
+INSERT INTO day (m) VALUES ('good'), ('bad') RETURNING note
+DROP TABLE day
 fails 2BP01: DROP TYPE temper
 DROP TYPE temper CASCADE
 
@@ -83,6 +92,7 @@ ALTER FUNCTION touch() RENAME TO stamp
 ALTER TABLE ONLY article DISABLE TRIGGER t
 INSERT INTO article (id, cost) VALUES (1, 1) RETURNING note
 ALTER TABLE article ENABLE TRIGGER ALL
+INSERT INTO article (id, cost) VALUES (2, 1), (3, 0) RETURNING note
 fails 42704: ALTER TABLE article DISABLE TRIGGER missing
 SELECT trigger_name, event_manipulation, event_object_table, action_order, action_statement,
   action_timing FROM information_schema.triggers ORDER BY 3, 2

@@ -93,8 +93,11 @@ public final class Respelling {
   }
 
   private static boolean isName(Words words, int index) {
-    if (index < 2 && !words.isOneOf(0, "SELECT", "UPDATE", "TRUNCATE")) {
+    if (index < 2 && !words.isOneOf(0, "SELECT", "UPDATE", "TRUNCATE", "CALL")) {
       return false;
+    } else if (index > 0 && words.are(index, "ADD") && words.isSymbol(index + 1, '(')) {
+      // Outside ALTER TABLE, this calls a routine.
+      return !words.are(0, "ALTER");
     } else if (index < 1 || index >= words.size() || !NAMES.contains(word(words, index))) {
       return false;
     }

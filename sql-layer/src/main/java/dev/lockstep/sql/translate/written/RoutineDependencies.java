@@ -6,6 +6,7 @@ import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Definition.DropBehavior;
 import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.TypeAction;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineText;
@@ -94,7 +95,7 @@ record RoutineDependencies(RoutineStore store, Definer steps) {
     }
   }
 
-  void renameType(String name, String newName) throws StatementException, SQLException {
+  private void renameType(String name, String newName) throws StatementException, SQLException {
     Function<RoutineType, String> renamed =
         type ->
             names(type, name)
@@ -108,6 +109,31 @@ record RoutineDependencies(RoutineStore store, Definer steps) {
               new RoutineText(routine, renamed).definition(routine.name()),
               view.comment(),
               view.isEnabled()));
+    }
+  }
+
+  /**
+   * Follows ALTER TYPE. A condition is stored as text, in which a label looks like any other
+   * string.
+   */
+  void follow(String type, TypeAction action) throws StatementException, SQLException {
+    if (action instanceof TypeAction.RenameType rename) {
+      renameType(type, rename.newName());
+    }
+    for (FunctionTrigger trigger : store.routines().triggers()) {
+      if (trigger.when() == null) {
+        continue;
+      }
+      if (action instanceof TypeAction.RenameType rename) {
+        String query = TypeStore.renamed("SELECT " + trigger.when(), type, rename.newName());
+        store.replace(
+            trigger, trigger.withFilter(trigger.columns(), query.substring("SELECT ".length())));
+      } else if (action instanceof TypeAction.RenameValue rename
+          && trigger.when().contains(Words.string(rename.label()))) {
+        throw Dependents.refusal(
+            "rename the value " + rename.label(),
+            "trigger " + trigger.name() + " on " + trigger.table());
+      }
     }
   }
 

@@ -35,6 +35,13 @@ record Signatures(Catalog catalog) {
       }
       types.put(type, resolved(type));
     }
+    if (routine.kind() == Routine.Kind.FUNCTION
+        && routine.outputs().size() == 1
+        && !identity(routine.returns()).equals(identity(routine.outputs().get(0).type()))) {
+      throw Refusal.of(
+          SqlState.INVALID_FUNCTION_DEFINITION,
+          name + " must return the type of its OUT parameter");
+    }
     return new RoutineText(routine, types::get).definition(name);
   }
 

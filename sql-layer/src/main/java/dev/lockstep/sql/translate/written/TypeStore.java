@@ -128,7 +128,7 @@ record TypeStore(SchemaPatch patch) {
     return columns;
   }
 
-  private static String renamed(String written, String type, String newName) {
+  static String renamed(String written, String type, String newName) {
     EditedText edited = new EditedText(written);
     usesIn(written, type).forEach(name -> edited.replace(name, SqlNames.quoted(newName)));
     return edited.current();

@@ -86,9 +86,7 @@ final class UserTypeChanges {
     } else {
       throw noSuchType(name);
     }
-    if (action instanceof TypeAction.RenameType rename) {
-      routines.renameType(name, rename.newName());
-    }
+    routines.follow(name, action);
   }
 
   private static StatementException noSuchType(String name) {
