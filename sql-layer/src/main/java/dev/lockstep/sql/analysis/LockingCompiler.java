@@ -92,7 +92,7 @@ final class LockingCompiler {
     }
     SubqueryLock subquery = SubqueryLock.of(change, query, request);
     AnalyzedStatement write = analyzeWithout(clauses, statement.sql());
-    return write.withLock(subquery.lock(write.sql(), connection));
+    return write.withLock(subquery.lock(write, connection));
   }
 
   /**

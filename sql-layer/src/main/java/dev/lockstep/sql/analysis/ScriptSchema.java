@@ -107,6 +107,13 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   }
 
   @Override
+  public AnalyzedStatement compileWithoutTriggers(String update)
+      throws StatementException, SQLException {
+    schema();
+    return compiler.compileOrRefuse(StatementShape.of(new Expansion(compiler).lower(update)));
+  }
+
+  @Override
   public String compileAnew(String table, String createTable)
       throws StatementException, SQLException {
     try (SchemaCopy others = SchemaCopy.ofOtherTables(schema(), table)) {

@@ -5,6 +5,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.LockingWrite;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.syntax.Expression;
@@ -49,24 +50,20 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
     return new SubqueryLock(request, ordinal, spans.size());
   }
 
-  /**
-   * Returns a description of the rows that the FOR UPDATE subquery locks.
-   *
-   * @param compiled the SQL of the whole statement as SQLite compiled it, which may be a
-   *     translation of the user's SQL
-   */
-  RowLock lock(String compiled, Connection connection) throws StatementException, SQLException {
-    String sql = NumberedText.of(compiled).text();
+  /** Returns a description of the rows that the FOR UPDATE subquery locks. */
+  RowLock lock(AnalyzedStatement write, Connection connection)
+      throws StatementException, SQLException {
+    String sql = NumberedText.of(write.sql()).text();
     StatementTree tree = SqlParser.tryParse(sql);
-    List<QueryTree> found = WrittenQueries.of(tree);
-    if (found.size() != queries || !(tree instanceof StatementTree.SearchedChange change)) {
+    QueryTree query = find(write, sql, tree);
+    if (!(tree instanceof StatementTree.SearchedChange change)) {
       throw LockRequest.inSubquery();
     }
-    Span span = found.get(ordinal).span();
+    Span span = query.span();
     String before = sql.substring(0, span.start());
     String subquery = span.in(sql);
     String after = sql.substring(span.end());
-    RowLock lock = request.lock(sql, found.get(ordinal), connection);
+    RowLock lock = request.lock(sql, query, connection);
     if (Program.explain(connection, subquery).calls(NextValueFunction.NAME)) {
       throw Refusal.unsupported(
           "a subquery with FOR UPDATE cannot call nextval(); call it in SET instead");
@@ -88,6 +85,34 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
               alone.getParameterMetaData().getParameterCount(),
               collations(lock, alone.getMetaData().getColumnCount(), connection)));
     }
+  }
+
+  /** Finds the subquery by its position, or by its text if triggers have added other queries. */
+  private QueryTree find(AnalyzedStatement write, String sql, StatementTree tree)
+      throws StatementException {
+    String plain =
+        write.callerView() == null ? sql : NumberedText.of(write.callerView().sql()).text();
+    List<QueryTree> written =
+        WrittenQueries.of(plain.equals(sql) ? tree : SqlParser.tryParse(plain));
+    if (written.size() != queries) {
+      throw LockRequest.inSubquery();
+    } else if (plain.equals(sql)) {
+      return written.get(ordinal);
+    }
+    List<String> wanted = tokensOf(written.get(ordinal), plain);
+    List<QueryTree> copies =
+        WrittenQueries.of(tree).stream()
+            .filter(each -> tokensOf(each, sql).equals(wanted))
+            .toList();
+    if (copies.size() != 1) {
+      throw LockRequest.inSubquery();
+    }
+    return copies.get(0);
+  }
+
+  private static List<String> tokensOf(QueryTree query, String sql) {
+    Words words = Words.of(query.span().in(sql));
+    return IntStream.range(0, words.size()).mapToObj(i -> words.text(i, i + 1)).toList();
   }
 
   private static LockingWrite.Use useOf(Span subquery, StatementTree.SearchedChange change) {

@@ -57,7 +57,7 @@ record TriggerRenewal(ScriptSchema schema) {
     String object = objectOf(shape);
     if (object.equals("TRIGGER") && namesIn(sql).stream().anyMatch(Routines::isDerivedTrigger)) {
       // Dumps list these triggers, and tools that empty a schema drop them.
-      return new Hints("", List.of("ignored: Lockstep maintains this trigger")).addedTo(List.of());
+      return warning("ignored: Lockstep maintains this trigger");
     }
     if (object.isEmpty() || (!hasBeforeTriggers() && !createsBeforeTrigger(sql))) {
       return step.analyze();
@@ -150,6 +150,9 @@ record TriggerRenewal(ScriptSchema schema) {
                   && SqlNames.same(function.routine().name(), trigger.function());
       if (isNew && trigger.isBefore()) {
         restrictions.checkFoldable(trigger);
+        for (String warning : restrictions.warnings(trigger)) {
+          schema.add(warning(warning));
+        }
       }
     }
     for (StoredDefinition trigger : triggers(false)) {
@@ -168,5 +171,9 @@ record TriggerRenewal(ScriptSchema schema) {
         .filter(SqlToken::isName)
         .map(token -> SqlNames.lower(token.unquoted(sql)))
         .collect(Collectors.toSet());
+  }
+
+  private static List<AnalyzedStatement> warning(String text) {
+    return new Hints("", List.of(text)).addedTo(List.of());
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.rows.Schema.Row;
 import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
@@ -17,7 +18,11 @@ record ParsedInsert(
   private static final String DEFINITION =
       "SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0 AND lower(name) = ?";
   private static final String TRIGGERS =
-      "SELECT sql FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?";
+      "SELECT sql FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?"
+          // These do no more than the actions of foreign keys.
+          + " AND name NOT GLOB '"
+          + Routines.DERIVED_PREFIX
+          + "*'";
 
   /**
    * Looks up the INSERT's table. Returns null if a trigger may fire or the table has an ON CONFLICT

@@ -83,6 +83,7 @@ final class ArchitectureTest {
       "translate.expand",
       "translate.variable",
       "translate.query",
+      "translate.fold",
       "translate.ddl",
       "translate.rewrite",
       "translate.information",

@@ -6,9 +6,11 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.fold.CallSites.Invocation;
 import java.sql.SQLException;
 
@@ -16,6 +18,16 @@ import java.sql.SQLException;
 final class CallRestrictions {
 
   private CallRestrictions() {}
+
+  /** Keeps a client's statement from naming the variables of the bodies that are folded into it. */
+  static void checkNames(ParsedStatement statement) throws StatementException {
+    if (!(statement.tree() instanceof Definition)
+        && SqlNames.lower(statement.sql()).contains(Bindings.PREFIX)
+        && Fragment.of(statement.sql()).names().stream()
+            .anyMatch(name -> name.matches(Bindings.PREFIX + "[0-9].*"))) {
+      throw Refusal.unsupported("names such as " + Bindings.PREFIX + "1 are reserved");
+    }
+  }
 
   static void checkPlace(Invocation call) throws StatementException {
     Routine routine = call.routine();

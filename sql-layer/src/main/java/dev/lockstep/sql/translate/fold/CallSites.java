@@ -10,6 +10,7 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.function.FunctionTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,9 @@ final class CallSites extends TreeWalker<RuntimeException> {
 
   final List<Site> sites = new ArrayList<>();
   final List<QueryTree.CommonTable> commonTables = new ArrayList<>();
+
+  /** Whether an alias takes the place of TRUE or FALSE, as it can in SQLite. */
+  boolean hidesBoolean;
 
   private final String sql;
   private final Routines routines;
@@ -140,6 +144,7 @@ final class CallSites extends TreeWalker<RuntimeException> {
       // In RETURNING, SQLite knows the table only by its name.
       rows = targetAs(null);
     }
+    hidesBoolean |= SqlNames.same("true", output.alias()) || SqlNames.same("false", output.alias());
     int before = sites.size();
     super.output(output);
     if (sites.size() > before && output.alias() == null && (select == null || !select.isValues())) {

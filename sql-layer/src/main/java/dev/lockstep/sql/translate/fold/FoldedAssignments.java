@@ -7,6 +7,7 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,7 +27,7 @@ final class FoldedAssignments {
       String alias,
       RowTransform transform,
       EditedText text)
-      throws StatementException {
+      throws StatementException, SQLException {
     Map<String, String> values = new LinkedHashMap<>();
     for (StatementTree.Assignment assignment : assignments) {
       for (int i = 0; i < assignment.columns().size(); i++) {
@@ -45,10 +46,11 @@ final class FoldedAssignments {
       return;
     }
     // The trigger must see the same random value that is stored.
-    values.keySet().stream()
-        .filter(column -> transform.readsGiven(column))
-        .filter(column -> Fragment.of(values.get(column)).isVolatile())
-        .forEach(replaced::add);
+    for (Map.Entry<String, String> value : values.entrySet()) {
+      if (transform.readsGiven(value.getKey()) && transform.mayVary(value.getValue())) {
+        replaced.add(value.getKey());
+      }
+    }
 
     List<String> clause = new ArrayList<>();
     for (StatementTree.Assignment assignment : assignments) {
@@ -57,7 +59,7 @@ final class FoldedAssignments {
       String written = text.original(assignment.span());
       if (columns.stream().noneMatch(c -> replaced.contains(c) || transform.readsGiven(c))) {
         clause.add(written);
-      } else if (isRowQuery(assignment) && Fragment.of(written).isVolatile()) {
+      } else if (isRowQuery(assignment) && transform.mayVary(written)) {
         throw Refusal.unsupported(
             transform.label()
                 + " cannot follow a volatile SET (…) = (SELECT …); use UPDATE … FROM");

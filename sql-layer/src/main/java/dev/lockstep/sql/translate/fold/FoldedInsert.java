@@ -11,6 +11,7 @@ import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.query.DefaultValues;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -67,7 +68,7 @@ final class FoldedInsert {
             .toList();
   }
 
-  void fold() throws StatementException {
+  void fold() throws StatementException, SQLException {
     String rows = asValues();
     Span head = insert.target().span();
     text.replace(
@@ -80,7 +81,7 @@ final class FoldedInsert {
   }
 
   /** Returns a VALUES clause, or null if the rows need a query. */
-  private String asValues() throws StatementException {
+  private String asValues() throws StatementException, SQLException {
     QueryTree query = insert.rows();
     List<List<String>> rows = List.of(List.of());
     if (query != null) {
@@ -103,7 +104,7 @@ final class FoldedInsert {
       for (String result : transform.results(bound, columns, carrier)) {
         for (String name : bound.neededBy(List.of(result))) {
           // Two values cannot share one random number.
-          if (!computed.add(name) && Fragment.of(bound.sql(name)).isVolatile()) {
+          if (!computed.add(name) && transform.mayVary(bound.sql(name))) {
             return null;
           }
         }

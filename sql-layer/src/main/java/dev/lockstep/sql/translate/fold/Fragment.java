@@ -39,6 +39,11 @@ record Fragment(Words words) {
         .collect(Collectors.toSet());
   }
 
+  /** Returns a token without quotes if it is a name, or else an empty string. */
+  String nameAt(int token) {
+    return words.tokens().get(token).isName() ? words.unquoted(token) : "";
+  }
+
   boolean hasQuery() {
     return IntStream.range(0, words.size()).anyMatch(this::opensQuery);
   }

@@ -61,8 +61,11 @@ public final class FunctionFolding {
   }
 
   public String fold(ParsedStatement statement) throws StatementException, SQLException {
-    if (catalog.routines().isEmpty()
-        || new CallSites(statement, catalog.routines()).sites.isEmpty()) {
+    if (catalog.routines().isEmpty()) {
+      return statement.sql();
+    }
+    CallRestrictions.checkNames(statement);
+    if (new CallSites(statement, catalog.routines()).sites.isEmpty()) {
       return statement.sql();
     }
     return fold(StatementForms.withNumberedParameters(statement), null);
@@ -92,6 +95,9 @@ public final class FunctionFolding {
   /** Folds a statement of a body, or for a stack of null the client's. */
   String fold(ParsedStatement statement, CallStack stack) throws StatementException, SQLException {
     CallSites found = new CallSites(statement, catalog.routines());
+    if (found.hidesBoolean && !found.sites.isEmpty()) {
+      throw Refusal.unsupported("an alias TRUE or FALSE would change a function's body; rename it");
+    }
     EditedText text = new EditedText(statement.sql());
     for (CallSites.Site site : found.sites) {
       if (site instanceof Invocation call) {

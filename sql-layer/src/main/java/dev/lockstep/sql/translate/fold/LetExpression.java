@@ -23,6 +23,7 @@ final class LetExpression {
   static final String FENCE = " LIMIT -1 OFFSET 0";
 
   private static final int COPIED_CHARACTERS_MAX = 1_000;
+  private static final int INLINED_CHARACTERS_MAX = 10_000;
   private static final int CHARACTERS_MAX = 200_000;
 
   private final Bindings bindings;
@@ -107,7 +108,7 @@ final class LetExpression {
     bodyNames.addAll(fragment.names());
     boolean[] inSubquery = fragment.inSubquery();
     for (int i = 0; i < inSubquery.length; i++) {
-      String token = fragment.words().text(i, i + 1);
+      String token = fragment.nameAt(i);
       uses.merge(token, 1, Integer::sum);
       if (inSubquery[i]) {
         usedInSubquery.add(token);
@@ -128,7 +129,9 @@ final class LetExpression {
     boolean repeats = copies > 0 || entersSubquery;
     boolean isWrong = (repeats && fragment.isVolatile()) || (entersSubquery && isCapturable);
     boolean isCostly =
-        (repeats && fragment.hasQuery()) || copies * sql.length() > COPIED_CHARACTERS_MAX;
+        (repeats && fragment.hasQuery())
+            || copies * sql.length() > COPIED_CHARACTERS_MAX
+            || sql.length() > INLINED_CHARACTERS_MAX;
     isVolatile |= fragment.isVolatile();
     if (isWrong || (isCostly && !sharesLittle)) {
       if (levels.isEmpty()
@@ -152,7 +155,7 @@ final class LetExpression {
     EditedText text = new EditedText(sql);
     int length = sql.length();
     for (int i = 0; i < fragment.words().size(); i++) {
-      String value = inlined.get(fragment.span(i, i).in(sql));
+      String value = inlined.get(fragment.nameAt(i));
       if (value != null) {
         length += value.length();
         text.replace(fragment.span(i, i), "(" + value + ")");

@@ -21,6 +21,10 @@ record Raising(BodyEvaluator body) {
     if (raise.level() == PlStatement.Level.DEBUG || raise.level() == PlStatement.Level.LOG) {
       return;
     } else if (raise.level() != PlStatement.Level.EXCEPTION) {
+      if (body.routine.isTriggerFunction()) {
+        // CREATE TRIGGER has warned that notices are left out.
+        return;
+      }
       throw body.unfoldable("has RAISE " + raise.level());
     }
     StringJoiner message = new StringJoiner(" || ").add(message(raise));

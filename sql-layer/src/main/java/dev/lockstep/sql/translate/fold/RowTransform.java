@@ -36,6 +36,7 @@ final class RowTransform {
   final List<FunctionTrigger> triggers;
   final ReadSet reads;
 
+  private final Catalog catalog;
   private final Bindings bindings = new Bindings(0);
 
   /** The inputs for the stored row, by column. */
@@ -62,6 +63,7 @@ final class RowTransform {
       Translator translator)
       throws StatementException, SQLException {
     this.triggers = triggers;
+    this.catalog = catalog;
     this.table = catalog.table(triggers.get(0).table());
     addInputs(event, updated);
     Map<String, String> initial = new TreeMap<>(SqlNames.ORDER);
@@ -155,6 +157,18 @@ final class RowTransform {
 
   Set<String> assignedColumns() {
     return assigned.keySet();
+  }
+
+  /** Whether two copies of an expression may differ. A view can hide a volatile function. */
+  boolean mayVary(String sql) throws SQLException {
+    Fragment fragment = Fragment.of(sql);
+    for (String name : fragment.hasQuery() ? fragment.names() : Set.<String>of()) {
+      CatalogTable source = catalog.table(name);
+      if (source != null && source.view() != null) {
+        return true;
+      }
+    }
+    return fragment.isVolatile();
   }
 
   boolean readsGiven(String column) {

@@ -10,6 +10,7 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.syntax.routine.PlStatement;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -33,6 +34,19 @@ public record TriggerRestrictions(TriggerFolding folding) {
         }
       }
     }
+  }
+
+  /** Returns what to tell the author of a trigger. */
+  public List<String> warnings(FunctionTrigger trigger) {
+    boolean hasNotice =
+        folding.catalog().routines().routine(trigger.function()).body().flattened().stream()
+            .anyMatch(
+                each ->
+                    each instanceof PlStatement.Raise raise
+                        && raise.level() != PlStatement.Level.EXCEPTION);
+    return hasNotice
+        ? List.of("the BEFORE trigger " + trigger.name() + " sends no notices or warnings")
+        : List.of();
   }
 
   /** Refuses a trigger with BEGIN and END that writes a table with a BEFORE trigger function. */

@@ -199,13 +199,12 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
             : "UPDATE OR ABORT %1$s SET %2$s = %4$s WHERE %2$s = %3$s";
     workspace.addVerbatim(
         workspace
-            .compile(
+            .compileWithoutTriggers(
                 update.formatted(
                     Words.name(column.table()),
                     Words.name(column.name()),
                     Words.string(label),
                     Words.string(newLabel)))
-            .get(0)
             .sql());
   }
 

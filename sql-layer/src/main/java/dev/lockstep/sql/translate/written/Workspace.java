@@ -22,6 +22,9 @@ public interface Workspace {
   /** Translates a statement for the present {@link #schema}, without adding it. */
   List<AnalyzedStatement> compile(String sql) throws StatementException, SQLException;
 
+  /** Like {@link #compile}, for an UPDATE that serves a definition and so fires no function. */
+  AnalyzedStatement compileWithoutTriggers(String update) throws StatementException, SQLException;
+
   /** Returns the stored form of a CREATE TABLE, as if the table did not exist yet. */
   String compileAnew(String table, String createTable) throws StatementException, SQLException;
 

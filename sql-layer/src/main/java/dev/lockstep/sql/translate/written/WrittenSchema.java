@@ -96,6 +96,8 @@ public final class WrittenSchema {
       create(sql, created, tree instanceof Definition.CreateTableAs);
     } else if (tree instanceof Definition.AlterTable alter) {
       alter(sql, alter);
+    } else if (tree instanceof StatementTree.Update) {
+      workspace.add(List.of(workspace.compileWithoutTriggers(sql)));
     } else if (tree instanceof Definition.Comment) {
       change(sql, null);
     } else {
