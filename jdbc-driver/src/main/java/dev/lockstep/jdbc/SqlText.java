@@ -31,6 +31,9 @@ final class SqlText {
     List<String> names = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     DriverSqlToken token = DriverSqlToken.next(sql, 0);
+    if (createsRoutine(sql, token)) {
+      return names;
+    }
     int openBrackets = 0;
     boolean afterValue = false;
     while (token != null) {
@@ -65,6 +68,15 @@ final class SqlText {
       token = DriverSqlToken.next(sql, end);
     }
     return names;
+  }
+
+  /** In such a statement, {@code RETURN $1} means a parameter of the routine. */
+  private static boolean createsRoutine(String sql, DriverSqlToken first) {
+    DriverSqlToken token = first;
+    while (token != null && (token.is("CREATE") || token.is("OR") || token.is("REPLACE"))) {
+      token = DriverSqlToken.next(sql, token.end());
+    }
+    return token != null && (token.is("FUNCTION") || token.is("PROCEDURE"));
   }
 
   private static void addNumbered(List<String> names, String name) {

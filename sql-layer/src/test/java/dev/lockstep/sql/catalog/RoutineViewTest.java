@@ -1,0 +1,34 @@
+package dev.lockstep.sql.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.FormatGate;
+import dev.lockstep.sql.syntax.routine.RoutineParser;
+import org.junit.jupiter.api.Test;
+
+final class RoutineViewTest {
+  /** Databases hold this text, and replicas and the console read it, so it must not change. */
+  private static final String STORED =
+      "CREATE VIEW \"lockstep_trigger_4_item_t\" AS SELECT /*format 4: a stored routine*/ 'CREATE"
+          + " TRIGGER t AFTER INSERT ON item FOR EACH ROW EXECUTE FUNCTION f(''1'')' AS definition,"
+          + " 'NULL' AS comment, 1 AS enabled, 'item' AS after_table";
+
+  @Test
+  void storedFormIsFixedAndNeedsTheNewFormat() throws StatementException {
+    RoutineView view =
+        RoutineView.of(
+            RoutineParser.trigger(
+                "create trigger T after insert on Item for row execute procedure f(1)"),
+            "NULL");
+
+    assertThat(view.sql()).isEqualTo(STORED);
+    assertThat(RoutineView.parse(STORED)).isEqualTo(view);
+    assertThat(FormatGate.newFeatureIn(STORED)).isEqualTo("a stored routine");
+  }
+
+  @Test
+  void usersViewWithSuchANameIsNoRoutine() {
+    assertThat(RoutineView.parse("CREATE VIEW \"lockstep_routine_f\" AS SELECT 1")).isNull();
+  }
+}
