@@ -15,6 +15,7 @@ import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
@@ -98,6 +99,9 @@ final class LockingWriteSteps {
           Failures.statement(
               SqlState.PROGRAM_LIMIT_EXCEEDED,
               "the subquery with FOR UPDATE returns too many values; give it a LIMIT"));
+    }
+    if (write.isProgram()) {
+      sql = RoutineProgram.parse(write.call().sql()).withAnswer(sql, parameters.size()).text();
     }
     return write.withCall(call(sql, parameters.toArray()));
   }

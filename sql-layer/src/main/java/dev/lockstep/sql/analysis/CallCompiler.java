@@ -18,6 +18,7 @@ import dev.lockstep.sql.translate.procedure.ClientCall;
 import dev.lockstep.sql.translate.procedure.Probes;
 import dev.lockstep.sql.translate.procedure.ProgramCompiler;
 import dev.lockstep.sql.translate.procedure.StatementTranslator;
+import dev.lockstep.sql.translate.procedure.TriggeredWrite;
 import dev.lockstep.sql.translate.variable.RoutineCall;
 import java.sql.SQLException;
 import java.util.List;
@@ -62,6 +63,10 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
   void check(Routine routine) throws StatementException, SQLException {
     Catalog catalog = compiler.mode().catalog();
     ProgramCompiler.check(catalog.routines().routine(routine.name()), catalog, this);
+  }
+
+  TriggeredWrite triggers() {
+    return new TriggeredWrite(compiler.mode().catalog(), this);
   }
 
   private ClientCall calls() {

@@ -57,10 +57,14 @@ public final class ExplainLockstep {
       List<AnalyzedStatement> all =
           compiler.mode().isStandard() && TextAnalysis.isDefinition(typed)
               ? TextAnalysis.ofDefinition(typed, connection, compiler)
-              : compiler.analyze(typed);
+              : compiler.mode().isStandard() && UnrolledBlock.blockIn(typed) != null
+                  ? TextAnalysis.of(typed, connection, compiler).statements()
+                  : compiler.analyze(typed);
       AnalyzedStatement statement =
           all.size() == 1
-              ? all.get(0)
+              ? new CallCompiler(compiler)
+                  .triggers()
+                  .of(all.get(0), !TextAnalysis.isDefinition(typed))
               : AnalyzedStatement.ofDefinition(
                   all.stream().map(AnalyzedStatement::sql).collect(Collectors.joining("; ")));
       Tables tables = tables(statement);

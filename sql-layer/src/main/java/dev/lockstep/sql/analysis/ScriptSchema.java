@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -17,6 +18,7 @@ import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.fold.TriggerFolding;
 import dev.lockstep.sql.translate.written.Workspace;
+import dev.lockstep.sql.translate.written.WrittenSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -44,11 +46,45 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   /** The error that has left the copy half changed, or null. */
   private StatementException failure;
 
+  /** How often statements were added, and how often before the last {@link #storeTexts}. */
+  private int additions;
+
+  private int additionsWithTexts;
+
   ScriptSchema(Connection connection, StatementCompiler present, Cancellation cancellation) {
     this.connection = connection;
     this.present = present;
     this.cancellation = cancellation;
     this.compiler = present;
+  }
+
+  int additions() {
+    return additions;
+  }
+
+  /** Returns the compiler of programs for the present {@link #schema}. */
+  CallCompiler calls() throws StatementException, SQLException {
+    if (isStandard()) {
+      schema();
+    }
+    return new CallCompiler(compiler);
+  }
+
+  /** Fills the copy's table of written texts, if there is a copy. */
+  void storeTexts(WrittenSchema written) throws StatementException, SQLException {
+    Connection current = schema();
+    if (copy != null && additionsWithTexts != additions) {
+      additionsWithTexts = additions;
+      copy.execute("PRAGMA writable_schema = ON");
+      copy.execute(WrittenTexts.CREATE_TABLE);
+      copy.execute("PRAGMA writable_schema = OFF");
+      for (StoredDefinition object : SchemaPreview.objects(current)) {
+        String text = written.textOf(object);
+        if (text != null) {
+          copy.execute(WrittenTexts.store(object.sql(), text));
+        }
+      }
+    }
   }
 
   boolean isCopied() {
@@ -74,6 +110,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
 
   @Override
   public void add(List<AnalyzedStatement> translation) {
+    additions++;
     statements.addAll(translation);
     if (translation.get(0).kind() == StatementKind.DDL) {
       pending.addAll(translation);

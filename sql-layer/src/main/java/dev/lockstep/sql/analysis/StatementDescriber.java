@@ -53,7 +53,8 @@ final class StatementDescriber implements AutoCloseable {
     int columns = statement.columns().size();
     boolean typed =
         statement.systemRead() == null
-            && statement.program() == null
+            && (statement.program() == null
+                || (statement.program().code().hasAnswer() && statement.mode().isRewritten()))
             && (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML);
     boolean afterDefinition =
         statements.subList(0, number).stream().anyMatch(s -> s.kind() == StatementKind.DDL);

@@ -9,11 +9,14 @@ import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Respelling;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.translate.block.Script;
 import dev.lockstep.sql.translate.expand.DefaultSchema;
 import dev.lockstep.sql.translate.expand.SelectInto;
 import dev.lockstep.sql.translate.hint.Hints;
@@ -42,19 +45,32 @@ public final class TextAnalysis implements AutoCloseable {
   private static final Pattern DEFINITION =
       Pattern.compile("(?i)CREATE|ALTER|DROP|COMMENT|TRUNCATE");
 
+  /** The translation of one statement, and the updates of the written texts that follow it. */
+  record Piece(List<AnalyzedStatement> statements, List<String> textUpdates) {}
+
   private final Connection connection;
   private final StatementCompiler present;
-  private final ScriptSchema schema;
-  private final WrittenSchema written;
-  private final TemporarySchema temporary;
+  private final Cancellation cancellation;
+
+  /** The statements so far that may have changed the schema. */
+  private final List<String> definitions = new ArrayList<>();
+
+  private ScriptSchema schema;
+  private WrittenSchema written;
+  private TemporarySchema temporary;
 
   private TextAnalysis(
       Connection connection, StatementCompiler present, Cancellation cancellation) {
     this.connection = connection;
     this.present = present;
-    this.schema = new ScriptSchema(connection, present, cancellation);
-    this.temporary = new TemporarySchema(connection, schema);
-    this.written = new WrittenSchema(connection, schema);
+    this.cancellation = cancellation;
+    begin();
+  }
+
+  private void begin() {
+    schema = new ScriptSchema(connection, present, cancellation);
+    temporary = new TemporarySchema(connection, schema);
+    written = new WrittenSchema(connection, schema);
   }
 
   /** Analyses all statements of an SQL string. Cannot be cancelled. */
@@ -135,13 +151,18 @@ public final class TextAnalysis implements AutoCloseable {
       try {
         piece = normalized(piece);
         boolean endsRequest = isLast && i == pieces.size() - 1;
-        List<AnalyzedStatement> analyzed =
-            temporary.translate(piece, sql -> next(sql, endsRequest));
-        statements.addAll(analyzed);
-        List<String> updates = written.takeUpdates();
-        if (!updates.isEmpty()) {
-          textUpdates.put(statements.size() - 1, updates);
+        Routine block = schema.isStandard() ? UnrolledBlock.blockIn(piece) : null;
+        List<Piece> translated =
+            block == null
+                ? List.of(piece(piece, endsRequest))
+                : UnrolledBlock.of(block, this, cancellation);
+        for (Piece each : translated) {
+          statements.addAll(each.statements());
+          if (!each.textUpdates().isEmpty()) {
+            textUpdates.put(statements.size() - 1, each.textUpdates());
+          }
         }
+        List<AnalyzedStatement> analyzed = translated.get(0).statements();
         // Replicas check digests before a request's first statement, so the copy does not count.
         int digest = present.mode().tableDigest(piece, analyzed.get(0));
         if (digest != 0) {
@@ -159,8 +180,49 @@ public final class TextAnalysis implements AutoCloseable {
         textUpdates);
   }
 
+  /** Translates the next statement, which is {@link #normalized}. */
+  Piece piece(String sql, boolean isLast) throws StatementException, SQLException {
+    List<AnalyzedStatement> statements = new ArrayList<>();
+    for (AnalyzedStatement each : temporary.translate(sql, plain -> next(plain, isLast))) {
+      statements.add(
+          each.kind() == StatementKind.DML
+              ? schema.calls().triggers().of(each, /* fires= */ !isDefinition(sql))
+              : each);
+    }
+    if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
+      definitions.add(sql);
+    }
+    return new Piece(statements, written.takeUpdates());
+  }
+
+  ScriptSchema schema() {
+    return schema;
+  }
+
+  /** Lets the views of the catalog find the written texts, although the copy has no rows. */
+  void showTextsOnCopy() throws StatementException, SQLException {
+    schema.storeTexts(written);
+  }
+
+  /** To undo later statements, the savepoint begins anew and repeats the earlier definitions. */
+  Script.Savepoint savepoint() {
+    List<String> earlier = List.copyOf(definitions);
+    int additions = schema.additions();
+    ScriptSchema original = schema;
+    return () -> {
+      if (!schema.equals(original) || schema.additions() != additions) {
+        schema.close();
+        begin();
+        definitions.clear();
+        for (String definition : earlier) {
+          piece(definition, false);
+        }
+      }
+    };
+  }
+
   /** Removes the spellings that no later stage needs to know, such as dollar quotes. */
-  private String normalized(String piece) throws StatementException, SQLException {
+  String normalized(String piece) throws StatementException, SQLException {
     if (schema.isStandard()) {
       String plain =
           DefaultSchema.withoutPrefixes(
@@ -186,9 +248,11 @@ public final class TextAnalysis implements AutoCloseable {
     if (!schema.isStandard()) {
       return nextPiece(piece, isLast);
     } else if (written.defineRoutine(piece)) {
-      if (RoutineCommandParser.parse(piece) instanceof RoutineCommand.Create create) {
+      RoutineCommand command = RoutineCommandParser.parse(piece);
+      if (command instanceof RoutineCommand.Create create) {
         schema.checkBody(create.routine());
       }
+      schema.calls().triggers().check(command);
       return schema.takeStatements();
     }
     Hints hints =

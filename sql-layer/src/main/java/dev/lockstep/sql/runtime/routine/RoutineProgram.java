@@ -3,6 +3,7 @@ package dev.lockstep.sql.runtime.routine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A translated call with all routines that it can reach. Immutable.
@@ -97,6 +98,21 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
               ? new Op.Answer(op.line(), mapper.apply(op.sql()))
               : any;
         });
+  }
+
+  /** Whether the program stands for a client's write that has triggers. */
+  public boolean hasAnswer() {
+    return routines.get(0).code().stream().anyMatch(Op.Answer.class::isInstance);
+  }
+
+  /** Returns a copy whose {@link Op.Answer} is another text, which takes all bound values. */
+  public RoutineProgram withAnswer(String sql, int boundValues) {
+    List<Integer> arguments = IntStream.range(0, boundValues).mapToObj(Op::boundValue).toList();
+    return map(
+        any ->
+            any instanceof Op.Answer op
+                ? new Op.Answer(op.line(), op.sql().with(sql, arguments))
+                : any);
   }
 
   /** Returns a copy in which each instruction is replaced by another. */

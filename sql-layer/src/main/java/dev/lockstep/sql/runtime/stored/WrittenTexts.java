@@ -21,6 +21,11 @@ public final class WrittenTexts {
 
   public static final String TABLE = "sqlite_lockstep_written";
 
+  public static final String CREATE_TABLE =
+      "CREATE TABLE IF NOT EXISTS "
+          + TABLE
+          + "(stored TEXT PRIMARY KEY, written TEXT NOT NULL) WITHOUT ROWID";
+
   /** The update that deletes the texts of changed and dropped objects. */
   public static final String PRUNE =
       "DELETE FROM "
@@ -50,10 +55,7 @@ public final class WrittenTexts {
 
   /** Runs an update. The first one creates the table. */
   public static void update(InternalTables.Writer writer, String sql) throws SQLException {
-    writer.createInternalTable(
-        "CREATE TABLE IF NOT EXISTS "
-            + TABLE
-            + "(stored TEXT PRIMARY KEY, written TEXT NOT NULL) WITHOUT ROWID");
+    writer.createInternalTable(CREATE_TABLE);
     try (Statement statement = writer.connection().createStatement()) {
       statement.execute(sql);
     }

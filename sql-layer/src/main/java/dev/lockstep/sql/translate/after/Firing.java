@@ -35,6 +35,11 @@ public record Firing(
     List<FunctionTrigger> triggers,
     Op.CascadeUse cascadeUse) {
 
+  /** Returns a firing that discards its rows. */
+  public Firing muted() {
+    return new Firing(table, event, level, List.of(), Op.CascadeUse.NONE);
+  }
+
   /** Returns what a translated statement fires, parents first. */
   public static List<Firing> of(AnalyzedStatement write, Catalog catalog)
       throws StatementException, SQLException {

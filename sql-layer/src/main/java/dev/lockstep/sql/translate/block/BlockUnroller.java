@@ -20,7 +20,6 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Evaluates a DO block partially. Whatever follows from the schema is decided now: conditions and
@@ -31,9 +30,6 @@ import java.util.regex.Pattern;
  */
 public final class BlockUnroller {
   private static final int STEPS_MAX = 10_000;
-
-  /** No handler catches a refusal, a lack of resources, a limit, or a cancellation. */
-  private static final Pattern UNCAUGHT = Pattern.compile("(0A|53|54|57)...");
 
   private final Script script;
   private final BlockVariables variables = new BlockVariables();
@@ -67,7 +63,7 @@ public final class BlockUnroller {
       throw new StatementException(
           error.sqlState(),
           error.vendorCode(),
-          error.message() + "\n  Where: " + block.name() + " line " + unroller.line);
+          error.message() + "\n  Where: DO block line " + unroller.line);
     }
   }
 
@@ -153,15 +149,10 @@ public final class BlockUnroller {
     try {
       return all(block.body());
     } catch (StatementException e) {
-      String state = e.error().sqlState();
-      PlStatement.Handler handler =
-          block.handlers().stream()
-              .filter(each -> each.sqlStates().stream().anyMatch(code -> catches(code, state)))
-              .findFirst()
-              .orElseThrow(() -> e);
+      PlStatement.Handler handler = Handlers.find(block, e.error()).orElseThrow(() -> e);
       deferred.discard();
       start.rollBack();
-      variables.declare("sqlstate", VariableType.TEXT, Words.string(state));
+      variables.declare("sqlstate", VariableType.TEXT, Words.string(Handlers.stateOf(e.error())));
       variables.declare("sqlerrm", VariableType.TEXT, Words.string(e.error().message()));
       caught.push(e);
       try {
@@ -170,12 +161,6 @@ public final class BlockUnroller {
         caught.pop();
       }
     }
-  }
-
-  private static boolean catches(String code, String state) {
-    return !UNCAUGHT.matcher(state).matches()
-        && (code.equals(PlStatement.Handler.OTHERS)
-            || state.startsWith(code.endsWith("000") ? code.substring(0, 2) : code));
   }
 
   private PlStatement choose(List<Branch> branches, List<PlStatement> otherwise)

@@ -3,6 +3,7 @@ package dev.lockstep.sql.translate.procedure;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.ProgramFacts;
 import dev.lockstep.sql.statement.RequiredRights;
@@ -11,6 +12,7 @@ import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.Routine.VariableConflict;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.translate.after.Firing;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,6 +87,19 @@ public final class ProgramCompiler {
           unit.code.place(scope.exit);
         };
     return indexOf(List.of(trigger, event), new Entry(nameOf(function), unit, body));
+  }
+
+  /** Adds the units of the triggers that a write fires. */
+  List<Op.Reaction> reactions(List<Firing> firings) {
+    List<Op.Reaction> reactions = new ArrayList<>();
+    for (Firing each : firings) {
+      List<Integer> units =
+          each.triggers().stream().map(trigger -> addTrigger(trigger, each.event())).toList();
+      reactions.add(
+          new Op.Reaction(
+              each.table(), each.event().name(), each.level(), units, each.cascadeUse()));
+    }
+    return reactions;
   }
 
   private int indexOf(List<Object> key, Entry entry) {

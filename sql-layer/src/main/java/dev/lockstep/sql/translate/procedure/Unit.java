@@ -15,6 +15,7 @@ import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.after.Firing;
 import dev.lockstep.sql.translate.variable.RoutineCall;
 import dev.lockstep.sql.translate.variable.VariableResolver;
 import java.sql.SQLException;
@@ -120,7 +121,11 @@ final class Unit {
       code.postpone(() -> charge(probes, arguments));
     }
     boolean changes = StatementShape.of(statement.sql()).kind() == StatementKind.DML;
-    return new Op.Sql(changes ? Op.Effect.CHANGE : Op.Effect.QUERY, statement.sql(), arguments);
+    return new Op.Sql(
+        changes ? Op.Effect.CHANGE : Op.Effect.QUERY,
+        statement.sql(),
+        arguments,
+        program.reactions(Firing.of(statement, catalog)));
   }
 
   private void charge(List<String> probes, List<Integer> arguments) {

@@ -51,6 +51,11 @@ public final class WrittenSchema {
     this.types = new UserTypeChanges(patch, this::define, dependencies);
   }
 
+  /** Returns an object's written text after the statements so far, or null. */
+  public String textOf(StoredDefinition object) throws SQLException {
+    return texts.find(object);
+  }
+
   /** Returns the {@link WrittenTexts} updates for the statements since the last call. */
   public List<String> takeUpdates() {
     return texts.takeUpdates();

@@ -1,0 +1,142 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.analysis.TextAnalysis.Piece;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.runtime.function.FormatGate;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.RoutineParser;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.block.BlockUnroller;
+import dev.lockstep.sql.translate.block.Script;
+import dev.lockstep.sql.translate.hint.MissingFeatures;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The statements that replace a DO block with DDL in its request. */
+final class UnrolledBlock implements Script {
+  /** The digest of the schema leaves out the indexes, but a block may ask for them. */
+  private static final String INDEX_DIGEST =
+      "SELECT lockstep_md5(coalesce(group_concat(name || ' ' || tbl_name, ',' ORDER BY name), ''))"
+          + " FROM main.sqlite_schema WHERE type = 'index' AND sql NOT NULL"
+          + " AND tbl_name NOT GLOB 'sqlite_*'";
+
+  private static final Pattern CATALOG = Pattern.compile("(?i)\\b(pg_|information_schema)");
+
+  private final TextAnalysis text;
+  private final ConstantQueries constants;
+  private final List<Piece> pieces = new ArrayList<>();
+
+  private UnrolledBlock(TextAnalysis text, ConstantQueries constants) {
+    this.text = text;
+    this.constants = constants;
+  }
+
+  /** Returns the block if the statement is a DO that must be unrolled, or else null. */
+  static Routine blockIn(String sql) throws StatementException {
+    if (!sql.regionMatches(true, 0, "DO", 0, 2) || !Words.of(sql).are(0, "DO")) {
+      return null;
+    }
+    Routine block = RoutineParser.routine(sql);
+    return BlockUnroller.isNeededFor(block) ? block : null;
+  }
+
+  static List<Piece> of(Routine block, TextAnalysis text, Cancellation cancellation)
+      throws StatementException, SQLException {
+    Connection schema = text.schema().schema();
+    try (ConstantQueries constants = new ConstantQueries(schema, cancellation)) {
+      UnrolledBlock unrolled = new UnrolledBlock(text, constants);
+      unrolled.add(guard(schema));
+      BlockUnroller.unroll(block, unrolled);
+      return unrolled.pieces;
+    }
+  }
+
+  /**
+   * Returns a statement that has the request sent again if the indexes have changed. As DDL, it
+   * also makes a block that finds nothing to do pass the log, which checks the rest of the schema.
+   */
+  private static AnalyzedStatement guard(Connection schema) throws SQLException {
+    String stale =
+        new InvalidValueException(
+                "55L01", "the schema changed while the statement was on its way; try again")
+            .encoded();
+    try (Statement statement = schema.createStatement();
+        ResultSet digest = statement.executeQuery(INDEX_DIGEST)) {
+      digest.next();
+      return AnalyzedStatement.ofDefinition(
+          "SELECT %s lockstep_error(%s) WHERE (%s) <> '%s'"
+              .formatted(
+                  FormatGate.mark("DO"), Words.string(stale), INDEX_DIGEST, digest.getString(1)));
+    }
+  }
+
+  private void add(AnalyzedStatement statement) {
+    pieces.add(new Piece(List.of(statement), List.of()));
+  }
+
+  @Override
+  public Catalog catalog() throws StatementException, SQLException {
+    return text.schema().calls().compiler().mode().catalog();
+  }
+
+  @Override
+  public Rows evaluate(String sql) throws StatementException, SQLException {
+    text.showTextsOnCopy();
+    List<AnalyzedStatement> translation;
+    try {
+      translation = text.schema().compile(sql);
+    } catch (StatementException e) {
+      if (e.error().sqlState().equals(Refusal.NO_SUCH_COLUMN) && CATALOG.matcher(sql).find()) {
+        // No handler may take this for a missing column of the user's table.
+        throw Refusal.unsupported(e.error().message() + "; the catalog has only its usual columns");
+      }
+      throw MissingFeatures.explain(sql, e);
+    }
+    return translation.size() == 1 ? constants.answer(translation.get(0)) : null;
+  }
+
+  @Override
+  public void define(String sql) throws StatementException, SQLException {
+    if (Words.of(sql).are(0, "DO")) {
+      throw Refusal.unsupported("DO blocks cannot be nested; write BEGIN … END");
+    }
+    Piece piece = text.piece(text.normalized(sql), false);
+    for (AnalyzedStatement each : piece.statements()) {
+      if (each.returnsRows()
+          || each.kind() == StatementKind.TRANSACTION_CONTROL
+          || each.kind() == StatementKind.SAVEPOINT_CONTROL) {
+        throw Refusal.unsupported(
+            "a DO block cannot use " + Words.of(sql).text(0, 1) + "; send that statement itself");
+      }
+    }
+    text.schema().catchUp();
+    pieces.add(piece);
+  }
+
+  @Override
+  public void run(Routine block) throws StatementException, SQLException {
+    text.showTextsOnCopy();
+    add(text.schema().calls().block(block));
+  }
+
+  @Override
+  public Savepoint savepoint() {
+    int count = pieces.size();
+    Savepoint ofText = text.savepoint();
+    return () -> {
+      pieces.subList(count, pieces.size()).clear();
+      ofText.rollBack();
+    };
+  }
+}
