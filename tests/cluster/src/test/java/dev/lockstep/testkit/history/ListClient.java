@@ -27,12 +27,38 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ListClient implements Clients.Client {
   private static final int STEPS_MAX = 4;
 
+/** An append reads and then writes, so it loses values unless the call is atomic. */
+private static final String ROUTINES =
+      """
+      CREATE OR REPLACE PROCEDURE append_to(list int, item int) LANGUAGE plpgsql AS $$
+      DECLARE items text; length int; revision int := %d;
+      BEGIN
+        IF mod(list, 2) = 0 THEN
+          INSERT INTO list_text VALUES (list, item::text);
+        ELSE
+          SELECT count(*) INTO length FROM list_row WHERE k = list;
+          INSERT INTO list_row VALUES (list, length + 1, item);
+        END IF;
+      EXCEPTION WHEN unique_violation THEN
+        SELECT v INTO STRICT items FROM list_text WHERE k = list;
+        UPDATE list_text SET v = items || ',' || item WHERE k = list;
+      END $$;
+      CREATE OR REPLACE FUNCTION items_of(list int) RETURNS SETOF text LANGUAGE plpgsql AS $$
+      DECLARE item int;
+      BEGIN
+        RETURN QUERY SELECT v FROM list_text WHERE k = list;
+        FOR item IN SELECT v FROM list_row WHERE k = list ORDER BY position LOOP
+          RETURN NEXT item::text;
+        END LOOP;
+      END $$
+      """;
+
   /** What the clients of one history share. */
   public static final class Lists {
     private final String url;
     private final int firstKey;
     private final int keys;
-    private final Clients clients;
+    private final Clients clients; private volatile boolean hasRoutines;
     private final AtomicInteger lastTransaction = new AtomicInteger();
     private final AtomicInteger lastValue = new AtomicInteger();
     private final Queue<ListTransaction> history = new ConcurrentLinkedQueue<>();
@@ -59,7 +85,15 @@ public final class ListClient implements Clients.Client {
       }
     }
 
-    /** Reads all lists, as the last transaction, and gives the whole history. */
+    /** Creates or replaces the routines through which half of the appends and reads then go. */
+void defineRoutines(int version) throws SQLException {
+try (Connection connection = DriverManager.getConnection(url); Statement statement = connection.createStatement()) {
+ statement.execute(ROUTINES.formatted(version));
+}
+hasRoutines = true;
+}
+
+/** Reads all lists, as the last transaction, and gives the whole history. */
     public List<ListTransaction> finish() throws SQLException {
       try (ListClient last = new ListClient(this, new Random(0), "")) {
         last.readAll();
@@ -169,20 +203,22 @@ public final class ListClient implements Clients.Client {
                 + " ON CONFLICT (k) DO UPDATE SET v = v || ',' || excluded.v"
             : "INSERT INTO list_row SELECT ?1, coalesce(max(position), 0) + 1, ?2 FROM list_row"
                 + " WHERE k = ?1";
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+    try (PreparedStatement statement = connection.prepareStatement(calls() ? "CALL append_to(?, ?)" : sql)) {
       statement.setInt(1, key);
       statement.setInt(2, value);
       statement.executeUpdate();
     }
   }
 
-  private Read read(int key) throws SQLException {
+  private boolean calls() { return lists.hasRoutines && random.nextBoolean(); }
+
+private Read read(int key) throws SQLException {
     String sql =
         key % 2 == 0
             ? "SELECT v FROM list_text WHERE k = ?"
             : "SELECT v FROM list_row WHERE k = ? ORDER BY position";
     List<Integer> values = new ArrayList<>();
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+    try (PreparedStatement statement = connection.prepareStatement(calls() ? "SELECT * FROM items_of(?)" : sql)) {
       statement.setInt(1, key);
       try (ResultSet rows = statement.executeQuery()) {
         while (rows.next()) {
