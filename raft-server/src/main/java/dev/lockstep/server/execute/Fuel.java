@@ -21,6 +21,8 @@ public final class Fuel {
   /** How many times the measured fuel an entry gets, because the data may change until it runs. */
   private static final long MARGIN = 10;
 
+  private static final int FREE_BYTES = 8 << 10;
+
   public static final long UNLIMITED = Long.MAX_VALUE / 4;
 
   private long limit = UNLIMITED;
@@ -68,6 +70,14 @@ public final class Fuel {
 
   public boolean isExhausted() {
     return used > limit;
+  }
+
+  /**
+   * Charges for values that pass between the program and SQLite. Small ones are free, so that the
+   * wording of an error in SQLERRM does not change the count.
+   */
+  void useBytes(long bytes) throws StatementRefused {
+    use(bytes < FREE_BYTES ? 0 : bytes >> 10);
   }
 
   void use(long amount) throws StatementRefused {

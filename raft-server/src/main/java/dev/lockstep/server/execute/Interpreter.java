@@ -156,7 +156,7 @@ final class Interpreter {
       frame.next = frame.routine.code().size();
     } else if (any instanceof Op.Emit op) {
       Object[] row = frame.values(op.values());
-      fuel.use(RowEncoder.bytesOf(row) >> 10);
+      fuel.useBytes(RowEncoder.bytesOf(row));
       frame.emit(row);
     } else if (any instanceof Op.Raise op) {
       raise(op);

@@ -46,7 +46,7 @@ final class ProgramStatements {
   /** Executes a statement, and keeps up to {@code rowsMax} of its rows, or all for 0. */
   StatementResult execute(Op.Sql sql, Object[] arguments, long rowsMax)
       throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
-    fuel.use(RowEncoder.bytesOf(arguments) >> 10);
+    fuel.useBytes(RowEncoder.bytesOf(arguments));
     StatementCommand part = partOf(sql, arguments, rowsMax);
     PartObserver observer = run.script().observer();
     if (observer != null) {
@@ -69,7 +69,8 @@ final class ProgramStatements {
     }
     if (result.rows() != null) {
       RowBatch rows = result.rows().batch();
-      fuel.use((long) rows.rowCount() + (rows.byteCount() >> 10));
+      fuel.use(rows.rowCount());
+      fuel.useBytes(rows.byteCount());
     }
     return result;
   }

@@ -10,6 +10,7 @@ import dev.lockstep.sql.runtime.routine.RaisedStates;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Set;
 
 /** An error in a program that a handler may catch. Every replica gets the same one. */
 final class RoutineError extends Exception {
@@ -17,6 +18,9 @@ final class RoutineError extends Exception {
   private static final long serialVersionUID = 1L;
 
   private static final int MESSAGE_CHARACTERS_MAX = 6_000;
+
+  /** As in PostgreSQL, plus the limit on nested calls, which is far lower than there. */
+  private static final Set<String> NOT_AMONG_OTHERS = Set.of("P0004", "57014", "54001");
 
   private final String state;
   private final int vendorCode;
@@ -77,9 +81,11 @@ final class RoutineError extends Exception {
   }
 
   boolean isCaughtBy(Op.Handler handler) {
-    return handler.prefix().isEmpty()
-        ? !state.equals("P0004") && !state.equals(SqlState.QUERY_CANCELED.code())
-        : state.startsWith(handler.prefix());
+    // A handler must not hide that Lockstep lacks a feature.
+    return !state.equals(SqlState.NOT_SUPPORTED.code())
+        && (handler.prefix().isEmpty()
+            ? !NOT_AMONG_OTHERS.contains(state)
+            : state.startsWith(handler.prefix()));
   }
 
   /** Notes where the error has occurred, unless it was raised before. */

@@ -2,6 +2,7 @@ package dev.lockstep.sql.program;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A statement's calls to functions such as {@code instr} and {@code LIKE}, whose time grows with
@@ -45,7 +46,7 @@ public record PairwiseCalls(Set<Call> calls) {
   }
 
   /** Returns the union of two sets of calls, where null means no calls. */
-  static PairwiseCalls union(PairwiseCalls one, PairwiseCalls other) {
+  public static PairwiseCalls union(PairwiseCalls one, PairwiseCalls other) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }
@@ -65,6 +66,16 @@ public record PairwiseCalls(Set<Call> calls) {
   static boolean isLong(Object value) {
     return value instanceof String text && text.length() > SHORT
         || value instanceof byte[] blob && blob.length > SHORT;
+  }
+
+  /**
+   * Returns these calls for a statement whose values may derive from any parameter of a program.
+   */
+  public PairwiseCalls inProgram() {
+    return new PairwiseCalls(
+        calls.stream()
+            .map(call -> new Call(call.first() | ANY_PARAMETER, call.second() | ANY_PARAMETER))
+            .collect(Collectors.toSet()));
   }
 
   /**

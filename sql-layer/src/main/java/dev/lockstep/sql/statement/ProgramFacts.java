@@ -1,6 +1,7 @@
 package dev.lockstep.sql.statement;
 
 import dev.lockstep.sql.program.DateUse;
+import dev.lockstep.sql.program.PairwiseCalls;
 import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.runtime.routine.Op;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * What the leader knows about a program, beyond what it writes to the log.
@@ -21,6 +23,10 @@ import java.util.Set;
  * @param rights what the caller needs besides the rights for the parts, such as EXECUTE
  */
 public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights rights) {
+
+  /** Finds the calls that can make a huge value out of a number. */
+  private static final Pattern LENGTHENING =
+      Pattern.compile("(?i)(zeroblob|randomblob|repeat|[lr]pad)\\(|%[-.0]*\\*");
 
   /**
    * One statement of a program. It must give the same result on every node.
@@ -124,13 +130,18 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
   private StatementCost cost() {
     Loops loops = Loops.NONE;
     int largeValues = 0;
+    PairwiseCalls pairwise = null;
     for (Part part : parts) {
       StatementCost cost = part.statement().cost();
       loops = max(loops, part.bounded() ? Loops.NONE : cost.loops());
-      loops = max(loops, cost.pairwiseCalls() == null ? Loops.NONE : Loops.OVER_ROWS);
+      pairwise = PairwiseCalls.union(pairwise, cost.pairwiseCalls());
+      // Fuel does not count the values that stay inside SQLite, so these need a dry run.
+      if (pairwise != null || LENGTHENING.matcher(part.statement().sql()).find()) {
+        loops = max(loops, Loops.OVER_ROWS);
+      }
       largeValues = Math.max(largeValues, cost.largeValues());
     }
-    return new StatementCost(loops, largeValues, null);
+    return new StatementCost(loops, largeValues, pairwise == null ? null : pairwise.inProgram());
   }
 
   private static <T extends Comparable<T>> T max(T first, T second) {

@@ -173,7 +173,7 @@ public sealed interface Op {
 
   /**
    * Handles the errors whose SQLSTATE begins with a prefix: a whole code, a class, or the empty
-   * text for OTHERS, which matches neither P0004 nor 57014.
+   * text for OTHERS, which matches neither P0004, 54001 nor 57014. Nothing matches 0AL01.
    */
   record Handler(String prefix, int target) {}
 

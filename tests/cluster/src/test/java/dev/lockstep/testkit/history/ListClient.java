@@ -27,8 +27,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ListClient implements Clients.Client {
   private static final int STEPS_MAX = 4;
 
-/** An append reads and then writes, so it loses values unless the call is atomic. */
-private static final String ROUTINES =
+  /** An append reads and then writes, so it loses values unless the call is atomic. */
+  private static final String ROUTINES =
       """
       CREATE OR REPLACE PROCEDURE append_to(list int, item int) LANGUAGE plpgsql AS $$
       DECLARE items text; length int; revision int := %d;
@@ -58,7 +58,8 @@ private static final String ROUTINES =
     private final String url;
     private final int firstKey;
     private final int keys;
-    private final Clients clients; private volatile boolean hasRoutines;
+    private final Clients clients;
+    private volatile boolean hasRoutines;
     private final AtomicInteger lastTransaction = new AtomicInteger();
     private final AtomicInteger lastValue = new AtomicInteger();
     private final Queue<ListTransaction> history = new ConcurrentLinkedQueue<>();
@@ -86,14 +87,15 @@ private static final String ROUTINES =
     }
 
     /** Creates or replaces the routines through which half of the appends and reads then go. */
-void defineRoutines(int version) throws SQLException {
-try (Connection connection = DriverManager.getConnection(url); Statement statement = connection.createStatement()) {
- statement.execute(ROUTINES.formatted(version));
-}
-hasRoutines = true;
-}
+    void defineRoutines(int version) throws SQLException {
+      try (Connection connection = DriverManager.getConnection(url);
+          Statement statement = connection.createStatement()) {
+        statement.execute(ROUTINES.formatted(version));
+      }
+      hasRoutines = true;
+    }
 
-/** Reads all lists, as the last transaction, and gives the whole history. */
+    /** Reads all lists, as the last transaction, and gives the whole history. */
     public List<ListTransaction> finish() throws SQLException {
       try (ListClient last = new ListClient(this, new Random(0), "")) {
         last.readAll();
@@ -203,22 +205,26 @@ hasRoutines = true;
                 + " ON CONFLICT (k) DO UPDATE SET v = v || ',' || excluded.v"
             : "INSERT INTO list_row SELECT ?1, coalesce(max(position), 0) + 1, ?2 FROM list_row"
                 + " WHERE k = ?1";
-    try (PreparedStatement statement = connection.prepareStatement(calls() ? "CALL append_to(?, ?)" : sql)) {
+    try (PreparedStatement statement =
+        connection.prepareStatement(calls() ? "CALL append_to(?, ?)" : sql)) {
       statement.setInt(1, key);
       statement.setInt(2, value);
       statement.executeUpdate();
     }
   }
 
-  private boolean calls() { return lists.hasRoutines && random.nextBoolean(); }
+  private boolean calls() {
+    return lists.hasRoutines && random.nextBoolean();
+  }
 
-private Read read(int key) throws SQLException {
+  private Read read(int key) throws SQLException {
     String sql =
         key % 2 == 0
             ? "SELECT v FROM list_text WHERE k = ?"
             : "SELECT v FROM list_row WHERE k = ? ORDER BY position";
     List<Integer> values = new ArrayList<>();
-    try (PreparedStatement statement = connection.prepareStatement(calls() ? "SELECT * FROM items_of(?)" : sql)) {
+    try (PreparedStatement statement =
+        connection.prepareStatement(calls() ? "SELECT * FROM items_of(?)" : sql)) {
       statement.setInt(1, key);
       try (ResultSet rows = statement.executeQuery()) {
         while (rows.next()) {
