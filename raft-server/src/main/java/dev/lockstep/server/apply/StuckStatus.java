@@ -2,7 +2,7 @@ package dev.lockstep.server.apply;
 
 import com.google.common.base.Ascii;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.routine.ProgramSummary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class StuckStatus {
   static String name(PendingCommand command, ReplicaPeers peers) {
     return command.statements().stream()
         .sorted(Comparator.comparing(statement -> statement.kind() == StatementCommand.Kind.QUERY))
-        .map(statement -> peers.withoutLiterals(RoutineProgram.summaryOf(statement.call().sql())))
+        .map(statement -> peers.withoutLiterals(ProgramSummary.of(statement.call().sql())))
         .map(text -> Ascii.truncate(text, CHARACTERS_MAX, "..."))
         .distinct()
         .limit(STATEMENTS_MAX)

@@ -8,7 +8,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.transaction.LogHold;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.routine.ProgramSummary;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -135,7 +135,7 @@ public final class WriteBarrier implements LogHold.Source {
 
   /** Returns the SQL without its literals, truncated for use in a message. */
   public static String textOf(String sql) {
-    String text = StatementStatistics.withoutLiterals(RoutineProgram.summaryOf(sql));
+    String text = StatementStatistics.withoutLiterals(ProgramSummary.of(sql));
     return text.length() <= TEXT_CHARACTERS ? text : text.substring(0, TEXT_CHARACTERS) + "…";
   }
 

@@ -26,7 +26,7 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
 
   /** Finds the calls that can make a huge value out of a number. */
   private static final Pattern LENGTHENING =
-      Pattern.compile("(?i)(zeroblob|randomblob|repeat|[lr]pad)\\(|%[-.0]*\\*");
+      Pattern.compile("(?i)(zeroblob|randomblob)\\(|%[-.0]*\\*");
 
   /**
    * One statement of a program. It must give the same result on every node.
