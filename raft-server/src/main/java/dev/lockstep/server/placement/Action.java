@@ -16,8 +16,8 @@ public sealed interface Action {
   /** Record on this node's disk that clients may use its copy. */
   record Admit(String id) implements Action {}
 
-  /** Delete this node's copy. */
-  record Delete(String id) implements Action {}
+  /** Delete this node's copy; with {@code ifJoining}, only if it has not become a member since. */
+  record Delete(String id, boolean ifJoining) implements Action {}
 
   /** Ask the leader to remove a member. */
   record Remove(String id, CopyReport leader, String node) implements Action {}

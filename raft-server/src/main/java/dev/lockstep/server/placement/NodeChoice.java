@@ -64,7 +64,7 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
                         || !member.incarnation().equals(avoidedIncarnation))
             .map(ClusterMember::id)
             .filter(node -> !kept.contains(node) && survey.answers(node) && hasRoom(node))
-            .sorted(Comparator.comparingLong(this::databasesOn).thenComparingLong(this::ledBy));
+            .sorted(Comparator.comparingLong(this::databasesOn));
     return Stream.concat(kept.stream(), added).limit(copies).toList();
   }
 

@@ -54,17 +54,17 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
 
   private Optional<Action> withCopy(DatabaseEntry entry, CopyReport copy, Survey survey) {
     if (entry.state() == State.DROPPED) {
-      return Optional.of(new Action.Delete(entry.id()));
+      return Optional.of(new Action.Delete(entry.id(), false));
     } else if (entry.admitsClients() && !copy.is(Flag.ADMITTED)) {
       return Optional.of(new Action.Admit(entry.id()));
     }
     return survey
         .leader(entry.id())
-        .filter(leader -> isObsolete(entry, copy, leader.group()))
-        .map(leader -> new Action.Delete(entry.id()));
+        .filter(leader -> isObsolete(copy, leader.group()))
+        .map(leader -> new Action.Delete(entry.id(), copy.is(Flag.JOINING)));
   }
 
-  private boolean isObsolete(DatabaseEntry entry, CopyReport copy, CopyReport.Group group) {
+  private boolean isObsolete(CopyReport copy, CopyReport.Group group) {
     String listed = group.members().get(own.node());
     if (copy.incarnation().equals(listed)) {
       // Even a member that is leaving may have to vote, so that its removal can complete.
@@ -73,9 +73,9 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
       // After "lockstep recover" elsewhere, this copy may have rows that the new group lacks.
       return false;
     } else if (copy.is(Flag.JOINING)) {
-      // The copy has never voted. It is useless if it is unwanted, or can no longer get in.
-      return !isWanted(entry)
-          || listed != null
+      // The copy has never voted. It cannot get in if its place is taken, or the members that it
+      // asks are gone. One that is merely unwanted may be getting in right now, so it stays.
+      return listed != null
           || Collections.disjoint(copy.group().members().keySet(), group.members().keySet());
     }
     return group.version() >= copy.group().version();

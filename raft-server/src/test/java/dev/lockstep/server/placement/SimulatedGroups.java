@@ -197,7 +197,10 @@ final class SimulatedGroups {
     } else if (action instanceof Action.Admit) {
       assertThat(committed.withId(id).orElseThrow().state()).isNotEqualTo(State.CREATING);
       node.copies.get(id).admitted = true;
-    } else if (action instanceof Action.Delete) {
+    } else if (action instanceof Action.Delete delete) {
+      if (delete.ifJoining() && node.copies.get(id).knownVersion > 0) {
+        return;
+      }
       assertThat(
               !committed.isDropped(id) && isIntact(id, node.id) && group.voters.contains(node.id))
           .as("a voter's copy is deleted")

@@ -7,6 +7,7 @@ import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
+import dev.lockstep.sql.runtime.stored.DatabaseName;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.sql.Connection;
@@ -132,6 +133,7 @@ final class SchemaCopy implements AutoCloseable {
                 copy.connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
       }
       copy.load(source, condition, others);
+      DatabaseName.copy(source, copy.connection);
       return copy;
     } catch (SQLException | RuntimeException | Error failure) {
       copy.close();

@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.DatabaseName;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -83,6 +85,10 @@ public final class Catalog {
 
   public Routines routines() {
     return routines;
+  }
+
+  public Optional<String> databaseName() throws SQLException {
+    return DatabaseName.read(connection);
   }
 
   public UserTypes types() {

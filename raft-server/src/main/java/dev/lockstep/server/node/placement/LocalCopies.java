@@ -87,7 +87,7 @@ final class LocalCopies {
     if (isAdmitted(copy)) {
       flags.add(Flag.ADMITTED);
     }
-    if (list.version() == 0 && copy.members().identity().joined()) {
+    if (isJoining(copy, list)) {
       flags.add(Flag.JOINING);
     }
     CopyReport.Group group =
@@ -109,6 +109,10 @@ final class LocalCopies {
         open.map(database -> database.replica().stateBytes()).orElse(-1L),
         copy.clients(),
         open.map(LocalCopies::receivedPercent).orElse(0));
+  }
+
+  private static boolean isJoining(HostedDatabase copy, MemberList list) {
+    return list.version() == 0 && copy.members().identity().joined();
   }
 
   private static Set<Flag> flagsOf(Database database, MemberList list) {
@@ -168,9 +172,12 @@ final class LocalCopies {
       Files.write(file, new byte[0]);
       new FileOperations().force(file.getParent());
       admitted.add(id);
-    } else if (action instanceof Action.Delete) {
-      databases.delete(id);
-      admitted.remove(id);
+    } else if (action instanceof Action.Delete delete) {
+      HostedDatabase copy = databases.withId(id).orElseThrow();
+      if (!delete.ifJoining() || isJoining(copy, copy.members().list())) {
+        databases.delete(id);
+        admitted.remove(id);
+      }
     } else if (action instanceof Action.Remove remove) {
       ask(remove.leader(), ClientMessage.ChangeMember.Change.REMOVE, remove.node());
     } else if (action instanceof Action.HandOver handOver) {

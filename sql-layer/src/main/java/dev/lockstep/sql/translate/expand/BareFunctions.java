@@ -3,32 +3,39 @@ package dev.lockstep.sql.translate.expand;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.function.MissingFunctions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Expands or refuses the functions that are written without parentheses, such as LOCALTIME. SQLite
- * does not reserve these words, so each may also be the name of a column.
+ * does not reserve these words, so each may also be the name of a column. Also puts the name of the
+ * database in place of {@code current_database()} and {@code current_catalog}.
  */
 public final class BareFunctions extends TreeWalker<RuntimeException> {
   private static final Map<String, String> EXPANSIONS =
       Map.of("localtime", "CURRENT_TIME", "current_schema", "(current_schema())");
   private static final Set<String> MISSING =
       Set.of("current_user", "session_user", "current_role", "current_catalog");
+
+  private static final Set<String> DATABASE = Set.of("current_catalog", "current_database");
 
   private final Map<String, List<Span>> uses = new TreeMap<>();
 
@@ -47,9 +54,9 @@ public final class BareFunctions extends TreeWalker<RuntimeException> {
     }
     EditedText text = new EditedText(statement.sql());
     for (String word : found.uses.keySet()) {
-      if (!found.mayBeColumn(word, statement.sql(), catalog)) {
-        MissingFunctions.refuse(word);
-        found.uses.get(word).forEach(span -> text.replace(span, EXPANSIONS.get(word)));
+      if (word.equals("current_database") || !found.mayBeColumn(word, statement.sql(), catalog)) {
+        String expansion = expansion(word, statement.tree(), catalog);
+        found.uses.get(word).forEach(span -> text.replace(span, expansion));
       }
     }
     for (QueryTree.Output output : found.unnamed) {
@@ -61,8 +68,26 @@ public final class BareFunctions extends TreeWalker<RuntimeException> {
     return text.current();
   }
 
+  private static String expansion(String word, StatementTree tree, Catalog catalog)
+      throws StatementException, SQLException {
+    // A stored definition would keep the name when it is restored into another database.
+    boolean isStored = tree instanceof Definition && !(tree instanceof Definition.CreateTableAs);
+    Optional<String> name =
+        DATABASE.contains(word) && !isStored ? catalog.databaseName() : Optional.empty();
+    if (name.isPresent()) {
+      return "CAST(" + Words.string(name.get()) + " AS TEXT)";
+    }
+    MissingFunctions.refuse(word);
+    return EXPANSIONS.get(word);
+  }
+
   @Override
   public void expression(Expression node) {
+    if (node.form() == Expression.Form.CALL
+        && node.name().equals("current_database")
+        && node.operands().isEmpty()) {
+      uses.computeIfAbsent(node.name(), key -> new ArrayList<>()).add(node.span());
+    }
     String word = node.form() == Expression.Form.COLUMN ? SqlNames.lower(node.name()) : "";
     if ((EXPANSIONS.containsKey(word) || MISSING.contains(word))
         && StandardSyntax.isWord(node, word)) {

@@ -44,7 +44,10 @@ public final class MissingFunctions {
           new Missing(
               "(current|session)_user|current_role",
               "bind the name; DatabaseMetaData.getUserName() gives it"),
-          new Missing("current_(database|catalog)", "bind the name that the connection's URL has"),
+          new Missing(
+              "current_(database|catalog)",
+              "it works only in queries and writes of the standard mode, not in stored"
+                  + " definitions"),
           new Missing("current_setting|set_config", "bind the value as a parameter"));
 
   private MissingFunctions() {}

@@ -187,7 +187,9 @@ public final class InformationSchema extends TreeWalker<RuntimeException> {
                       .at(span);
             };
     edited.replace(
-        span, view.subquery(this::mayUse) + (use.alias() == null ? " AS " + Words.name(name) : ""));
+        span,
+        view.subquery(this::mayUse, schema.catalog().databaseName().orElse(View.CATALOG))
+            + (use.alias() == null ? " AS " + Words.name(name) : ""));
   }
 
   private boolean mayUse(String column) {

@@ -59,7 +59,7 @@ record ObjectLookup(Expression node, String type) {
         new View<>(List.copyOf(oids.keySet()))
             .text("lockstep_name", key -> key)
             .text("lockstep_oid", oids::get)
-            .subquery(column -> true);
+            .subquery(column -> true, View.CATALOG);
     String failure =
         new InvalidValueException(missingState().code(), "there is no such " + type).encoded();
     return ("(SELECT CASE WHEN count(*) > 0 THEN max(lockstep_oid) ELSE CAST(%s AS TEXT) END FROM"

@@ -13,7 +13,9 @@ import java.util.stream.IntStream;
 
 /** A view with one row for each of some objects. Its methods add columns, in their order. */
 final class View<T> {
+  /** The value of all catalog columns, until {@link #subquery} puts in the database's name. */
   static final String CATALOG = "main";
+
   static final String SCHEMA = "public";
 
   /** A column. If it is computed, its values are SQL expressions. */
@@ -62,13 +64,16 @@ final class View<T> {
    * Returns the rows with the wanted columns. They travel as one JSON text, which is far cheaper to
    * translate than VALUES. A column with one value stays out of that text.
    */
-  String subquery(Predicate<String> wanted) {
+  String subquery(Predicate<String> wanted, String database) {
     List<String> outputs = new ArrayList<>();
     List<List<String>> varying = new ArrayList<>();
     for (Column<T> column : columns.stream().filter(each -> wanted.test(each.name())).toList()) {
       List<String> values =
           objects.stream()
               .map(object -> Objects.toString(column.value().apply(object), null))
+              .map(
+                  value ->
+                      CATALOG.equals(value) && column.name().contains("catalog") ? database : value)
               .toList();
       String sql;
       if (values.stream().allMatch(Objects::isNull)) {

@@ -7,11 +7,17 @@ import static dev.lockstep.testkit.placement.Sql.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.server.node.LockstepNode;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.runtime.NewCluster;
+import dev.lockstep.testkit.FreePorts;
 import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -88,6 +94,56 @@ final class DatabaseStatementsIT {
   void inheritsTheSqlMode() throws Exception {
     assertThat(run(in(first, "plain"), "SELECT 1 / 0")).containsOnlyNulls();
     assertFails("22012", () -> run(billing, "SELECT 1 / 0"));
+  }
+
+  @Test
+  void sqlKnowsTheName() throws Exception {
+    run(billing, "CREATE TABLE named (n TEXT); INSERT INTO named VALUES (current_database())");
+
+    assertThat(run(billing, "SELECT n FROM named WHERE n = current_catalog"))
+        .containsExactly("billing");
+    assertThat(run(first, "SELECT pg_catalog.current_database()")).containsExactly("shop");
+    assertThat(
+            run(
+                billing,
+                "SELECT table_name FROM information_schema.tables WHERE table_catalog ="
+                    + " current_database()"))
+        .contains("named");
+    assertFails("0AL01", () -> run(billing, "CREATE VIEW v AS SELECT current_database() AS n"));
+  }
+
+  @Test
+  void onlyAdministratorsChangeTheCatalogAndRestoreEmptiesIt(@TempDir Path directory)
+      throws Exception {
+    Path copy = Files.createDirectory(directory.resolve("copy")).resolve("data.db");
+    String admin = "&user=ann&password=secret";
+    try (LocalCluster own = LocalCluster.start(directory.resolve("old"), 1)) {
+      String url = in(own.jdbcUrl(), "shop");
+      run(url, "CREATE DATABASE billing");
+      run(url, "CREATE USER ann SUPERUSER PASSWORD 'secret'");
+      run(url + admin, "CREATE USER bob PASSWORD 'secret'; GRANT CREATE TO bob");
+      for (String sql :
+          List.of(
+              "CREATE DATABASE a",
+              "DROP DATABASE billing",
+              "ALTER DATABASE billing SET NODES (n1)")) {
+        assertFails("42501", () -> run(url + "&user=bob&password=secret", sql));
+      }
+      run("jdbc:sqlite:" + own.stateFile("n1"), "VACUUM INTO '" + copy + "'");
+    }
+    List<Integer> ports = FreePorts.find(2);
+    NodeConfig config =
+        new NodeConfig(
+            "new",
+            "n1",
+            List.of(new NodeConfig.Member("n1", "127.0.0.1", ports.get(0), ports.get(1))),
+            directory.resolve("new"));
+    NewCluster.create(config, file -> Files.copy(copy, file));
+    try (LockstepNode restored = LockstepNode.start(config)) {
+      String url = in("jdbc:lockstep://127.0.0.1:" + restored.clientPort() + "/", "shop") + admin;
+      assertThat(run(url, "SELECT name FROM lockstep.all_databases")).containsExactly("shop");
+      run(url, "CREATE DATABASE billing");
+    }
   }
 
   @Test

@@ -90,6 +90,7 @@ public final class PeerServer {
   private final EventLoopGroup eventLoops;
   private final ChannelGroup accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final AppendRequests appends = new AppendRequests();
+  private final SilentPeers silentPeers = new SilentPeers();
   private final AdaptiveTimeout adaptiveTimeout = new AdaptiveTimeout(System::nanoTime);
   private final Map<PeerMessage, RpcProcessor<?>> processors = new EnumMap<>(PeerMessage.class);
   private final Map<String, Group> groups = new ConcurrentHashMap<>();
@@ -340,6 +341,10 @@ public final class PeerServer {
       snapshotRate = new TransferThrottle(bytesPerSecond);
     }
     return snapshotRate;
+  }
+
+  SilentPeers silentPeers() {
+    return silentPeers;
   }
 
   public PeerQuestions questions() {

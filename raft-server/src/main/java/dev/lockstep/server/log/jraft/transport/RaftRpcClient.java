@@ -180,20 +180,24 @@ public final class RaftRpcClient implements RpcClient {
   @Override
   public Object invokeSync(Endpoint to, Object request, InvokeContext context, long timeoutMillis)
       throws InterruptedException, RemotingException {
-    if (options.server().isEventLoop()) {
-      // Waiting for a response on the event loop would deadlock. Only start connecting and fail
-      // this call; SOFAJRaft will retry it.
+    SilentPeers silent = options.server().silentPeers();
+    if (options.server().isEventLoop() || (silent.contains(to) && !checkConnection(to))) {
+      // Waiting would deadlock the event loop, or delay the elections of other groups. Only start
+      // connecting and fail this call; SOFAJRaft will retry it.
       urgent.to(to);
       throw new RemotingException("not connected to " + to + " yet");
     }
+    long begun = System.nanoTime();
     CompletableFuture<Object> answer = new CompletableFuture<>();
     invokeAsync(
         to, request, context, (result, failure) -> end(answer, result, failure), timeoutMillis);
     try {
       return answer.get(timeoutMillis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
+      silent.failed(to, timeoutMillis, timeoutMillis);
       throw new InvokeTimeoutException(to + " has not answered within " + timeoutMillis + " ms");
     } catch (ExecutionException e) {
+      silent.failed(to, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun), timeoutMillis);
       throw new RemotingException(e.getCause().getMessage(), e.getCause());
     }
   }
@@ -211,6 +215,7 @@ public final class RaftRpcClient implements RpcClient {
    * leader was elected.
    */
   private void connected(Endpoint to) {
+    options.server().silentPeers().connected(to);
     ReplicatorGroup group = replicators;
     if (group != null) {
       options
