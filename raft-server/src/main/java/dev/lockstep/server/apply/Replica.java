@@ -419,6 +419,11 @@ public final class Replica implements StateMachine, AutoCloseable {
     health.suspend(reason);
   }
 
+  /** Like {@link #suspend}, but reports no error: the database has moved to other nodes. */
+  public void retire(String reason) {
+    health.retire(reason);
+  }
+
   /**
    * Copies the current database into an empty directory, in snapshot format and at the rate limit
    * for snapshots. Thread-safe; entries continue to be applied meanwhile.

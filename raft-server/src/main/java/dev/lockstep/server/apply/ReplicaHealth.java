@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Tracks whether a replica is in service, and if not, why. Taking it out of service aborts its open
@@ -74,7 +75,7 @@ final class ReplicaHealth {
    * Replica#condemn}.
    */
   void condemn(String reason) {
-    if (withdraw(reason, false)) {
+    if (withdraw(reason, false, Level.ERROR)) {
       listeners.tell(listener -> listener.condemned(reason));
     }
   }
@@ -83,12 +84,16 @@ final class ReplicaHealth {
    * Stops serving the replica's data without requesting a replacement. See {@link Replica#suspend}.
    */
   void suspend(String reason) {
-    if (withdraw(reason, true)) {
+    if (withdraw(reason, true, Level.ERROR)) {
       listeners.tell(listener -> listener.stopped(reason));
     }
   }
 
-  private boolean withdraw(String reason, boolean suspend) {
+  void retire(String reason) {
+    withdraw(reason, true, Level.INFO);
+  }
+
+  private boolean withdraw(String reason, boolean suspend, Level level) {
     // Abort open transactions first. Once the data is marked as wrong below, the replica skips new
     // log entries, although the log reports them as applied. A transaction waiting for such an
     // entry would wake up and read data that lacks it.
@@ -100,7 +105,7 @@ final class ReplicaHealth {
       suspended = suspend;
       condemnation = reason;
     }
-    LOG.error("database {} is not served from this state: {}", database, reason);
+    LOG.atLevel(level).log("database {} is not served from this state: {}", database, reason);
     endServing("this node has stopped serving the database: " + reason);
     waiters.stop(new LogFailure(LogFailure.Kind.STOPPED, reason));
     return true;

@@ -287,7 +287,9 @@ public final class Members implements ReplicaListener {
     if (own.isPresent() ? own.get().role() != Role.LEAVING : !seen) {
       return null;
     }
-    return removedText(identity());
+    return config.databaseId().isEmpty()
+        ? removedText(identity())
+        : "database " + config.database() + " has moved off node " + config.node();
   }
 
   static String removedText(Identity removed) {

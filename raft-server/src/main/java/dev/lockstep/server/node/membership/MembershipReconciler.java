@@ -208,7 +208,11 @@ public final class MembershipReconciler implements AutoCloseable {
   private void reconcile() throws IOException, MemberChangeException {
     boolean leads = log.status().leads();
     if (!leads && members.removal().isPresent()) {
-      replica.suspend(members.removal().get());
+      if (config.databaseId().isEmpty()) {
+        replica.suspend(members.removal().get());
+      } else {
+        replica.retire(members.removal().get());
+      }
     }
     if (replica.fault().isPresent()) {
       if (leads && members.removal().isPresent()) {
@@ -529,7 +533,10 @@ public final class MembershipReconciler implements AutoCloseable {
       }
       if (!members.lineage().mayInclude(said.version(), said.members())) {
         if (!said.leader().isEmpty()) {
-          giveUp(foreignNodeMessage(members.identity(), said));
+          giveUp(
+              config.databaseId().isEmpty()
+                  ? foreignNodeMessage(members.identity(), said)
+                  : elsewhere(other, said));
           return;
         }
         continue;
@@ -559,6 +566,10 @@ public final class MembershipReconciler implements AutoCloseable {
 
   /** Returns a message that explains why a peer has a different cluster id, and how to fix that. */
   private String elsewhere(Member other, ServerMessage.Members said) {
+    if (!config.databaseId().isEmpty()) {
+      return "%s continued database %s without this copy; for a new one, stop this node and move %s away"
+          .formatted(other.id(), config.database(), config.dataDirectory());
+    }
     if (!said.cluster().equals(config.cluster())) {
       return "at %s:%d, where %s should be, is a node of cluster %s; check the addresses"
           .formatted(other.host(), other.clientPort(), other.id(), said.cluster());

@@ -59,7 +59,7 @@ final class CatalogRouting implements Routing {
       // The catalog does not say where a move comes from.
       return redirect(
           hello,
-          entry.admitsClients() ? "is on other nodes" : "is being created",
+          entry.admitsClients() ? "is not open on this node" : "is being created",
           node -> entry.state() == DatabaseEntry.State.MOVING || entry.nodes().contains(node));
     } else if (hosted == null && known.version() == 0) {
       // A cluster with one database tells its name only after a login.
@@ -87,6 +87,8 @@ final class CatalogRouting implements Routing {
     Optional<DatabaseEntry> entry = known.withId(hosted.id()).filter(DatabaseEntry::admitsClients);
     if (entry.isEmpty()) {
       return copies.isAdmitted(hosted);
+    } else if (hosted.current().isEmpty()) {
+      return false;
     }
     // A copy that is left over from a move knows only former members, and former passwords.
     return entry.get().nodes().contains(hosted.config().node())

@@ -1,15 +1,19 @@
 package dev.lockstep.server.log.jraft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.ByteString;
 import dev.lockstep.server.FreePorts;
 import dev.lockstep.server.log.jraft.LogCluster;
 import dev.lockstep.server.log.jraft.internals.EngineSettings;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -76,6 +80,34 @@ final class RaftRpcClientTest {
       client.shutdown();
       leader.release("shop");
       follower.release("shop");
+    }
+  }
+
+  @Test
+  void onlyTheFirstGroupWaitsForASilentPeer() throws Exception {
+    Endpoint address = new Endpoint("127.0.0.1", FreePorts.find(1).get(0));
+    PeerServer server = PeerServer.acquire(address, "home", "shop", PeerAccess.OPEN);
+    PeerGreeting greeting = new PeerGreeting("home", "shop", "127.0.0.1", 9);
+    PingRequest ping = PingRequest.newBuilder().setSendTimestamp(1).build();
+    List<RaftRpcClient> groups = List.of(new RaftRpcClient(), new RaftRpcClient());
+    groups.forEach(group -> group.init(new MemberOptions("shop", server, greeting, () -> true)));
+    try (ServerSocket frozen = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      Endpoint peer = new Endpoint("127.0.0.1", frozen.getLocalPort());
+
+      assertThatThrownBy(() -> groups.get(0).invokeSync(peer, ping, null, 100))
+          .hasMessageContaining("has not answered");
+      assertThatThrownBy(() -> groups.get(1).invokeSync(peer, ping, null, 60_000))
+          .hasMessageContaining("not connected");
+
+      server.silentPeers().failed(address, 100, 100);
+      await()
+          .atMost(LogCluster.PATIENCE)
+          .ignoreExceptions()
+          .until(() -> groups.get(1).invokeSync(address, ping, null, 60_000) != null);
+      assertThat(server.silentPeers().contains(address)).isFalse();
+    } finally {
+      groups.forEach(RaftRpcClient::shutdown);
+      server.release("shop");
     }
   }
 
