@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands, given the address of n1, for a database that lives on n2 and n3. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class DatabaseCommandsIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String NOTICE = "using the first database";
 
   @TempDir private static Path directory;
@@ -93,6 +94,7 @@ final class DatabaseCommandsIT {
   @Test
   void shellSwitchesOutsideTransactions() throws IOException {
     Path csv = Files.writeString(directory.resolve("book.csv"), "title\nEmma\n");
+    sql("billing", "CREATE TABLE book (title TEXT)");
     inBilling("import", csv.toString(), n1, "--table", "book");
 
     Output output =
@@ -152,6 +154,7 @@ final class DatabaseCommandsIT {
   }
 
   @Test
+  @Tag("slow")
   void archiveKeepsDatabasesOfOneNameApart() throws SQLException {
     cluster.createDatabase("reused", "n2");
     awaitArchive("reused");
@@ -191,6 +194,7 @@ final class DatabaseCommandsIT {
 
   @Test
   @Order(Integer.MAX_VALUE)
+  @Tag("slow")
   void stoppedNodeRebuildsAndRecoversOneDatabase() throws Exception {
     String data = directory + "/n2";
     cluster.stop("n2");

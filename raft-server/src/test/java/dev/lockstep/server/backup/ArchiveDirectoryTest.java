@@ -44,6 +44,16 @@ final class ArchiveDirectoryTest {
     assertThat(ArchiveDirectory.areOfOneLog(one, other, FileFetcher.NONE)).isFalse();
   }
 
+  @Test
+  void databaseIdDecidesIfThereIsNoSessionToCompare() throws Exception {
+    Path left = archive(ArchivedDatabases.pathOf("c1", "a", "n1"), 0, List.of(CHECK));
+    Path stayed = archive(ArchivedDatabases.pathOf("c1", "a", "n2"), 0, List.of(CHECK, CHECK));
+    Path recreated = archive(ArchivedDatabases.pathOf("c1", "b", "n1"), 0, List.of(CHECK));
+
+    assertThat(ArchiveDirectory.areOfOneLog(left, stayed, FileFetcher.NONE)).isTrue();
+    assertThat(ArchiveDirectory.areOfOneLog(left, recreated, FileFetcher.NONE)).isFalse();
+  }
+
   private Path archive(String name, long after, List<Command> commands) throws Exception {
     Path path = directory.resolve(name);
     try (EntryArchive archive =

@@ -200,6 +200,18 @@ final class ConsoleIT {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE - 1)
+  @Tag("slow")
+  void selectorSwitchesBetweenDatabases() throws Exception {
+    String chromium = findBrowser();
+    try (Connection connection = connect("setup")) {
+      execute(connection, "CREATE DATABASE billing ON NODES (n3)");
+      runScript("databases.test.js", chromium);
+      execute(connection, "DROP DATABASE billing WITH (FORCE)");
+    }
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE)
   @Tag("slow")
   void loginAndClusterPageWorkWithoutALeader() throws Exception {
