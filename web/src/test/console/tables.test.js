@@ -157,10 +157,11 @@ test("routines and their triggers are shown", { skip: SQL_MODE !== "standard" },
   await connect(CONSOLE_URL)(
     "CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.tie := '1'; RETURN NEW; END $$",
     "CREATE TRIGGER stamped BEFORE UPDATE ON pair FOR EACH ROW EXECUTE FUNCTION stamp()",
+    "ALTER TABLE pair DISABLE TRIGGER stamped",
   );
   await open("item");
   await open("pair");
-  await see(card(page, "Definition"), "CREATE TRIGGER stamped BEFORE UPDATE");
+  await see(card(page, "Definition"), /CREATE TRIGGER stamped BEFORE UPDATE .* -- disabled/);
   const list = page.getByRole("navigation", { name: "Tables" });
   assert.doesNotMatch(await list.textContent(), /lockstep_/);
   await list.getByRole("link", { name: "stamp" }).click();

@@ -14,7 +14,7 @@ async function readViews(prefix) {
   return views.map(({ name, sql }) => ({
     name: name.slice(prefix.length),
     sql: DEFINITION.exec(sql)?.[1].slice(1, -1).replaceAll("''", "'") ?? sql,
-    isEnabled: !sql.endsWith("0 AS enabled, NULL AS after_table"),
+    isEnabled: sql[sql.lastIndexOf(" AS enabled") - 1] === "1",
   }));
 }
 

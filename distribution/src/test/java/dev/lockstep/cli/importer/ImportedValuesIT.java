@@ -71,7 +71,11 @@ class ImportedValuesIT {
         .contains("merged into one table: reading, visit", "audit.bill to audit_bill")
         .contains("interval became TEXT")
         .contains(
-            "EXCLUDE", "ROW LEVEL SECURITY", "1 view was created", "function one", "rule keep")
+            "EXCLUDE",
+            "ROW LEVEL SECURITY",
+            "1 view was created",
+            isStandardMode() ? "1 routine was created" : "function one",
+            "rule keep")
         .doesNotContain("Lost", "numbering");
     assertThat(report.contains("zip ~")).isEqualTo(!isStandardMode());
     assertThat(report.contains("sqlMode=standard")).isEqualTo(!isStandardMode());

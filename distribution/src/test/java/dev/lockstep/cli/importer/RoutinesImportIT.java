@@ -3,6 +3,10 @@ package dev.lockstep.cli.importer;
 import static dev.lockstep.cli.importer.ImportedValuesIT.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -62,6 +66,12 @@ final class RoutinesImportIT {
     succeeded(cluster.load(backup));
 
     assertBankWorks();
+    // A new cluster that starts from the file needs the view's text to renew it.
+    PlainFileMode.restore(backup);
+    try (SqliteWriter restored = SqliteWriter.open(backup)) {
+      String view = new Catalog(restored.connection()).table("named").view();
+      assertThat(WrittenTexts.find(restored.connection(), view)).contains("name_of(");
+    }
   }
 
   @Test

@@ -12,7 +12,7 @@ final class RoutineViewTest {
   private static final String STORED =
       "CREATE VIEW \"lockstep_trigger_4_item_t\" AS SELECT /*format 4: a stored routine*/ 'CREATE"
           + " TRIGGER t AFTER INSERT ON item FOR EACH ROW EXECUTE FUNCTION f(''1'')' AS definition,"
-          + " 'NULL' AS comment, 1 AS enabled, 'item' AS after_table";
+          + " 'NULL' AS comment, 1 AS enabled, '[INSERT]' AS after_events, 'item' AS after_table";
 
   @Test
   void storedFormIsFixedAndNeedsTheNewFormat() throws StatementException {
