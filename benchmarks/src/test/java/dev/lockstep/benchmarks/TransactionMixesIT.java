@@ -12,6 +12,7 @@ import dev.lockstep.benchmarks.workload.Workload;
 import dev.lockstep.testkit.junit.LockstepExtension;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -49,6 +50,29 @@ final class TransactionMixesIT {
   @Test
   void tpccGivesTheSameTotalsAsStatementsAndAsRoutines() throws SQLException {
     assertThat(totalsAfter(Workload.TPCC_CALL)).isEqualTo(totalsAfter(Workload.TPCC));
+  }
+
+  @Test
+  void proceduresNeedNoDryRun() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl());
+        Statement statement = connection.createStatement()) {
+      Workload.TPCC_CALL.createTables(connection, SMALL);
+      Workload.PURCHASE_CALL.createTables(connection, SMALL);
+      for (String call :
+          List.of(
+              "bench_purchase(1, '{1}', NULL)",
+              "bench_place_order(1, 1, 1, '{1}', '{1}', '{1}', 1, 0, NULL)",
+              "bench_pay(1, 1, 1, 1, 1, NULL, 1, 0, NULL)",
+              "bench_deliver(1, 1, 0)")) {
+        List<String> values = new ArrayList<>();
+        try (ResultSet row = statement.executeQuery("EXPLAIN LOCKSTEP CALL " + call)) {
+          while (row.next()) {
+            values.add(row.getString("value"));
+          }
+        }
+        assertThat(values).anyMatch(value -> value.startsWith("bounded by fuel"));
+      }
+    }
   }
 
   private static List<Long> totalsAfter(Workload workload) throws SQLException {

@@ -52,7 +52,7 @@ SELECT * FROM note ORDER BY id
 refused 0AL01: DO $$ BEGIN PERFORM noted(1) + (SELECT count(*) FROM note); END $$
 CREATE FUNCTION nothing() RETURNS void LANGUAGE plpgsql AS 'BEGIN END'
 SELECT nothing()
-CREATE FUNCTION wipe() RETURNS void LANGUAGE sql AS 'DELETE FROM note WHERE n = 2; TRUNCATE note'
+CREATE FUNCTION wipe() RETURNS void LANGUAGE sql AS 'DELETE FROM note WHERE n = 2; DELETE FROM note'
 SELECT wipe()
 SELECT count(*) FROM note
 -- Sets and rows

@@ -5,6 +5,7 @@ import static org.apache.calcite.sql.parser.SqlParserPos.ZERO;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,6 +81,9 @@ final class Literals {
 
   /** Returns a type in upper case, and without the words that SQLite refuses after a precision. */
   static String typeName(String written) {
+    if (StoredTypeName.isStored(written)) {
+      return written;
+    }
     return SqlNames.upper(written)
         .replaceAll("--.*", "")
         .replaceAll("\\s+", " ")

@@ -13,9 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 
 /** Collects the instructions of one routine, and resolves its labels at the end. */
 final class Assembler {
+
+  /** Tells the parser's errors from others of their SQLSTATE, such as too many values. */
+  private static final Pattern UNPARSED = Pattern.compile("syntax error|incomplete input");
 
   private sealed interface Entry {}
 
@@ -159,7 +163,7 @@ final class Assembler {
         || state.equals(Refusal.UNSUPPORTED)
         || state.startsWith("54")
         || state.equals(SqlState.ERROR_IN_ASSIGNMENT.code())
-        || (state.equals(Refusal.SYNTAX) && e.error().message().contains("syntax error"));
+        || (state.equals(Refusal.SYNTAX) && UNPARSED.matcher(e.error().message()).find());
   }
 
   RoutineProgram.Routine finish(String name) {

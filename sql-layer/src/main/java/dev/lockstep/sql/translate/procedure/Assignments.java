@@ -147,10 +147,6 @@ record Assignments(Unit unit, Routine routine, Status status) {
     if (sql.keyword().equals("CALL")) {
       call(sql.sql().substring("CALL".length()), scope);
       return;
-    } else if (sql.keyword().equals("TRUNCATE")) {
-      rows(sql.sql(), scope, false).first(Op.Expect.ANY, List.of(), Op.NONE);
-      status.resetCount();
-      return;
     }
     Rows rows = rows(sql.sql(), scope, false);
     if (sql.into().isEmpty() != rows.columns().isEmpty()) {
@@ -163,8 +159,16 @@ record Assignments(Unit unit, Routine routine, Status status) {
     Op.Expect lenient = writes(rows) ? Op.Expect.AT_MOST_ONE : Op.Expect.FIRST;
     Op.Expect expect = sql.isStrict() ? Op.Expect.ONE : lenient;
     Destination destination = Destination.of(sql.into(), rows.columns(), unit, scope);
-    rows.first(
-        sql.into().isEmpty() ? Op.Expect.ANY : expect, destination.received(), status.count());
+    if (sql.into().isEmpty()) {
+      rows.first(Op.Expect.ANY, List.of(), status.count());
+    } else if (scope.openTries == 0 || expect == Op.Expect.FIRST) {
+      rows.first(expect, destination.received(), status.count());
+    } else {
+      // If a trigger fails after the row has been returned, a handler must see the old values.
+      List<Slot> row = unit.code.slots(rows.columns());
+      status.alsoOnWrongCount(() -> rows.first(expect, row, status.count()));
+      unit.values.assign(row, destination.received());
+    }
     status.setFound(status.count());
     destination.complete(scope);
   }

@@ -1,11 +1,13 @@
 package dev.lockstep.sql.translate.procedure;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.translate.variable.VariableType;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,6 +60,39 @@ final class Status {
   /** Whether the routine mentions either. */
   boolean isUsed() {
     return usesFound || usesCount;
+  }
+
+  /** Compiles a statement so that a handler sees its status, if it had too few or too many rows. */
+  void alsoOnWrongCount(Step statement) throws StatementException, SQLException {
+    if (!isUsed()) {
+      statement.compile();
+      return;
+    }
+    Assembler code = unit.code;
+    Assembler.Label none = new Assembler.Label();
+    Assembler.Label many = new Assembler.Label();
+    Assembler.Label end = new Assembler.Label();
+    int error = code.register();
+    code.add(
+        line ->
+            new Op.Try(
+                line,
+                List.of(
+                    new Op.Handler("P0002", none.address()),
+                    new Op.Handler("P0003", many.address())),
+                error,
+                Op.NONE,
+                Op.NONE));
+    statement.compile();
+    code.add(Op.EndTry::new);
+    code.jump(end);
+    for (long rows : List.of(0L, 2L)) {
+      code.place(rows == 0 ? none : many);
+      code.load(rows, count());
+      setFound(count());
+      code.add(line -> new Op.Reraise(line, error));
+    }
+    code.place(end);
   }
 
   /** Sets FOUND to whether a register holds a number other than 0. */

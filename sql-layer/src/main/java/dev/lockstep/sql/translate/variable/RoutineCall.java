@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Matches the arguments of a call with a routine's parameters. */
 public final class RoutineCall {
@@ -57,8 +58,9 @@ public final class RoutineCall {
   }
 
   /** Rewrites the calls that name their arguments, as in {@code f(b => 2)}, by position. */
-  public static String withPositionalArguments(String written, Routines routines)
+  public static String withPositionalArguments(String sql, Routines routines)
       throws StatementException {
+    String written = withQuotedNames(sql, routines);
     if (routines.isEmpty() || !(written.contains("=>") || written.contains(":="))) {
       return written;
     }
@@ -82,6 +84,23 @@ public final class RoutineCall {
       }
     }
     return hasNames ? text.current() : written;
+  }
+
+  /** Quotes the names of called routines that only SQLite reserves, such as {@code add}. */
+  private static String withQuotedNames(String sql, Routines routines) {
+    String[] reserved =
+        Stream.of("add", "nothing", "index", "transaction", "commit", "delete")
+            .filter(name -> routines.routine(name) != null)
+            .toArray(String[]::new);
+    if (reserved.length == 0 || sql.regionMatches(true, 0, "ALTER", 0, "ALTER".length())) {
+      return sql;
+    }
+    Words words = new Words(sql, ClientTokens.of(sql));
+    return words.replaceEach(
+        i ->
+            words.isOneOf(i, reserved) && words.isSymbol(i + 1, '(')
+                ? Words.name(words.unquoted(i))
+                : null);
   }
 
   /** Writes the bind parameters that have a prefix as {@code ?n}, and returns how many all are. */

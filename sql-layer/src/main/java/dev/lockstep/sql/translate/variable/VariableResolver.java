@@ -239,6 +239,13 @@ public final class VariableResolver {
       expressions(node.clauses(), scope);
       query(node.query(), scope);
     }
+    if (node.form() == Form.SUBSCRIPT) {
+      // After a replaced name, EditedText adds a blank, and the brackets would then quote an alias.
+      Span array = node.operand(0).span();
+      if (!text.current(array).equals(text.original(array))) {
+        text.replace(array, "(" + text.current(array) + ")");
+      }
+    }
   }
 
   private String parameter(String written) throws StatementException {

@@ -1,0 +1,79 @@
+package dev.lockstep.testkit.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.postgres.ComparedScript.Answer;
+import dev.lockstep.testkit.support.PostgresServer;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares the values, SQLSTATEs and writes of generated functions with PostgreSQL's. The
+ * properties {@code lockstep.routines.cases} and {@code lockstep.routines.seed} choose other ones.
+ */
+@Tag("slow")
+final class GeneratedRoutinesIT {
+  private static final int CASES = Integer.getInteger("lockstep.routines.cases", 45);
+  private static final long SEED = Long.getLong("lockstep.routines.seed", 1);
+
+  private final List<String> differences = new ArrayList<>();
+  private final Map<String, Integer> outcomes = new TreeMap<>();
+
+  @Test
+  void answersAreThoseOfPostgres(@TempDir Path data, @TempDir Path directory) throws Exception {
+    try (PostgresServer server = PostgresServer.start(data);
+        LocalCluster node = LocalCluster.start(directory, 1);
+        Connection lockstep = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+        Connection postgres = server.connect()) {
+      ComparedScript both = new ComparedScript(postgres, lockstep);
+      assertThat(both.differences(RoutineGenerator.SCHEMA)).isEmpty();
+      for (long seed = SEED; seed < SEED + CASES; seed++) {
+        compare(seed, both);
+      }
+    }
+    System.out.println("Outcomes: " + outcomes);
+    differences.sort(Comparator.comparingInt(String::length));
+    assertThat(differences.stream().limit(5))
+        .as("the shortest of %s", differences.size())
+        .isEmpty();
+    assertThat(outcomes.getOrDefault("too large to fold", 0)).isLessThanOrEqualTo(CASES / 10);
+  }
+
+  private void compare(long seed, ComparedScript both) {
+    boolean isFoldable = seed % 3 == 0;
+    String function = new RoutineGenerator(seed, isFoldable).function();
+    assertThat(both.differences(RoutineGenerator.RESET + "\n" + function)).isEmpty();
+    List<String> queries = new ArrayList<>();
+    for (int id : List.of(1, 2, 4)) {
+      queries.add("SELECT generated(%s, %s)".formatted(id - 1, id == 2 ? "NULL" : "2"));
+      queries.add(
+          isFoldable
+              ? "SELECT generated(id, qty) FROM t WHERE id = " + id
+              : "SELECT * FROM t ORDER BY id");
+    }
+    for (String query : queries) {
+      Answer expected = ComparedScript.answer(both.postgres(), query);
+      Answer actual = ComparedScript.answer(both.lockstep(), query);
+      if (query.contains("WHERE") && actual.value().startsWith("54")) {
+        outcomes.merge("too large to fold", 1, Integer::sum);
+      } else if (!expected.value().equals(actual.value())) {
+        differences.add(
+            "%nseed %s: %s%n%s%n  PostgreSQL: %s%n  Lockstep:   %s"
+                .formatted(seed, function, query, expected, actual));
+        return;
+      } else if (query.contains("generated")) {
+        outcomes.merge(expected.failed() ? expected.value() : "value", 1, Integer::sum);
+      }
+    }
+  }
+}
