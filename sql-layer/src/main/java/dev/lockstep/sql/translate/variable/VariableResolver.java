@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.variable;
 
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -293,3 +294,4 @@ public final class VariableResolver {
         : null;
   }
 }
+
