@@ -95,3 +95,35 @@ refused 0AL01: CREATE FUNCTION bad() RETURNS void STABLE LANGUAGE sql AS 'DELETE
 refused 0AL01: DO $$ DECLARE r record; BEGIN IF true THEN SELECT 1.5 AS x INTO r; ELSE SELECT 1 AS x INTO r; END IF;
   PERFORM r.x; EXCEPTION WHEN OTHERS THEN NULL; END $$
 refused 0AL01: DO $$ DECLARE a int[]; BEGIN a[3] := 1; EXCEPTION WHEN OTHERS THEN NULL; END $$
+refused 0AL01: DO $$ BEGIN PERFORM width_of_nothing(1); EXCEPTION WHEN OTHERS THEN NULL; END $$
+DO $$ BEGIN PERFORM width_of_nothing(1); EXCEPTION WHEN undefined_function THEN NULL; END $$
+-- Idioms
+CREATE TABLE visit (id SERIAL PRIMARY KEY, at TIMESTAMPTZ DEFAULT now(), price NUMERIC(8,2), tags TEXT[], doc JSONB, token UUID)
+DO $$ DECLARE k int; t timestamptz := now(); u uuid := gen_random_uuid(); v visit; BEGIN
+  INSERT INTO visit VALUES (DEFAULT, t, 10 / 3.0, ARRAY['a'], '{"n": 2}', u) RETURNING id INTO k;
+  SELECT * INTO STRICT v FROM public.visit WHERE token = u AND at > t - INTERVAL '1 hour' FOR UPDATE;
+  ASSERT v.at = t AND v.tags[k] = 'a' AND (v.doc->>'n')::int = 2 AND v.doc ? 'n' AND v.price * 3 = 9.99;
+  k := v.doc->>'n'; v.tags[k] := 'b'; RAISE NOTICE '% %', v, v.doc;
+  INSERT INTO visit (id) VALUES (v.id) ON CONFLICT (id) DO UPDATE SET tags = v.tags, price = visit.price / k; END $$
+SELECT id, price, tags FROM visit
+DO $$ DECLARE index int := 1; count int := 2; date date := '2026-01-31'; year int; value text := 'v'; key text := 'k'; "Mixed" int := 3; BEGIN
+  year := extract(year FROM date) + index * count + "Mixed"; ASSERT year = 2031 AND key || value = 'kv'; END $$
+DO $$ DECLARE x numeric := 7; y float8 := 7; i int; BEGIN
+  ASSERT x / 2 = 3.5 AND y / 2 = 3.5; x := 2.5; y := x; i := x; ASSERT i = 3; i := y; ASSERT i = 2;
+  x := 0.1; x := x + 0.2; ASSERT x = 0.3; ASSERT round(x, 2)::text = '0.30'; END $$
+DO $$ DECLARE r record; s text; BEGIN SELECT NULL AS n, 'x' AS t, doc->'n' AS j, price * 2 AS p, EXISTS (SELECT 1) INTO r FROM visit;
+  s := r.n; ASSERT s IS NULL AND r.t = 'x' AND r.j = '2' AND r.p::text = '3.34'; END $$
+fails 42703: DO $$ DECLARE item record; n int; BEGIN SELECT 1 AS k INTO item; SELECT item.qty INTO STRICT n FROM item WHERE item.id = item.k; END $$
+CREATE FUNCTION page(size int, skip int) RETURNS SETOF int LANGUAGE sql AS 'SELECT id FROM item ORDER BY id LIMIT size OFFSET skip'
+SELECT page(2, 1)
+SELECT page(NULL, NULL)
+CREATE FUNCTION second_of(int[]) RETURNS int LANGUAGE sql AS 'SELECT $1[2]'
+SELECT second_of(ARRAY[5, 6])
+fails 22001: DO $$ DECLARE a varchar(2)[]; BEGIN a := ARRAY['abc']; END $$
+fails 22001: DO $$ DECLARE c char; BEGIN c := 'ab'; END $$
+fails 22003: DO $$ DECLARE i int := 2147483647; BEGIN i := i + 1; END $$
+fails 22003: DO $$ DECLARE i int := -2147483648; BEGIN i := -i; END $$
+DO $$ DECLARE c char(3) := 'a'; t text; d date := TIMESTAMP '2026-01-02 03:04'; a text[] := ARRAY[]::text[]; b boolean := 'yes'; BEGIN
+  t := c; ASSERT length(t) = 1 AND c = 'a  ' AND d = '2026-01-02' AND b; a := array_append(a, t); a := '{}'; END $$
+DO $$ DECLARE n int; BEGIN n := count(*); ASSERT n = 1; IF count(*) > 1 FROM item THEN n := 0; END IF; ASSERT n = 0; END $$
+fails 42601: DO $$ DECLARE n int; BEGIN n := 1, 2; END $$

@@ -15,6 +15,7 @@ import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.hint.MissingFeatures;
 import dev.lockstep.sql.translate.procedure.ClientCall;
+import dev.lockstep.sql.translate.procedure.NarrowRows;
 import dev.lockstep.sql.translate.procedure.Probes;
 import dev.lockstep.sql.translate.procedure.ProgramCompiler;
 import dev.lockstep.sql.translate.procedure.StatementTranslator;
@@ -98,7 +99,9 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     if (refused != null) {
       throw Refusal.unsupported("a routine cannot use " + refused + "; send that statement itself");
     }
-    return all.get(0);
+    Program bytecode = compiler.sqlite().programs().compile(all.get(0).sql());
+    return new NarrowRows(compiler.connection(), compiler.mode().catalog())
+        .discount(all.get(0), bytecode);
   }
 
   private String refusedIn(AnalyzedStatement statement) throws SQLException {

@@ -376,6 +376,11 @@ public final class Program {
     return estimator.cost(smallRoots, pairwiseCalls());
   }
 
+  /** Returns {@link StatementCost#largeValues}, without the rows under these root pages. */
+  public int largeValuesWithout(Set<Integer> narrowRoots) {
+    return estimator.cost(narrowRoots, null).largeValues();
+  }
+
   /**
    * Returns the statement's calls to SQL functions, such as {@code instr()}, that become very slow
    * when two of their arguments are both long. Returns null if there are no such calls.

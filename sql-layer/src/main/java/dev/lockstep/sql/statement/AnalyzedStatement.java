@@ -91,6 +91,10 @@ public record AnalyzedStatement(
     return copy().callerView(view).build();
   }
 
+  public AnalyzedStatement withCost(StatementCost estimate) {
+    return copy().cost(estimate).build();
+  }
+
   private StatementBuilder copy() {
     return new StatementBuilder(this);
   }

@@ -21,6 +21,13 @@ final class Assembler {
   /** Tells the parser's errors from others of their SQLSTATE, such as too many values. */
   private static final Pattern UNPARSED = Pattern.compile("syntax error|incomplete input");
 
+  /** The errors for a function, operator or type, which PostgreSQL may well have. */
+  private static final Set<String> PERHAPS_MISSING =
+      Set.of(
+          SqlState.UNDEFINED_FUNCTION.code(),
+          SqlState.UNDEFINED_OBJECT.code(),
+          SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION.code());
+
   private sealed interface Entry {}
 
   /** A place to jump to. */
@@ -39,6 +46,7 @@ final class Assembler {
   private final List<Entry> entries = new ArrayList<>();
   private final Map<String, Slot> slotsBySql = new HashMap<>();
   private int registers;
+  private boolean mayHideErrors;
 
   /** The line of the source that the next instructions come from. */
   int line;
@@ -153,7 +161,12 @@ final class Assembler {
         throw e;
       }
       entries.subList(start, entries.size()).clear();
-      raise(e.error().sqlState(), e.error().message());
+      String state = e.error().sqlState();
+      postpone(
+          () ->
+              raise(
+                  mayHideErrors && PERHAPS_MISSING.contains(state) ? Refusal.UNSUPPORTED : state,
+                  e.error().message()));
     }
   }
 
@@ -166,7 +179,9 @@ final class Assembler {
         || (state.equals(Refusal.SYNTAX) && UNPARSED.matcher(e.error().message()).find());
   }
 
-  RoutineProgram.Routine finish(String name) {
+  /** Returns the routine, given whether any routine of its program has WHEN OTHERS. */
+  RoutineProgram.Routine finish(String name, boolean catchesOthers) {
+    mayHideErrors = catchesOthers;
     List<Entry> written = List.copyOf(entries);
     entries.clear();
     for (Entry entry : written) {

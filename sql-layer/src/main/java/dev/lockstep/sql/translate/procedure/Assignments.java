@@ -164,10 +164,7 @@ record Assignments(Unit unit, Routine routine, Status status) {
     } else if (scope.openTries == 0 || expect == Op.Expect.FIRST) {
       rows.first(expect, destination.received(), status.count());
     } else {
-      // If a trigger fails after the row has been returned, a handler must see the old values.
-      List<Slot> row = unit.code.slots(rows.columns());
-      status.alsoOnWrongCount(() -> rows.first(expect, row, status.count()));
-      unit.values.assign(row, destination.received());
+      status.alsoOnWrongCount(() -> rows.first(expect, destination.received(), status.count()));
     }
     status.setFound(status.count());
     destination.complete(scope);

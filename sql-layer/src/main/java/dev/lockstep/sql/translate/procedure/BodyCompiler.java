@@ -168,6 +168,8 @@ final class BodyCompiler {
     for (int i = 0; i < starts.size(); i++) {
       code.jump(scope.exit);
       code.place(starts.get(i));
+      unit.program.catchesOthers |=
+          block.handlers().get(i).sqlStates().contains(PlStatement.Handler.OTHERS);
       Scope handler = scope.nested();
       handler.caught = new Errors.Caught(error, state, message);
       handler.declare("sqlstate", state);

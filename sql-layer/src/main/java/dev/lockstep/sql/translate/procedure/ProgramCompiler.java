@@ -37,6 +37,9 @@ public final class ProgramCompiler {
   /** The unit for the client's statement. */
   final Unit main;
 
+  /** Whether a unit has a handler for OTHERS. */
+  boolean catchesOthers;
+
   private final List<Entry> entries = new ArrayList<>();
   private final Map<List<Object>, Integer> indexes = new HashMap<>();
   private final Set<ProgramFacts.Part> parts = new LinkedHashSet<>();
@@ -141,7 +144,9 @@ public final class ProgramCompiler {
                         new RoutineProgram.Column(
                             each.name(), Objects.toString(each.type().name(), "")))
                 .toList(),
-            entries.stream().map(entry -> entry.unit().code.finish(entry.name())).toList());
+            entries.stream()
+                .map(entry -> entry.unit().code.finish(entry.name(), catchesOthers))
+                .toList());
     return new ProgramFacts(code, List.copyOf(parts), new RequiredRights(rights, 0));
   }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.translate.variable;
 
-import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -18,6 +17,7 @@ import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.syntax.Respelling;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.Routine.VariableConflict;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.expand.DefaultSchema;
 import dev.lockstep.sql.translate.hint.MissingFeatures;
@@ -152,7 +152,17 @@ public final class VariableResolver {
         }
       }
     }
-    expressions(query.limits(), common);
+    limit(query.limit().count(), Long.MAX_VALUE, common);
+    limit(query.limit().offset(), 0, common);
+  }
+
+  /** Resolves LIMIT or OFFSET, where PostgreSQL ignores a NULL, and SQLite would fail. */
+  private void limit(Expression value, long ifNull, VisibleColumns scope)
+      throws StatementException, SQLException {
+    expression(value, scope);
+    if (value != null && !text.current(value.span()).equals(text.original(value.span()))) {
+      text.replace(value.span(), "(coalesce(" + text.current(value.span()) + ", " + ifNull + "))");
+    }
   }
 
   private void select(Select select, VisibleColumns scope) throws StatementException, SQLException {
@@ -294,4 +304,3 @@ public final class VariableResolver {
         : null;
   }
 }
-

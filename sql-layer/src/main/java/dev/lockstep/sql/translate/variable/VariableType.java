@@ -40,7 +40,8 @@ public record VariableType(ColumnType column, String name, String domain) {
       VariableType base = of(domain.baseType(), catalog);
       return new VariableType(base.column, base.name, written);
     }
-    ColumnType type = DeclaredTypes.resolve(written, catalog);
+    ColumnType type =
+        DeclaredTypes.resolve(written.matches("(?i)char(acter)?") ? "CHAR(1)" : written, catalog);
     if (!type.equals(ColumnType.ANY)) {
       return of(type);
     }
