@@ -161,3 +161,10 @@ INSERT INTO crew VALUES (1, 2)
 fails P0001: DELETE FROM crew
 DROP FUNCTION frozen CASCADE
 DELETE FROM crew
+
+-- A function that returns a copy of NEW, and sends a notice.
+CREATE FUNCTION copied() RETURNS trigger LANGUAGE plpgsql AS $$ DECLARE _new record; BEGIN
+  _new := NEW; _new."place" = 7; RAISE NOTICE 'copied'; RETURN _new; END $$
+warns: CREATE TRIGGER copied BEFORE UPDATE ON ticket FOR EACH ROW EXECUTE FUNCTION copied()
+UPDATE ticket SET place = 1 RETURNING *
+refused 0AL01: UPDATE ticket SET place = lockstep_v0_1 FROM (SELECT 1 AS lockstep_v0_1) s

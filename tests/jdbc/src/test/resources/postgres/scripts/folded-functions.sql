@@ -135,3 +135,16 @@ CREATE FUNCTION endless(n int) RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN end
 refused 0AL01: SELECT endless(id) FROM item
 CREATE FUNCTION writing() RETURNS int LANGUAGE sql AS 'DELETE FROM item RETURNING id'
 refused 0AL01: SELECT writing() FROM item
+
+-- Other sources and types.
+WITH c AS (SELECT * FROM item) SELECT count(DISTINCT token()) FROM c
+SELECT count(DISTINCT token()) FROM evens(6)
+SELECT count(DISTINCT token()) FROM (VALUES (1), (1)) v
+SELECT count(DISTINCT token()) FROM (SELECT 1 AS one FROM item) s
+SELECT count(DISTINCT token()) FROM item a JOIN item b ON a.id = 1
+CREATE FUNCTION prices(k int) RETURNS TABLE (p numeric) SECURITY DEFINER LANGUAGE sql
+  AS 'SELECT price FROM item WHERE id = k'
+SELECT p || ' EUR' FROM prices(1) WHERE p > 0
+CREATE FUNCTION parts(a int[], j jsonb) RETURNS text LANGUAGE sql
+  AS $$ SELECT a[1] || (j->>'k') || (SELECT sum(x) FROM unnest(a) x) || (2 = ANY (a)) $$
+SELECT parts(ARRAY[id, 2], '{"k":"v"}') FROM item ORDER BY id

@@ -205,6 +205,11 @@ abstract class BodyEvaluator {
       path.assign(slot, expression(value));
     } else if (source == null) {
       throw unfoldable("assigns an expression to a whole record");
+    } else if (target instanceof Row copy && copy.fields().isEmpty()) {
+      // If a trigger returns this copy of NEW, its unchanged columns stay out of the statement.
+      source
+          .fields()
+          .forEach((name, field) -> copy.fields().put(name, new Slot(field.type, field.value)));
     } else {
       assignAll(shaped((Row) target, List.copyOf(source.fields().keySet())), valuesOf(source));
     }

@@ -114,7 +114,8 @@ final class Environment implements Variables {
   @Override
   public String value(String qualifier, String name) throws StatementException {
     List<String> path = qualifier == null ? List.of(name) : List.of(qualifier, name);
-    return find(path) instanceof Slot slot ? slot.value : null;
+    // A bare name would get a blank before a following subscript, which then reads as an alias.
+    return find(path) instanceof Slot slot ? "(" + slot.value + ")" : null;
   }
 
   @Override

@@ -104,7 +104,7 @@ final class FunctionBody extends BodyEvaluator {
     for (Slot output : outputs.values()) {
       // A body can give a NUMERIC the fixed scale that some of its uses need.
       if (output.type.column().equals(ColumnType.NUMERIC)) {
-        output.value = "0.0";
+        output.value = "CAST(0 AS NUMERIC(9,2))";
       }
     }
   }

@@ -110,7 +110,11 @@ public final class FunctionFolding {
         for (int i = call.arguments().size(); i < arguments.size(); i++) {
           arguments.set(i, inner.foldValue(arguments.get(i)));
         }
-        text.replace(call.span(), replacement(call, inner, arguments));
+        String row =
+            call.rows() == null
+                ? "NULL"
+                : OuterReferences.anyColumn(call.rows(), found.commonTables, catalog);
+        text.replace(call.span(), replacement(call, inner, arguments, row));
         inner.reads().refuseHiding(found.commonTables);
         CallRestrictions.checkVisibility(call, inner.reads(), catalog);
         checkNames(call);
@@ -121,7 +125,7 @@ public final class FunctionFolding {
     return text.current();
   }
 
-  private String replacement(Invocation call, CallStack stack, List<String> arguments)
+  private String replacement(Invocation call, CallStack stack, List<String> arguments, String row)
       throws StatementException, SQLException {
     Routine routine = call.routine();
     QueryTree.Join source = call.source();
@@ -138,10 +142,7 @@ public final class FunctionFolding {
     }
     String sql;
     if (source == null) {
-      sql =
-          body.asValue(
-              call.rows() == null ? "NULL" : OuterReferences.anyColumn(call.rows(), catalog),
-              call.arguments().stream().anyMatch(OuterReferences::usesOtherRows));
+      sql = body.asValue(row, call.arguments().stream().anyMatch(OuterReferences::usesOtherRows));
     } else {
       boolean isLateral =
           call.isAfterOtherSource()

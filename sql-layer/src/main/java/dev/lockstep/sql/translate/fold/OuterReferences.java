@@ -1,7 +1,6 @@
 package dev.lockstep.sql.translate.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
@@ -12,6 +11,7 @@ import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.function.FunctionTable;
+import dev.lockstep.sql.translate.variable.VisibleColumns;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,31 +68,21 @@ final class OuterReferences {
   }
 
   /** Returns any column of a source in FROM, or null if none is known by name. */
-  static String anyColumn(QueryTree.Join join, Catalog catalog) throws SQLException {
-    String table = join.alias();
-    String column = null;
-    if (join.source() instanceof QueryTree.Named named) {
-      table = table == null ? named.name() : table;
-      List<CatalogTable.Column> columns = catalog.columnsOf(named.name());
-      if (named.name().matches("(?i)generate_series|unnest")) {
-        column = table;
-      } else if (!columns.isEmpty()) {
-        column = columns.get(0).name();
-      }
-    } else if (join.source() instanceof QueryTree.Derived derived) {
-      column = label(derived.query().selects().get(0).outputs().get(0));
-    }
-    column = join.columns().isEmpty() ? column : join.columns().get(0);
-    return table == null || column == null ? null : qualified(table, column);
+  static String anyColumn(
+      QueryTree.Join join, List<QueryTree.CommonTable> commonTables, Catalog catalog)
+      throws SQLException {
+    String table =
+        join.alias() == null && join.source() instanceof QueryTree.Named named
+            ? named.name()
+            : join.alias();
+    return VisibleColumns.columnsIn(join, commonTables, catalog).stream()
+        .filter(column -> table != null && column != null)
+        .findFirst()
+        .map(column -> qualified(table, column))
+        .orElse(null);
   }
 
   static String qualified(String table, String column) {
     return Words.name(table) + "." + Words.name(column);
-  }
-
-  /** Returns the alias or column that names a result, or null. */
-  static String label(QueryTree.Output output) {
-    Expression value = output.expression();
-    return output.alias() == null && value.form() == Form.COLUMN ? value.name() : output.alias();
   }
 }

@@ -105,6 +105,17 @@ public final class VisibleColumns {
     return new VisibleColumns(catalog, null).labels(query);
   }
 
+  /** Like {@link #labelsOf}, for a source in FROM. */
+  public static List<String> columnsIn(Join source, List<CommonTable> commonTables, Catalog catalog)
+      throws SQLException {
+    VisibleColumns scope = new VisibleColumns(catalog, null);
+    for (CommonTable table : commonTables) {
+      scope.add(table);
+    }
+    scope.add(source);
+    return scope.columns(null);
+  }
+
   private List<String> labels(QueryTree query) throws SQLException {
     VisibleColumns inner = nested();
     for (CommonTable table : query.with()) {

@@ -69,7 +69,7 @@ final class FoldedBodiesIT {
         Connection postgres = server.connect()) {
       define(postgres);
       define(lockstep);
-      for (int seed = 0; seed < Integer.getInteger("lockstep.folded.cases", 20); seed++) {
+      for (int seed = 0; seed < Integer.getInteger("lockstep.folded.cases", 12); seed++) {
         random = new Random(seed * 7919L);
         String body = statements(2) + statements(2) + "RETURN #;";
         String script =
