@@ -57,8 +57,7 @@ public final class Alternatives {
           new Alternative(
               ".*",
               "^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE) ",
-              "there are no stored routines; write the statements into a trigger or the"
-                  + " application"),
+              "stored routines need the standard mode"),
           new Alternative(
               "[-+]",
               " DEFAULT .{0,40} INTERVAL ",
