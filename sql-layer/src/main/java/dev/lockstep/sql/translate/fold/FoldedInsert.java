@@ -8,7 +8,6 @@ import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.query.DefaultValues;
 import java.sql.SQLException;
@@ -46,6 +45,9 @@ final class FoldedInsert {
 
   private final String carrier;
 
+  /** The generated key if a trigger reads it, or null. SQLite would choose it too late. */
+  private final String neededKey;
+
   FoldedInsert(StatementTree.Insert insert, RowTransform transform, EditedText text) {
     this.insert = insert;
     this.transform = transform;
@@ -57,6 +59,12 @@ final class FoldedInsert {
             ? all
             : insert.columns().stream().map(name -> table.column(name).name()).toList();
     carrier = transform.carrierAmong(all);
+    boolean counts = Fragment.of(table.createTable()).names().contains("autoincrement");
+    neededKey =
+        all.stream()
+            .filter(name -> counts && table.column(name).rowid() && transform.readsGiven(name))
+            .findFirst()
+            .orElse(null);
     columns =
         Stream.of(
                 written.stream(),
@@ -86,7 +94,7 @@ final class FoldedInsert {
     List<List<String>> rows = List.of(List.of());
     if (query != null) {
       if (!query.with().isEmpty()
-          || query.selects().size() > ROWS_MAX
+          || query.selects().size() > (neededKey == null ? ROWS_MAX : 1)
           || !query.selects().get(0).isValues()
           || !query.connectors().stream().allMatch(QueryTree.Connector.NEXT_ROW::equals)) {
         return null;
@@ -98,7 +106,7 @@ final class FoldedInsert {
     }
     StringJoiner clause = new StringJoiner(", ", "VALUES ", "");
     for (List<String> row : rows) {
-      Bindings bound = bind(row);
+      Bindings bound = bind(row, neededKey == null ? null : greatestKey() + " + 1");
       Set<String> computed = new HashSet<>();
       StringJoiner values = new StringJoiner(", ", "(", ")");
       for (String result : transform.results(bound, columns, carrier)) {
@@ -118,7 +126,17 @@ final class FoldedInsert {
   private String asQuery() throws StatementException {
     List<String> names =
         IntStream.range(0, Math.max(1, written.size())).mapToObj(i -> Bindings.PREFIX + i).toList();
-    Bindings bound = bind(names);
+    String newKey = Bindings.PREFIX + names.size();
+    String list = "*";
+    if (neededKey != null && written.contains(neededKey)) {
+      // A counted key could equal one that another row brings.
+      String message =
+          transform.label() + " reads the key, so all rows must give it, or omit its column";
+      newKey = new InvalidValueException(Refusal.UNSUPPORTED, message).raisingSql();
+    } else if (neededKey != null) {
+      list += ", " + greatestKey() + " + row_number() OVER () AS " + newKey;
+    }
+    Bindings bound = bind(names, newKey);
     bound.replace(bound.row(), names.get(0));
     LetExpression let = new LetExpression(bound, transform.results(bound, columns, carrier), false);
     // WHERE keeps SQLite from taking a following ON CONFLICT for a join's condition.
@@ -127,35 +145,24 @@ final class FoldedInsert {
             SOURCE,
             String.join(", ", names),
             insert.rows() == null ? "SELECT 1" : text.original(insert.source()),
-            let.select("(SELECT * FROM " + SOURCE + LetExpression.FENCE + ")"));
+            let.select("(SELECT " + list + " FROM " + SOURCE + LetExpression.FENCE + ")"));
   }
 
-  private Bindings bind(List<String> row) throws StatementException {
+  private Bindings bind(List<String> row, String newKey) {
     Map<String, String> values = new HashMap<>();
     for (String name : columns) {
       CatalogTable.Column column = table.column(name);
       int position = written.indexOf(name);
       String value = position < 0 ? DefaultValues.expressionOf(column) : row.get(position);
-      if (column.rowid()
-          && transform.readsGiven(name)
-          && Fragment.of(table.createTable()).names().contains("autoincrement")) {
-        value = knownKey(name, value);
-      }
-      values.put(name, value);
+      values.put(name, name.equals(neededKey) ? "coalesce(" + value + ", " + newKey + ")" : value);
     }
     return transform.bind(null, values);
   }
 
-  /** Keeps a trigger from seeing NULL for a key that is generated only when the row is stored. */
-  private String knownKey(String column, String value) throws StatementException {
-    String message =
-        ("%s reads NEW.%s before it is generated; give the column DEFAULT nextval(…), or use an"
-                + " AFTER trigger")
-            .formatted(transform.label(), column);
-    if (SqlNames.same("NULL", value)) {
-      throw Refusal.unsupported(message);
-    }
-    return "coalesce(%s, %s)"
-        .formatted(value, new InvalidValueException(Refusal.UNSUPPORTED, message).raisingSql());
+  /** Returns the SQL for the key after which SQLite would go on counting. */
+  private String greatestKey() {
+    return ("max((SELECT ifnull(max(%s), 0) FROM main.%s), (SELECT ifnull(max(CAST(seq AS"
+            + " INTEGER)), 0) FROM main.sqlite_sequence WHERE name = %s))")
+        .formatted(Words.name(neededKey), Words.name(table.name()), Words.string(table.name()));
   }
 }

@@ -121,6 +121,45 @@ final class BeforeTriggersIT {
   }
 
   @Test
+  void triggerSeesTheKeysOfATransaction() throws SQLException {
+    session.run(
+        "CREATE OR REPLACE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql"
+            + " AS 'BEGIN NEW.name := NEW.name || NEW.id; RETURN NEW; END'");
+    session.connection().setAutoCommit(false);
+    assertThat(session.run("INSERT INTO item (name) VALUES (?) RETURNING id, name", "x"))
+        .containsExactly("3 x3");
+    session.run("DELETE FROM item WHERE id <= 3");
+    session.run("INSERT INTO item (id, name) VALUES (?, ?)", null, "y");
+    session.run("INSERT INTO item (name) VALUES ('z'), ('z')");
+    session.connection().commit();
+
+    assertThat(session.run("SELECT id, name FROM item ORDER BY id"))
+        .containsExactly("4 y4", "5 z5", "6 z6");
+  }
+
+  @Test
+  void keysFromASequenceDoNotConflict() throws SQLException {
+    session.run(
+        """
+        CREATE SEQUENCE numbers;
+        CREATE TABLE ticket (id bigint PRIMARY KEY DEFAULT nextval('numbers'), code text);
+        CREATE FUNCTION coded() RETURNS trigger LANGUAGE plpgsql
+          AS 'BEGIN NEW.code := NEW.code || NEW.id; RETURN NEW; END';
+        CREATE TRIGGER coded BEFORE INSERT ON ticket FOR EACH ROW EXECUTE FUNCTION coded()\
+        """);
+    try (TypedSession other = open()) {
+      for (TypedSession each : List.of(session, other)) {
+        each.connection().setAutoCommit(false);
+        each.run("INSERT INTO ticket (code) VALUES (?) RETURNING *", "T");
+      }
+      other.connection().commit();
+      session.connection().commit();
+    }
+
+    assertThat(session.run("SELECT id FROM ticket WHERE code = 'T' || id")).hasSize(2);
+  }
+
+  @Test
   void feedHasOneChangeForEachRowWithItsFinalValues() throws SQLException {
     session.run("CREATE FEED changes ON item KEEP 1 DAYS");
     session.run("INSERT INTO item (name) VALUES ('c')");
@@ -129,8 +168,10 @@ final class BeforeTriggersIT {
 
     assertThat(
             session.run(
-                "SELECT new_row ->> 'name', new_row ->> 'version' FROM changes ORDER BY position"))
-        .containsExactly("C 1", "D 2", "B 2", "null null");
+                "SELECT op, new_row ->> 'name', new_row ->> 'version' FROM changes ORDER BY"
+                    + " position"))
+        .containsExactly(
+            "start null null", "insert C 1", "update D 2", "update B 2", "delete null null");
     session.run("DROP FEED changes");
   }
 
