@@ -1,7 +1,5 @@
 package dev.lockstep.sql.statement;
 
-import dev.lockstep.sql.catalog.RoutineView;
-import dev.lockstep.sql.catalog.Routines;
 import java.util.Map;
 
 /**
@@ -18,13 +16,5 @@ public record RequiredRights(Map<String, Integer> tables, int database) {
 
   public RequiredRights {
     tables = Map.copyOf(tables);
-  }
-
-  /** Returns what a caller needs for a routine itself, apart from the rights for its statements. */
-  public static RequiredRights toCall(String routine, Routines routines) {
-    RoutineView view = routines.view(routine);
-    return view == null || view.isEnabled()
-        ? NOTHING
-        : new RequiredRights(Map.of(view.name(), Privilege.EXECUTE.bit()), 0);
   }
 }

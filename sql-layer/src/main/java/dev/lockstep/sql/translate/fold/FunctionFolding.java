@@ -5,7 +5,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.CallerView;
-import dev.lockstep.sql.statement.RequiredRights;
+import dev.lockstep.sql.statement.RoutineRights;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -88,7 +88,7 @@ public final class FunctionFolding {
 
   private Map<String, Integer> rightsToCall() {
     Map<String, Integer> rights = new HashMap<>();
-    called.forEach(name -> rights.putAll(RequiredRights.toCall(name, catalog.routines()).tables()));
+    called.forEach(name -> rights.putAll(RoutineRights.toCall(name, catalog.routines()).tables()));
     return rights;
   }
 

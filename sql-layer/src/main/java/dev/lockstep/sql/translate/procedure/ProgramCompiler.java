@@ -7,6 +7,7 @@ import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.ProgramFacts;
 import dev.lockstep.sql.statement.RequiredRights;
+import dev.lockstep.sql.statement.RoutineRights;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -64,7 +65,7 @@ public final class ProgramCompiler {
   /** Returns the index of a routine's unit, which is compiled later. */
   int add(Routine routine, boolean needsRight) {
     if (needsRight && routine.kind() != Routine.Kind.DO) {
-      rights.putAll(RequiredRights.toCall(routine.name(), catalog.routines()).tables());
+      rights.putAll(RoutineRights.toCall(routine.name(), catalog.routines()).tables());
     }
     boolean asCaller = needsRight && !routine.isSecurityDefiner();
     Unit unit = new Unit(this, routine.variableConflict(), asCaller, 0);
