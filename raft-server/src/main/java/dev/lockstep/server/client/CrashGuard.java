@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Refuses the statements that have killed nodes. Owns the node's {@link CrashRecord}, and fetches
- * those of the others on a short-lived thread {@code lockstep-ask-crashes}. Thread-safe.
+ * Refuses the statements that have killed nodes. Owns one database's {@link CrashRecord}, and
+ * fetches those of the others on a short-lived thread {@code lockstep-ask-crashes}. Thread-safe.
  */
 final class CrashGuard implements ReplicaListener, AutoCloseable {
   /** The shortest interval of polls, however many requests wait. */
@@ -136,7 +136,7 @@ final class CrashGuard implements ReplicaListener, AutoCloseable {
   /** Forgets old crashes, and asks for new ones. Call periodically; does not block. */
   void sweep(long nanoTime) {
     // No election announces a follower's crash, but this node may have finished its suspects. The
-    // comparison of clocks fetches all statuses at least once a minute.
+    // comparison of clocks fetches the statuses within about a minute of a restart.
     record.merge(others.latest().values().stream().map(PeerStatus::values).toList());
     reports.expire(nanoTime);
     if (reports.isPollDue(record.hasSuspects(), nanoTime)) {

@@ -1,7 +1,7 @@
 package dev.lockstep.server.proposal;
 
+import dev.lockstep.server.share.Share;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the number and total size of writes that await consensus. A write stops counting when it
@@ -11,9 +11,10 @@ public final class Admission {
   private final int countMax;
   private final long bytesMax;
   private final AtomicInteger count = new AtomicInteger();
-  private final AtomicLong bytes = new AtomicLong();
+  private final Share bytes;
 
-  public Admission(int countMax, long bytesMax) {
+  public Admission(int countMax, long bytesMax, Share bytes) {
+    this.bytes = bytes;
     this.countMax = countMax;
     this.bytesMax = bytesMax;
   }
@@ -24,17 +25,17 @@ public final class Admission {
    */
   boolean tryAcquire(long writeBytes) {
     if (count.incrementAndGet() <= countMax) {
-      if (bytes.addAndGet(writeBytes) <= bytesMax || count.get() == 1) {
+      if (bytes.add(writeBytes) <= bytes.limit(bytesMax) || count.get() == 1) {
         return true;
       }
-      bytes.addAndGet(-writeBytes);
+      bytes.add(-writeBytes);
     }
     count.decrementAndGet();
     return false;
   }
 
   void release(long writeBytes) {
-    bytes.addAndGet(-writeBytes);
+    bytes.add(-writeBytes);
     int left = count.decrementAndGet();
     if (left < 0) {
       throw new IllegalStateException("more writes answered than admitted: " + left);
@@ -46,6 +47,6 @@ public final class Admission {
   }
 
   public long bytes() {
-    return bytes.get();
+    return bytes.used();
   }
 }

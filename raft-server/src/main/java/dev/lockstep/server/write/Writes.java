@@ -36,6 +36,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.sequence.SequenceAllocator;
 import dev.lockstep.server.sequence.SequenceCache;
 import dev.lockstep.server.sequence.SequenceCachingBarrier;
+import dev.lockstep.server.share.Resource;
 import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
@@ -90,7 +91,10 @@ public final class Writes implements AutoCloseable {
     this.size = size;
     this.floors = new KeyFloors(database);
     this.admission =
-        new Admission(database.limits().proposalsMax(), database.limits().proposalBytesMax());
+        new Admission(
+            database.limits().proposalsMax(),
+            database.limits().proposalBytesMax(),
+            database.share(Resource.PROPOSAL_BYTES));
     this.room = new DiskFullGuard(database);
     this.proposals = new Proposals(database, admission, room, measurements);
     this.lockWaits = new NamedLockWaiters(database.timer());

@@ -3,6 +3,8 @@ package dev.lockstep.server.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.share.NodeShares;
+import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.share.Share;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +31,28 @@ class WorkersTest {
     workers.close(0);
     oneQuick.close(0);
     timer.shutdownNow();
+  }
+
+  @Test
+  void slowTasksUseAnotherDatabasesThreadsOnlyOnceThoseAreFree() throws Exception {
+    NodeShares node = new NodeShares();
+    Share other = node.open().of(Resource.WORKERS);
+    Workers own = new Workers(8, 8, 10, timer, node.open().of(Resource.WORKERS));
+    CountDownLatch end = new CountDownLatch(1);
+    try {
+      other.set(5);
+      for (int i = 0; i < 8; i++) {
+        own.execute(() -> awaitUninterruptibly(end));
+      }
+      Awaitility.await().until(() -> own.active() == 3);
+
+      other.set(0);
+      Awaitility.await().until(() -> own.active() == 6);
+      assertThat(other.limit(8)).isEqualTo(2);
+    } finally {
+      end.countDown();
+      own.close(0);
+    }
   }
 
   @Test

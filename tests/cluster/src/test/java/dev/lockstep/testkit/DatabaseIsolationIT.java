@@ -30,6 +30,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
@@ -85,18 +86,7 @@ final class DatabaseIsolationIT {
             () ->
                 nodes.stream()
                     .allMatch(node -> node.databases().first().latest().served().loginRequired()));
-    /*CREATE*/ for (String name : List.of("billing", "mail")) {
-      HostedDatabase founded = nodes.get(0).databases().found(name, name, false, null);
-      for (LockstepNode node : nodes) {
-        node.databases().join(name, name, founded.members().all());
-      }
-      await()
-          .atMost(PATIENCE)
-          .until(
-              () ->
-                  founded.latest().status().values().getOrDefault("members.voters", "").length()
-                      == 8);
-    } /*END*/
+    execute("shop", "CREATE DATABASE billing", "CREATE DATABASE mail");
     for (String name : DATABASES) {
       execute(
           name,
@@ -247,7 +237,11 @@ final class DatabaseIsolationIT {
       }
       assertThat(rows(billing, "SELECT * FROM lockstep.statements"))
           .anyMatch(value -> value.contains("confidential"));
-      assertThat(client.status().toString()).contains("database=mail").doesNotContain("billing");
+      assertThat(client.status()).containsEntry("database", "mail");
+      assertThat(client.status().entrySet())
+          .filteredOn(each -> each.toString().contains("billing"))
+          .extracting(Map.Entry::getKey)
+          .containsExactly("database.names");
       assertThatThrownBy(() -> client.ask(ServerMessage.class, new ClientMessage.Diagnose()))
           .hasMessageContaining("administrators of the first database");
     }

@@ -2,15 +2,19 @@ package dev.lockstep.server.log.jraft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.util.ThreadId;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.ReplicatedLog.Completion;
+import dev.lockstep.server.log.jraft.internals.CatchUp;
 import dev.lockstep.server.log.jraft.internals.RaftNode;
 import dev.lockstep.server.log.jraft.transport.Peers;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * Changes the voters and learners of the Raft group. Refuses to remove voters if no live majority
@@ -26,8 +30,12 @@ final class ConfigurationChanges {
   private final LogOptions options;
   private final RaftNode node;
   private final AdminTasks tasks;
+  private final Supplier<List<ThreadId>> replicators;
+  private final AtomicInteger running = new AtomicInteger();
 
-  ConfigurationChanges(LogOptions options, RaftNode node, AdminTasks tasks) {
+  ConfigurationChanges(
+      LogOptions options, RaftNode node, AdminTasks tasks, Supplier<List<ThreadId>> replicators) {
+    this.replicators = replicators;
     this.options = options;
     this.node = node;
     this.tasks = tasks;
@@ -45,7 +53,7 @@ final class ConfigurationChanges {
 
   void change(Configuration next, Completion completion) {
     if (!removesVoters(next)) {
-      node.changePeers(next, status -> AdminTasks.complete(completion, status));
+      begin(next, completion);
       return;
     }
     // Wait before counting the live members: a peer that has just connected or disconnected counts
@@ -60,9 +68,27 @@ final class ConfigurationChanges {
                 new LogFailure(
                     Kind.FAILED, "no majority of the remaining members answers: " + next));
           } else {
-            node.changePeers(next, status -> AdminTasks.complete(completion, status));
+            begin(next, completion);
           }
         });
+  }
+
+  private void begin(Configuration next, Completion completion) {
+    running.incrementAndGet();
+    node.changePeers(
+        next,
+        status -> {
+          running.decrementAndGet();
+          AdminTasks.complete(completion, status);
+        });
+    poll();
+  }
+
+  /** Keeps a running change from waiting for an answer that has come. Call periodically. */
+  void poll() {
+    if (running.get() > 0) {
+      replicators.get().forEach(CatchUp::recheck);
+    }
   }
 
   private boolean removesVoters(Configuration next) {

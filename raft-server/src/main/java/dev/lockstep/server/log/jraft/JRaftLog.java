@@ -25,6 +25,7 @@ import dev.lockstep.server.log.jraft.internals.EngineVersion;
 import dev.lockstep.server.log.jraft.internals.FailedStart;
 import dev.lockstep.server.log.jraft.internals.GroupThreads;
 import dev.lockstep.server.log.jraft.internals.RaftNode;
+import dev.lockstep.server.log.jraft.internals.ReplyThreads;
 import dev.lockstep.server.log.jraft.internals.TaskQueue;
 import dev.lockstep.server.log.jraft.request.EngineFailures;
 import dev.lockstep.server.log.jraft.request.PendingProposal;
@@ -163,12 +164,13 @@ public final class JRaftLog implements ReplicatedLog {
         new RaftNode(
             options.qualifiedGroup(), peers.self(), storage::term, options.acknowledgedIndex());
     storage.beforeFirstApply(() -> ApplyThread.replace(node, "lockstep-apply-" + options.group()));
-    this.configuration = new ConfigurationChanges(options, node, tasks);
+    this.configuration = new ConfigurationChanges(options, node, tasks, this::replicators);
     this.leadership = new LeadershipChanges(options, node, peers, statusTracker);
     MemberOptions engine = engineOptions();
     this.watchdog = new ReplicationWatchdog(node, engine);
     start(engine);
     engine.started();
+    ReplyThreads.endWhenIdle(node);
     this.connections = engine.client();
     this.followers = new FollowerMonitor(options, node, peers, connections, acknowledgements);
     this.timer = connections.eventLoop();
@@ -287,6 +289,7 @@ public final class JRaftLog implements ReplicatedLog {
 
   private void sweep() {
     watchdog.poll();
+    configuration.poll();
     reads.failLate();
     readBatcher.beginIfDue();
     proposals.sweep();

@@ -491,6 +491,29 @@ final class JRaftLogIT {
   }
 
   @Test
+  void memberThatLacksNothingBecomesAVoterInAnIdleGroup() throws Exception {
+    cluster = new LogCluster(root, 3).startAll();
+    cluster.write("a", 1);
+    JRaftLog leader = cluster.leader().log();
+    LogMembers all = leader.members().orElseThrow();
+    LogOptions.Member follower = cluster.member(cluster.follower().id());
+    LogMembers.Address address = new LogMembers.Address(follower.host(), follower.port());
+    change(leader, all.without(Set.of(address)));
+    // A learner has answered before the engine begins to wait for it. A new voter only may have.
+    change(leader, all.without(Set.of(address)).withLearner(address));
+    cluster.write("b", 1);
+    cluster.awaitSameState();
+
+    change(leader, all);
+  }
+
+  private static void change(JRaftLog leader, LogMembers members) {
+    CompletableFuture<LogFailure> end = new CompletableFuture<>();
+    leader.changeMembers(members, end::complete);
+    assertThat(end).succeedsWithin(LogCluster.PATIENCE).isNull();
+  }
+
+  @Test
   void memberWhoseVoteIsNeededIsNotTakenAway() throws Exception {
     cluster = new LogCluster(root, 3).startAll();
     cluster.write("a", 1);

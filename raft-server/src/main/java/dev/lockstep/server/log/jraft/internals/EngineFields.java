@@ -19,10 +19,12 @@ public final class EngineFields {
           List.of(
               AppliedEntries.class,
               ApplyThread.class,
+              CatchUp.class,
               FailedStart.class,
               FirstEntry.class,
               GroupThreads.class,
               RaftNode.class,
+              ReplyThreads.class,
               TaskQueue.class)) {
         MethodHandles.lookup().ensureInitialized(user);
       }
