@@ -28,8 +28,12 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Reads and writes the catalog in the first database, and surveys the nodes. Thread-safe. */
 final class ClusterCatalog {
+  /** An administrator's request should not fail because a node is busy for a moment. */
+  private static final int PATIENT_MILLIS = 5_000;
+
   private final HostedDatabase first;
   private final PeerStatuses peers;
+  private final PeerStatuses patientPeers;
 
   /** Held from reading the catalog to storing its change, so that changes seldom conflict. */
   private final ReentrantLock changing = new ReentrantLock(true);
@@ -37,6 +41,7 @@ final class ClusterCatalog {
   ClusterCatalog(HostedDatabase first) {
     this.first = first;
     this.peers = new PeerStatuses(first.members(), first.config());
+    this.patientPeers = peers.withTimeout(PATIENT_MILLIS);
   }
 
   ServedDatabase first() {
@@ -63,10 +68,14 @@ final class ClusterCatalog {
 
   /** Returns the statuses of the nodes that answer within a second, this node's first. */
   List<Map<String, String>> statuses() {
+    return statuses(peers);
+  }
+
+  private List<Map<String, String>> statuses(PeerStatuses asked) {
     List<Map<String, String>> statuses = new ArrayList<>();
     Blocking.run(
         () ->
-            peers
+            asked
                 .ask()
                 .forEach(
                     (node, status) -> {
@@ -79,12 +88,20 @@ final class ClusterCatalog {
   }
 
   Survey survey() {
-    return new Survey(statuses().stream().map(NodeReport::ofStatus).toList());
+    return survey(peers);
+  }
+
+  private Survey survey(PeerStatuses asked) {
+    return new Survey(statuses(asked).stream().map(NodeReport::ofStatus).toList());
   }
 
   /** Reads the catalog, and then surveys the nodes. */
   NodeChoice choice() {
     return new NodeChoice(local(), first.members().list().members(), survey());
+  }
+
+  NodeChoice patientChoice() {
+    return new NodeChoice(local(), first.members().list().members(), survey(patientPeers));
   }
 
   void lock() {

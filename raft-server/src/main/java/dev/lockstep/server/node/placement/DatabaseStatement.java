@@ -81,7 +81,7 @@ final class DatabaseStatement {
         catalog.write(execute.session(), execute.sequence(), "SELECT 1");
         return true;
       }
-      NodeChoice choice = catalog.choice();
+      NodeChoice choice = catalog.patientChoice();
       List<DatabaseEntry> changes = changes(new CatalogChanges(first.name(), choice));
       request.check();
       if (!changes.isEmpty()) {

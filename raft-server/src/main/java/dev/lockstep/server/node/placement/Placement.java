@@ -114,7 +114,7 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
 
   @Override
   public void evacuate(String node) throws MemberChangeException {
-    NodeChoice choice = catalog.choice();
+    NodeChoice choice = catalog.patientChoice();
     CatalogChanges rules = new CatalogChanges(catalog.first().name(), choice);
     List<String> left = rules.dependingOn(node).stream().map(DatabaseEntry::name).toList();
     if (left.isEmpty()) {
