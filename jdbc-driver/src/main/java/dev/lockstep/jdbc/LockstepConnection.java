@@ -44,7 +44,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   private final ConnectionSettings settings;
   private final ClusterClient client;
-  private final ConnectionCatalog catalog;
+
   private final MomentFormat moments;
   private final boolean readsFollowers;
   private final ExplicitTransaction explicit;
@@ -58,7 +58,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   LockstepConnection(ConnectionSettings settings, ClusterClient client) {
     this.settings = settings;
     this.client = client;
-    this.catalog = new ConnectionCatalog(client);
+
     this.moments = settings.momentFormat();
     this.explicit = new ExplicitTransaction(client);
     this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
@@ -493,16 +493,21 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     return new LockstepDatabaseMetaData(new ConnectionMetaDataSource(this));
   }
 
+  /** Returns null. Liquibase would take the database's name for a schema, and find no tables. */
   @Override
   public String getCatalog() throws SQLException {
     checkOpen();
-    return catalog.get();
+    return null;
   }
 
+  /** Refuses another database, whose writes would go to this one. Ignores all other names. */
   @Override
   public void setCatalog(String name) throws SQLException {
     checkOpen();
-    catalog.set(name);
+    if (name != null && !name.equals(client.database()) && client.databases().contains(name)) {
+      throw DriverSqlState.NOT_SUPPORTED.exception(
+          "a connection keeps its database: open another with /" + name + " in its URL");
+    }
   }
 
   @Override

@@ -153,8 +153,8 @@ final class DatabaseStatementsIT {
       run(own, "CREATE TABLE invoice (n INTEGER)");
       DatabaseMetaData meta = own.getMetaData();
 
-      assertThat(own.getCatalog()).isEqualTo("billing");
-      assertThat(old.getCatalog()).isNull();
+      assertThat(run(own, "SELECT {fn DATABASE()}")).containsExactly("billing");
+      assertThat(own.getCatalog()).isNull();
       assertThat(column(meta.getCatalogs())).containsSubsequence("billing", "plain", "shop");
       assertThat(column(meta.getTables("billing", null, "invoice", null))).hasSize(1);
       assertThat(column(meta.getTables("plain", null, "invoice", null))).isEmpty();

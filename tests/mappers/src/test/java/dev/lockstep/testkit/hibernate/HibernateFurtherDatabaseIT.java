@@ -12,7 +12,7 @@ import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A further database has a JDBC catalog, which Hibernate passes to the metadata. */
+/** Hibernate finds its tables in a cluster whose metadata lists several catalogs. */
 final class HibernateFurtherDatabaseIT {
   @RegisterExtension
   static final LockstepExtension NODE =

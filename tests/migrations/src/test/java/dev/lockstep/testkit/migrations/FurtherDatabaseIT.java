@@ -7,14 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import liquibase.Liquibase;
+import liquibase.database.core.SQLiteDatabase;
 import liquibase.database.jvm.JdbcConnection;
+import liquibase.precondition.core.TableExistsPrecondition;
 import liquibase.resource.DirectoryResourceAccessor;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A further database has a JDBC catalog, which the tools pass to the metadata. */
+/** The tools find their tables in a cluster whose metadata lists several catalogs. */
 final class FurtherDatabaseIT {
   @RegisterExtension
   static final LockstepExtension NODE =
@@ -62,6 +64,11 @@ final class FurtherDatabaseIT {
                 new DirectoryResourceAccessor(directory),
                 new JdbcConnection(connection))) {
       liquibase.update();
+      SQLiteDatabase withoutExtension = new SQLiteDatabase();
+      withoutExtension.setConnection(new JdbcConnection(connection));
+      TableExistsPrecondition exists = new TableExistsPrecondition();
+      exists.setTableName("bill");
+      exists.check(withoutExtension, null, null, null);
       assertThat(connection.getMetaData().getTables(null, null, "bill", null).next()).isTrue();
 
       liquibase.dropAll();
