@@ -7,6 +7,7 @@ import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -102,6 +103,12 @@ public final class KeyedStep {
 
   private List<StatementCommand> withKeys(long first) {
     List<Object[]> rows = insert.withKeys(command.call().parameterRows(), first);
-    return List.of(command.withCall(new StatementCall(insert.sql(), rows)));
+    String sql =
+        command.isProgram()
+            ? RoutineProgram.parse(command.call().sql())
+                .withAnswer(insert.sql(), rows.get(0).length)
+                .text()
+            : insert.sql();
+    return List.of(command.withCall(new StatementCall(sql, rows)));
   }
 }

@@ -354,7 +354,7 @@ public record Plan(
     Statement only = statements.size() == 1 ? statements.get(0) : null;
     return only != null
             && only.analyzed().writes()
-            && Set.of("INSERT", "REPLACE", "WITH").contains(verb(only.analyzed()))
+            && Set.of("INSERT", "REPLACE", "WITH").contains(verb(only.analyzed().withoutTriggers()))
             && isSmallEnoughForKeys(only)
         ? only
         : null;

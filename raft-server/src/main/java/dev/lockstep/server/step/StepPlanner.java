@@ -138,7 +138,8 @@ final class StepPlanner {
   }
 
   private KeyedInsert keyedInsertOf(Plan.Statement statement) throws SQLException {
-    KeyedInsert insert = database.analyzer().rowAccess(statement.analyzed()).keyedInsert();
+    KeyedInsert insert =
+        database.analyzer().rowAccess(statement.analyzed().withoutTriggers()).keyedInsert();
     return insert != null && insert.lacksKeys(statement.call().parameterRows()) ? insert : null;
   }
 }

@@ -41,29 +41,40 @@ final class GeneratedLogPropertyTest {
   private final GeneratorCounts counts = new GeneratorCounts();
   private final List<AssertionError> failures = new ArrayList<>();
 
+  private enum Subject {
+    ANY,
+    FEEDS,
+    TRIGGERS
+  }
+
+  @Test
+  void afterTriggersFireAlikeOnAllReplicas() throws Exception {
+    runCases(FIRST, Math.max(6, CASES / 25), Subject.TRIGGERS);
+  }
+
   @Test
   void replicasAreAlikeWhateverHappensToThem() throws Exception {
-    runCases(FIRST, CASES, false);
+    runCases(FIRST, CASES, Subject.ANY);
   }
 
   @Test
   void feedsGiveTheTablesAndAreAlikeOnAllReplicas() throws Exception {
-    runCases(FIRST, CASES_WITH_FEEDS, true);
+    runCases(FIRST, CASES_WITH_FEEDS, Subject.FEEDS);
   }
 
   @Test
   @Tag("slow")
   void replicasAreAlikeWithFurtherSeeds() throws Exception {
-    runCases(FIRST + CASES, 1_850, false);
+    runCases(FIRST + CASES, 1_850, Subject.ANY);
   }
 
   @Test
   @Tag("slow")
   void feedsAreAlikeWithFurtherSeeds() throws Exception {
-    runCases(FIRST + CASES_WITH_FEEDS, 90, true);
+    runCases(FIRST + CASES_WITH_FEEDS, 90, Subject.FEEDS);
   }
 
-  private void runCases(long firstSeed, long count, boolean withFeeds) throws Exception {
+  private void runCases(long firstSeed, long count, Subject subject) throws Exception {
     Long only = Long.getLong("lockstep.generator.seed");
     long first = only != null ? only : firstSeed;
     long cases = only != null ? 1 : count;
@@ -84,7 +95,7 @@ final class GeneratedLogPropertyTest {
                   long seed;
                   while ((seed = next.getAndIncrement()) < first + cases
                       && failureCount() < failuresMax) {
-                    run(seed, place.resolve(Long.toString(seed)), withFeeds);
+                    run(seed, place.resolve(Long.toString(seed)), subject);
                   }
                   return null;
                 }));
@@ -116,16 +127,19 @@ final class GeneratedLogPropertyTest {
     failures.add(failure);
   }
 
-  private void run(long seed, Path place, boolean withFeeds) throws IOException, SQLException {
+  private void run(long seed, Path place, Subject subject) throws IOException, SQLException {
     Files.createDirectory(place);
     GeneratedDice dice = new GeneratedDice(seed);
     int entries = dice.between(8, dice.percent(3) ? 150 : 32);
     GeneratedLog log;
     try {
       log =
-          withFeeds
-              ? LogGenerator.generateWithFeeds(place, dice.split(), entries + 15, counts)
-              : LogGenerator.generate(place, dice.split(), entries, counts);
+          switch (subject) {
+            case ANY -> LogGenerator.generate(place, dice.split(), entries, counts);
+            case FEEDS -> LogGenerator.generateWithFeeds(place, dice.split(), entries + 15, counts);
+            case TRIGGERS ->
+                LogGenerator.generateWithTriggers(place, dice.split(), entries, counts);
+          };
     } catch (RuntimeException | AssertionError e) {
       failed(new AssertionError("seed " + seed + ": the leader failed", e));
       e.printStackTrace(System.out);

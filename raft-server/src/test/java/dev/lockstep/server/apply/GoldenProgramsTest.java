@@ -229,6 +229,30 @@ final class GoldenProgramsTest {
     assertThat(failureOf(program).sqlState()).isEqualTo("54001");
   }
 
+  @Test
+  void writeFiresItsTriggersAtItsEndAndCannotSkipThem() throws SQLException {
+    replica.apply(
+        TestReplica.execute(
+            ++sequence,
+            "CREATE VIEW lockstep_trigger_1_t_x AS SELECT '[INSERT]' AS after_events, 't' AS"
+                + " after_table"));
+    String program =
+        """
+        PROGRAM 0 0 2
+        ROUTINE 0  0 1
+        ANSWER 0 FIRING 1 1 t 6 INSERT 0 1 1 NONE CHANGE 41 INSERT INTO t VALUES (1), (2) RETURNING v 0
+        ROUTINE 1 f 2 1
+        RUN 1 CHANGE 27 UPDATE t SET v = 10 * v + ? 1 1 ANY 0 -1
+        END\
+        """;
+
+    assertThat(rowsOf(replica.applyOne(call(program)))).containsExactly("[1]", "[2]");
+    assertThat(
+            replica.applyOne(TestReplica.execute(++sequence, "INSERT OR IGNORE INTO t VALUES (3)")))
+        .isInstanceOfSatisfying(Failed.class, e -> assertThat(e.sqlState()).isEqualTo("0AL01"));
+    assertThat(stored()).containsExactly("112", "212");
+  }
+
   private ExecuteCommand call(String program, Object... values) {
     assertThat(RoutineProgram.parse(program).text()).isEqualTo(program);
     StatementCall call = new StatementCall(program, List.<Object[]>of(values));

@@ -30,6 +30,8 @@ import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.StatementKind;
 import java.io.IOException;
@@ -67,6 +69,9 @@ final class LogGenerator implements AutoCloseable {
   private final GeneratedApplication application;
   private final GeneratedPrograms programs;
   private final boolean hasPrograms;
+
+  /** Null unless the log is about triggers. */
+  private GeneratedTriggers triggers;
 
   /** How many of 100 changes and transactions are the application's; 0 in most logs. */
   private final int applicationPercent;
@@ -124,6 +129,47 @@ final class LogGenerator implements AutoCloseable {
       } catch (AssertionError e) {
         throw new AssertionError(GeneratedLog.print(generator.leader.finish().commands()), e);
       }
+    }
+  }
+
+  /** A log of the standard mode with AFTER triggers, DO blocks and a feed. */
+  static GeneratedLog generateWithTriggers(
+      Path place, GeneratedDice dice, int entries, GeneratorCounts counts)
+      throws SQLException, IOException {
+    try (LogGenerator generator = new LogGenerator(place, dice, counts)) {
+      return generator.runWithTriggers(entries);
+    }
+  }
+
+  private GeneratedLog runWithTriggers(int entries) throws SQLException, IOException {
+    triggers = new GeneratedTriggers(dice);
+    for (SessionId session : SESSIONS) {
+      leader.apply(new OpenSession(DATABASE, session, tick()).encode());
+    }
+    raiseFormat(RoutineProgram.FORMAT);
+    execute(List.of(SqlMode.SWITCH), List.of());
+    execute(GeneratedTriggers.SCHEMA, List.of());
+    if (Feeds.read(reader.connection()).isEmpty()) {
+      throw new AssertionError("the schema was refused: " + counts.refusals());
+    }
+    FeedReplay replay = new FeedReplay(reader.connection(), counts);
+    for (int i = 0; i < entries; i++) {
+      switch (dice.below(4)) {
+        case 0 -> transaction(this::triggerSteps, 30);
+        case 1 -> execute(List.of(triggers.any(), triggers.any()), List.of());
+        default -> change();
+      }
+      replay.check();
+      leader.maybeKeepState(dice);
+    }
+    return leader.finish();
+  }
+
+  private void triggerSteps(ActiveTransaction transaction)
+      throws SQLException, TransactionLostException, LockWaitException {
+    String end = dice.pick("ROLLBACK TO s", "RELEASE s", "SELECT count(*) FROM trail");
+    for (String sql : List.of(triggers.any(), "SAVEPOINT s", triggers.any(), end, triggers.any())) {
+      step(transaction, new Call(sql, List.of()));
     }
   }
 
@@ -240,6 +286,10 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private void change() throws SQLException {
+    if (triggers != null) {
+      execute(List.of(triggers.any()), List.of());
+      return;
+    }
     if (dice.percent(applicationPercent)) {
       Call call = application.change();
       execute(List.of(call.sql()), rowsOf(call));
@@ -276,14 +326,15 @@ final class LogGenerator implements AutoCloseable {
 
   /** Proposes statements as one command, if they are let through and one of them writes. */
   private void execute(List<String> texts, List<Object[]> rows) throws SQLException {
-    List<AnalyzedStatement> analyzed;
+    Analysis analysis;
     try {
-      analyzed = analyzer.analyze(String.join("\n;\n", texts)).statements();
+      analysis = analyzer.analyze(String.join("\n;\n", texts));
     } catch (StatementException e) {
       counts.refused(e, texts);
       return;
     }
-    List<StatementCommand> commands = commands(analyzed, rows);
+    List<AnalyzedStatement> analyzed = analysis.statements();
+    List<StatementCommand> commands = commands(analysis, rows);
     if (commands == null || analyzed.stream().noneMatch(AnalyzedStatement::writes)) {
       return;
     }
@@ -321,11 +372,12 @@ final class LogGenerator implements AutoCloseable {
   }
 
   /** Like the plan that the leader makes of a request; null if it would be refused. */
-  private List<StatementCommand> commands(List<AnalyzedStatement> analyzed, List<Object[]> rows) {
+  private List<StatementCommand> commands(Analysis analysis, List<Object[]> rows) {
+    List<AnalyzedStatement> analyzed = analysis.statements();
     List<StatementCommand> commands = new ArrayList<>();
     for (AnalyzedStatement each : analyzed) {
       AnalyzedStatement statement =
-          hasPrograms && leader.replica.format() >= RoutineProgram.FORMAT
+          hasPrograms && triggers == null && leader.replica.format() >= RoutineProgram.FORMAT
               ? programs.maybeWrap(each)
               : each;
       try {
@@ -354,6 +406,9 @@ final class LogGenerator implements AutoCloseable {
               kind,
               rows(statement),
               dice.percent(10) ? 2 : 0));
+    }
+    if (analysis.schemaDigest() != 0) {
+      commands.set(0, commands.get(0).withSchemaDigest(analysis.schemaDigest()));
     }
     return commands;
   }
@@ -531,12 +586,12 @@ final class LogGenerator implements AutoCloseable {
     String sql = call.sql();
     transaction.beginRequest();
     try {
-      List<AnalyzedStatement> analyzed =
-          transaction.schema().analyze(analyzer, List.of(sql)).get(0).statements();
+      Analysis analysis = transaction.schema().analyze(analyzer, List.of(sql)).get(0);
+      List<AnalyzedStatement> analyzed = analysis.statements();
       if (analyzed.get(0).kind() == StatementKind.MAINTENANCE && sql.equals("VACUUM")) {
         return;
       }
-      List<StatementCommand> commands = commands(analyzed, rowsOf(call));
+      List<StatementCommand> commands = commands(analysis, rowsOf(call));
       if (commands != null && analyzed.size() == 1 && analyzed.get(0).ofTheNode()) {
         counts.add("queries of the node");
         transaction.statements().ask(commands);

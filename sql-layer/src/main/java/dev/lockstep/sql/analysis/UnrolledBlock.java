@@ -3,12 +3,14 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.analysis.TextAnalysis.Piece;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.Words;
@@ -97,11 +99,7 @@ final class UnrolledBlock implements Script {
     try {
       translation = text.schema().compile(sql);
     } catch (StatementException e) {
-      if (e.error().sqlState().equals(Refusal.NO_SUCH_COLUMN) && CATALOG.matcher(sql).find()) {
-        // No handler may take this for a missing column of the user's table.
-        throw Refusal.unsupported(e.error().message() + "; the catalog has only its usual columns");
-      }
-      throw MissingFeatures.explain(sql, e);
+      throw uncatchableIfMissing(sql, MissingFeatures.explain(sql, e));
     }
     return translation.size() == 1 ? constants.answer(translation.get(0)) : null;
   }
@@ -111,7 +109,13 @@ final class UnrolledBlock implements Script {
     if (Words.of(sql).are(0, "DO")) {
       throw Refusal.unsupported("DO blocks cannot be nested; write BEGIN … END");
     }
-    Piece piece = text.piece(text.normalized(sql), false);
+    String plain = text.normalized(sql);
+    Piece piece;
+    try {
+      piece = text.piece(plain, false);
+    } catch (StatementException e) {
+      throw RoutineCommandParser.parse(plain) == null ? uncatchableIfMissing(sql, e) : e;
+    }
     for (AnalyzedStatement each : piece.statements()) {
       if (each.returnsRows()
           || each.kind() == StatementKind.TRANSACTION_CONTROL
@@ -122,6 +126,15 @@ final class UnrolledBlock implements Script {
     }
     text.schema().catchUp();
     pieces.add(piece);
+  }
+
+  /** Refuses an unknown function or column of the catalog, because PostgreSQL may have it. */
+  private static StatementException uncatchableIfMissing(String sql, StatementException e) {
+    String state = e.error().sqlState();
+    boolean mayBeMissing =
+        state.equals(SqlState.UNDEFINED_FUNCTION.code())
+            || (state.equals(Refusal.NO_SUCH_COLUMN) && CATALOG.matcher(sql).find());
+    return mayBeMissing ? Refusal.unsupported(e.error().message()) : e;
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.StatementKind;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -61,6 +62,11 @@ public record AnalyzedStatement(
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
     }
     columns = List.copyOf(columns);
+  }
+
+  /** Returns the write that this program runs before its triggers, or else this statement. */
+  public AnalyzedStatement withoutTriggers() {
+    return program == null ? this : Objects.requireNonNullElse(program.answer(), this);
   }
 
   /** Whether the statement has result columns, including from RETURNING. */

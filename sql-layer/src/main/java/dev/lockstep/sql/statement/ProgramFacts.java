@@ -64,6 +64,19 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
         .build();
   }
 
+  /** Returns the client's own write, or null if the program is a call. */
+  public AnalyzedStatement answer() {
+    if (!code.hasAnswer()) {
+      return null;
+    }
+    String sql = code.statements().get(0).text();
+    return parts.stream()
+        .map(Part::statement)
+        .filter(each -> each.sql().equals(sql))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** Returns these facts after a RETURNING clause was added to the {@link Op.Answer}. */
   ProgramFacts withReturning(String clause) {
     Set<String> answers = new HashSet<>();

@@ -15,7 +15,7 @@ final class Handlers {
       Pattern.compile("(0A|3F|53|54|57)...|42000|42501|42601");
 
   private static final Pattern UNCAUGHT_MESSAGES =
-      Pattern.compile("not supported|no such (function|collation)");
+      Pattern.compile("not supported|no such collation");
 
   private Handlers() {}
 

@@ -44,6 +44,7 @@ final class Environment implements Variables {
 
   private final Environment outer;
   private final String label;
+  private Row absent;
 
   /** Holds a {@link Slot} or a {@link Row} for each name. */
   private final Map<String, Object> variables = new TreeMap<>(SqlNames.ORDER);
@@ -116,6 +117,18 @@ final class Environment implements Variables {
     List<String> path = qualifier == null ? List.of(name) : List.of(qualifier, name);
     // A bare name would get a blank before a following subscript, which then reads as an alias.
     return find(path) instanceof Slot slot ? "(" + slot.value + ")" : null;
+  }
+
+  /** Notes the row that a trigger's event lacks. */
+  void setAbsent(Row row) {
+    absent = row;
+  }
+
+  @Override
+  public boolean isAbsent(String record) {
+    return variables.containsKey(record)
+        ? variables.get(record).equals(absent)
+        : outer != null && outer.isAbsent(record);
   }
 
   @Override

@@ -35,6 +35,7 @@ final class TriggerBody extends BodyEvaluator {
     this.event = event;
     this.newRow = newRow;
     this.absent = event == Event.UPDATE ? null : event == Event.INSERT ? oldRow : newRow;
+    variables.setAbsent(absent);
     variables.declare("old", oldRow);
     variables.declare("new", newRow);
     variables.declare(

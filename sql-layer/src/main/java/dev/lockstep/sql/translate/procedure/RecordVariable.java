@@ -21,6 +21,9 @@ final class RecordVariable {
    */
   record Shape(List<Field> fields, List<Slot> slots, int isCurrent) {}
 
+  /** Whether it is a trigger's OLD or NEW, and the event has no such row. */
+  boolean isAbsent;
+
   private final String name;
   private final Assembler code;
   private final List<Shape> shapes = new ArrayList<>();

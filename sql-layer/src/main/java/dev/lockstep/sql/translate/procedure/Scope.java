@@ -141,6 +141,12 @@ final class Scope implements Variables {
     return fields;
   }
 
+  @Override
+  public boolean isAbsent(String name) throws StatementException {
+    RecordVariable record = record(List.of(name));
+    return record != null && record.isAbsent;
+  }
+
   void noteAssigned(RecordVariable record) {
     assigned.add(record);
   }

@@ -288,6 +288,12 @@ public final class VariableResolver {
 
   private String onRecords(Expression node, VisibleColumns scope) throws StatementException {
     Map<String, String> first = node.operands().isEmpty() ? null : fields(node.operand(0), scope);
+    if (first != null && node.form() == Form.CALL && node.name().matches("to_jsonb?|row_to_json")) {
+      return WholeRecords.asJson(
+          first,
+          node.isCallOf("to_jsonb") ? "JSONB" : "JSON",
+          variables.isAbsent(SqlNames.lower(node.operand(0).ungrouped().name())));
+    }
     return first == null
         ? null
         : WholeRecords.operation(
@@ -297,6 +303,13 @@ public final class VariableResolver {
   private Map<String, String> fields(Expression node, VisibleColumns scope)
       throws StatementException {
     Expression name = node.ungrouped();
+    if (name.isCallOf("coalesce") && name.operands().size() == 2) {
+      // Of coalesce(NEW, OLD), the event tells which one exists.
+      String first = SqlNames.lower(name.operand(0).name());
+      return first.matches("new|old")
+          ? fields(name.operand(variables.isAbsent(first) ? 1 : 0), scope)
+          : null;
+    }
     return name.form() == Form.COLUMN
             && name.qualifier() == null
             && !scope.contains(null, name.name())

@@ -15,6 +15,11 @@ public interface Variables {
    */
   String value(String qualifier, String name) throws StatementException;
 
+  /** Whether a record is a trigger's OLD or NEW, and the event has no such row. */
+  default boolean isAbsent(String record) throws StatementException {
+    return false;
+  }
+
   /** Returns the SQL for a record's fields in their order, or null if there is no such record. */
   Map<String, String> fields(String record) throws StatementException;
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.variable;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
@@ -14,6 +15,9 @@ import java.util.stream.Collectors;
 
 /** Writes the uses of a whole record in terms of its fields, because SQLite has no row values. */
 final class WholeRecords {
+
+  /** SQLite limits the arguments of a function to fewer than the columns of a table. */
+  private static final int FIELDS_PER_CALL = 40;
 
   private WholeRecords() {}
 
@@ -58,13 +62,7 @@ final class WholeRecords {
    * @param second those of the second, or null if that is no record
    */
   static String operation(Expression node, Map<String, String> first, Map<String, String> second) {
-    if (node.form() == Form.CALL && node.name().matches("to_jsonb?|row_to_json")) {
-      String pairs =
-          first.entrySet().stream()
-              .map(field -> Words.string(field.getKey()) + ", " + field.getValue())
-              .collect(Collectors.joining(", "));
-      return (node.isCallOf("to_jsonb") ? "jsonb" : "json") + "_build_object(" + pairs + ")";
-    } else if (node.detail() instanceof Detail.Is is) {
+    if (node.detail() instanceof Detail.Is is) {
       if (!is.distinctFrom() && node.operand(1).form() == Form.NULL) {
         return first.values().stream()
             .map(field -> field + (is.not() ? " IS NOT NULL" : " IS NULL"))
@@ -76,6 +74,29 @@ final class WholeRecords {
     return node.form() == Form.COMPARISON && node.name().matches("=|<>|!=")
         ? compared(first, node.name().equals("="), second)
         : null;
+  }
+
+  /**
+   * Returns the SQL for a record as JSON or JSONB.
+   *
+   * @param isAbsent whether the record is NULL until a field is assigned, as OLD is in an INSERT
+   */
+  static String asJson(Map<String, String> fields, String type, boolean isAbsent) {
+    StringBuilder text = new StringBuilder("concat('{'");
+    int count = 0;
+    for (Map.Entry<String, String> field : fields.entrySet()) {
+      String key = (count++ == 0 ? "" : ",") + Json.quoted(field.getKey()) + ":";
+      text.append(count % FIELDS_PER_CALL == 0 ? ") || concat(" : ", ")
+          .append(Words.string(key))
+          .append(", coalesce(CAST(to_json(" + field.getValue() + ") AS TEXT), 'null')");
+    }
+    String json = "CAST(" + text + ", '}') AS " + type + ")";
+    if (!isAbsent) {
+      return json;
+    }
+    return fields.values().stream()
+        .map(field -> field + " IS NOT NULL")
+        .collect(Collectors.joining(", ", "(CASE WHEN TRUE IN (", ") THEN " + json + " END)"));
   }
 
   private static String compared(

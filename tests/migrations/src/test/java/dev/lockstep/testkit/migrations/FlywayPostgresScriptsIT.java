@@ -1,7 +1,6 @@
 package dev.lockstep.testkit.migrations;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
@@ -32,13 +31,24 @@ final class FlywayPostgresScriptsIT {
       COMMIT;
       """;
 
+  private static final String BLOCKS =
+      """
+      DO $$ BEGIN CREATE TYPE mood AS ENUM ('ok'); EXCEPTION WHEN duplicate_object THEN NULL; END $$;
+      DO $$ BEGIN
+        IF NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = 'note'::regclass AND attname = 'runs') THEN
+          ALTER TABLE note ADD runs int DEFAULT 0, ADD feels mood;
+          UPDATE note SET runs = runs + 1;
+        END IF;
+      END $$;
+      """;
+
   @Test
   void migratesAndCleansTheSchemaPublic(@TempDir Path data, @TempDir Path scripts)
       throws Exception {
     Files.writeString(scripts.resolve("V1__note.sql"), SCRIPT);
     Files.writeString(scripts.resolve("V2__compact.sql"), "VACUUM;");
-    Files.writeString(
-        scripts.resolve("V3__block.sql"), "DO $$ BEGIN IF true THEN NULL; END IF; END $$;");
+    Files.writeString(scripts.resolve("V3__blocks.sql"), BLOCKS);
+    Files.writeString(scripts.resolve("V4__blocks_again.sql"), BLOCKS);
     try (LocalCluster node = LocalCluster.start(data, 1);
         Connection connection = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
         Statement statement = connection.createStatement()) {
@@ -51,13 +61,15 @@ final class FlywayPostgresScriptsIT {
               .cleanDisabled(false)
               .load();
 
-      assertThatThrownBy(flyway::migrate).hasMessageContaining("DO blocks are not supported");
-      assertThat(flyway.info().applied()).hasSize(2);
+      flyway.migrate();
+      assertThat(flyway.info().applied()).hasSize(4);
       try (ResultSet row =
-          statement.executeQuery("SELECT string_agg(body, '|'), sum([owner's; mark]) FROM note")) {
+          statement.executeQuery(
+              "SELECT string_agg(body, '|'), sum([owner's; mark]), sum(runs) FROM note")) {
         row.next();
         assertThat(row.getString(1)).isEqualTo("it's; (| $$; |';|\\|];");
         assertThat(row.getInt(2)).isEqualTo(4);
+        assertThat(row.getInt(3)).isEqualTo(5);
       }
       flyway.clean();
       assertThat(flyway.info().applied()).isEmpty();
