@@ -26,7 +26,7 @@ public final class FatalSqlAgent implements ClassFileTransformer {
   private FatalSqlAgent() {}
 
   /** Returns the environment that gives a node this agent. */
-  static Map<String, String> environment(Path directory) throws IOException {
+  public static Map<String, String> environment(Path directory) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().putValue("Premain-Class", FatalSqlAgent.class.getName());

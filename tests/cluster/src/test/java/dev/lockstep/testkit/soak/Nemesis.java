@@ -1,5 +1,11 @@
 package dev.lockstep.testkit.soak;
 
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import dev.lockstep.testkit.FatalSqlAgent;
+import dev.lockstep.server.node.directory.DatabaseDirectories;
+import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.FreePorts;
@@ -19,7 +25,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Owns a cluster of three processes and injects faults into it, as Jepsen's nemesis does. */
+/** Owns a cluster of four processes and injects faults into it, as Jepsen's nemesis does. */
 final class Nemesis implements AutoCloseable {
   /** The node that only {@link Fault#KILL_ALL} ends, because a restart would hide its leaks. */
   static final String SURVIVOR = "n1";
@@ -31,7 +37,7 @@ final class Nemesis implements AutoCloseable {
     CUT,
     CUT_INCOMING,
     CUT_OUTGOING,
-    KILL_ALL
+    FATAL_ENTRY, KILL_ALL
   }
 
   private final PeerNetwork network = new PeerNetwork();
@@ -41,13 +47,13 @@ final class Nemesis implements AutoCloseable {
   private final SoakOptions options;
   private final SoakReport report;
   private final Random random;
-  private final ProcessCluster cluster;
+  private final ProcessCluster cluster; private final MovingDatabases databases;
 
   Nemesis(SoakOptions options, SoakReport report) throws IOException {
     this.options = options;
     this.report = report;
     random = new Random(options.seed);
-    cluster = ProcessCluster.start(options.directory, 3, Map.of(), this::prepareNode);
+    cluster = ProcessCluster.start(options.directory, 4, FatalSqlAgent.environment(options.directory), this::prepareNode); databases = new MovingDatabases(url(), report);
   }
 
   private List<String> prepareNode(Member member) {
@@ -71,7 +77,9 @@ final class Nemesis implements AutoCloseable {
         + "?failoverTimeout=%1$ss&loginTimeout=%1$ss".formatted(Soak.PATIENCE.toSeconds());
   }
 
-  List<URI> webPorts() {
+  MovingDatabases databases() { return databases; }
+
+List<URI> webPorts() {
     return List.copyOf(webPorts);
   }
 
@@ -79,7 +87,7 @@ final class Nemesis implements AutoCloseable {
     return cluster.process(SURVIVOR);
   }
 
-  /** Draws each fault of a single node once before it repeats any. */
+  /** Draws each fault except the last round's once before it repeats any. */
   Fault nextFault() {
     if (upcoming.isEmpty()) {
       upcoming.addAll(EnumSet.complementOf(EnumSet.of(Fault.KILL_ALL)));
@@ -88,8 +96,11 @@ final class Nemesis implements AutoCloseable {
     return upcoming.remove(0);
   }
 
-  /** Injects a fault, mostly at the leader, undoes it after its time, and describes it. */
-  String injectAndHeal(Fault fault) throws IOException, InterruptedException {
+  /** Injects a fault while databases move, mostly at the leader. Undoes it after its time, and describes it. */
+String injectAndHeal(Fault fault) throws IOException, InterruptedException, SQLException {
+if (fault == Fault.FATAL_ENTRY) { return surviveFatalEntry(); }
+databases.beginSwap();
+TimeUnit.MILLISECONDS.sleep(random.nextInt(1_000));
     String leader = cluster.awaitLeader(Soak.PATIENCE);
     List<String> candidates = new ArrayList<>(cluster.nodes());
     if (fault == Fault.KILL || fault == Fault.RESTART) {
@@ -114,11 +125,26 @@ final class Nemesis implements AutoCloseable {
     return kind + " " + victims;
   }
 
-  private void inject(Fault fault, String id) throws IOException, InterruptedException {
+  /** Restarts the nodes that a fatal entry kills, as a supervisor would, until they void it. */
+private String surviveFatalEntry() throws IOException, InterruptedException {
+ CompletableFuture<Void> write = CompletableFuture.runAsync(databases::writeFatalEntry, task -> new Thread(task, "soak-fatal").start());
+ List<String> died = new ArrayList<>();
+ while (!write.isDone()) {
+  TimeUnit.MILLISECONDS.sleep(200);
+  for (String id : cluster.nodes()) {
+   if (!id.equals(SURVIVOR) && !cluster.process(id).isAlive()) { died.add(id); cluster.kill(id); cluster.start(id); }
+  }
+ }
+ write.join();
+ report.count("Injected", "fatal entry");
+ return "fatal entry " + died;
+}
+
+private void inject(Fault fault, String id) throws IOException, InterruptedException {
     int port = raftPorts.get(id);
     switch (fault) {
       case KILL, KILL_ALL -> cluster.kill(id);
-      case RESTART -> cluster.stop(id);
+      case RESTART -> cluster.stop(id); case FATAL_ENTRY -> throw new IllegalArgumentException("a fatal entry has no single victim");
       case PAUSE -> cluster.pause(id);
       case CUT -> network.cut((from, to) -> from == port || to == port);
       case CUT_INCOMING -> network.cut((from, to) -> to == port);
@@ -128,7 +154,7 @@ final class Nemesis implements AutoCloseable {
 
   private void heal(Fault fault, String id) throws IOException, InterruptedException {
     switch (fault) {
-      case KILL, KILL_ALL, RESTART -> cluster.start(id);
+      case KILL, KILL_ALL, RESTART, FATAL_ENTRY -> cluster.start(id);
       case PAUSE -> cluster.resume(id);
       case CUT, CUT_INCOMING, CUT_OUTGOING -> network.heal();
     }
@@ -175,7 +201,14 @@ final class Nemesis implements AutoCloseable {
     for (String id : cluster.nodes()) {
       cluster.stop(id);
     }
-    for (String id : cluster.nodes()) {
+    for (String name : MovingDatabases.NAMES) {
+ List<String> nodes = databases.nodesOf(name);
+ for (String id : nodes) {
+  ContentComparison.firstDifference(stateFile(nodes.get(0), name), stateFile(id, name)).ifPresent(difference -> report.violation(name + " on " + id, difference));
+  report.count("Checked", "database files, row by row");
+ }
+}
+for (String id : cluster.nodes()) {
       ContentComparison.firstDifference(cluster.stateFile(SURVIVOR), cluster.stateFile(id))
           .ifPresent(difference -> report.violation("the file of " + id, difference));
       report.count("Checked", "database files, row by row");
@@ -193,7 +226,12 @@ final class Nemesis implements AutoCloseable {
     }
   }
 
-  @Override
+  private Path stateFile(String id, String database) throws IOException {
+ Path directory = DatabaseDirectories.find(options.directory.resolve(id), database).orElseThrow();
+ return StateDirectory.numberedIn(directory.resolve(database).resolve("state")).stream().max(Comparator.comparingLong(path -> Long.parseLong(path.getFileName().toString()))).orElseThrow().resolve(StateDirectory.FILE);
+}
+
+@Override
   public void close() throws IOException {
     cluster.close();
     network.close();

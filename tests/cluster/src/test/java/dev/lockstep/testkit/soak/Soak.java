@@ -62,7 +62,7 @@ public final class Soak {
     try (Nemesis nemesis = new Nemesis(options, report);
         SoakApplication application = new SoakApplication(options, nemesis.url(), report)) {
       nemesis.awaitRecovery();
-      application.start(nemesis.webPorts());
+      nemesis.databases().create(); application.start(nemesis.webPorts(), nemesis.databases());
       new Soak(options, report, nemesis, application).runRounds();
     } catch (Exception e) {
       report.violation("the run", Throwables.getStackTraceAsString(e));
@@ -106,7 +106,7 @@ public final class Soak {
     }
     application.beginMigration();
     String injected = nemesis.injectAndHeal(fault);
-    nemesis.awaitRecovery();
+    nemesis.awaitRecovery(); nemesis.databases().awaitPlaces();
     application.awaitProgress();
     List<ListTransaction> history = application.endRound();
     Files.write(

@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 /** The command line of the soak test. */
 @Command(
     name = ".ci/soak",
-    description = "Runs clients against three nodes under faults. Exits with 1 if a check fails.",
+    description = "Runs clients against four nodes under faults. Exits with 1 if a check fails.",
     showDefaultValues = true,
     sortOptions = false)
 final class SoakOptions {
