@@ -1,28 +1,39 @@
 package dev.lockstep.testkit.soak;
 
-import java.sql.ResultSet;
+import dev.lockstep.testkit.ProcessCluster;
 import java.sql.Connection;
-import java.util.List;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.DriverManager;
+import java.util.List;
 import java.util.Set;
-import dev.lockstep.testkit.ProcessCluster;
 
-/** Two further databases that swap their nodes. The {@link Nemesis#SURVIVOR} always has one of them, so its resources stay level unless a move leaks. */
+/**
+ * Two further databases that swap their nodes. The {@link Nemesis#SURVIVOR} always has one of them,
+ * so its resources stay level unless a move leaks.
+ */
 final class MovingDatabases {
   static final List<String> NAMES = List.of("billing", "stock");
-  private static final List<List<String>> PLACES = List.of(List.of("n1", "n2", "n3"), List.of("n2", "n3", "n4"));
+  private static final List<List<String>> PLACES =
+      List.of(List.of("n1", "n2", "n3"), List.of("n2", "n3", "n4"));
 
   private final String firstUrl;
   private final SoakReport report;
   private int swaps;
 
-  MovingDatabases(String firstUrl, SoakReport report) { this.firstUrl = firstUrl; this.report = report; }
+  MovingDatabases(String firstUrl, SoakReport report) {
+    this.firstUrl = firstUrl;
+    this.report = report;
+  }
 
-  String url(String name) { return firstUrl.replace("/" + ProcessCluster.DATABASE, "/" + name); }
+  String url(String name) {
+    return firstUrl.replace("/" + ProcessCluster.DATABASE, "/" + name);
+  }
 
-  List<String> nodesOf(String name) { return PLACES.get((NAMES.indexOf(name) + swaps) % 2); }
+  List<String> nodesOf(String name) {
+    return PLACES.get((NAMES.indexOf(name) + swaps) % 2);
+  }
 
   void create() throws SQLException {
     for (String name : NAMES) {
@@ -41,29 +52,49 @@ final class MovingDatabases {
   }
 
   void awaitPlaces() {
-    for (String name : NAMES) { Soak.await("the move of " + name, () -> isInPlace(name)); }
+    for (String name : NAMES) {
+      Soak.await("the move of " + name, () -> isInPlace(name));
+    }
   }
 
-  /** Sends a write that kills each node that applies it, to the database that the survivor lacks. */
+  /**
+   * Sends a write that kills each node that applies it, to the database that the survivor lacks.
+   */
   void writeFatalEntry() {
     try {
-      execute(url(NAMES.get((swaps + 1) % 2)), "INSERT INTO trap VALUES (lockstep_error('" + swaps + "'))");
+      execute(
+          url(NAMES.get((swaps + 1) % 2)),
+          "INSERT INTO trap VALUES (lockstep_error('" + swaps + "'))");
       report.violation("the fatal entry", "was acknowledged");
     } catch (SQLException e) {
-      if (!"58000".equals(e.getSQLState())) { report.violation("the fatal entry", "ended with " + e.getSQLState() + ": " + e.getMessage()); }
+      if (!"58000".equals(e.getSQLState())) {
+        report.violation(
+            "the fatal entry", "ended with " + e.getSQLState() + ": " + e.getMessage());
+      }
     }
   }
 
   private boolean isInPlace(String name) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(firstUrl); Statement statement = connection.createStatement();
-      ResultSet row = statement.executeQuery("SELECT nodes FROM lockstep.all_databases WHERE state = 'ready' AND name = '" + name + "'")) {
-      return row.next() && Set.of(row.getString(1).split(" ", -1)).equals(Set.copyOf(nodesOf(name)));
+    try (Connection connection = DriverManager.getConnection(firstUrl);
+        Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT nodes FROM lockstep.all_databases WHERE state = 'ready' AND name = '"
+                    + name
+                    + "'")) {
+      return row.next()
+          && Set.of(row.getString(1).split(" ", -1)).equals(Set.copyOf(nodesOf(name)));
     }
   }
 
-  private String nodeList(String name) { return "(" + String.join(", ", nodesOf(name)) + ")"; }
+  private String nodeList(String name) {
+    return "(" + String.join(", ", nodesOf(name)) + ")";
+  }
 
   private static void execute(String url, String sql) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url); Statement statement = connection.createStatement()) { statement.execute(sql); }
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
   }
 }

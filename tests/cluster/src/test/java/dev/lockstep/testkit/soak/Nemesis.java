@@ -1,13 +1,10 @@
 package dev.lockstep.testkit.soak;
 
-import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import dev.lockstep.testkit.FatalSqlAgent;
+import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.state.StateDirectory;
-import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.testkit.ContentComparison;
+import dev.lockstep.testkit.FatalSqlAgent;
 import dev.lockstep.testkit.FreePorts;
 import dev.lockstep.testkit.ProcessCluster;
 import java.io.IOException;
@@ -15,14 +12,17 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Owns a cluster of four processes and injects faults into it, as Jepsen's nemesis does. */
@@ -37,7 +37,8 @@ final class Nemesis implements AutoCloseable {
     CUT,
     CUT_INCOMING,
     CUT_OUTGOING,
-    FATAL_ENTRY, KILL_ALL
+    FATAL_ENTRY,
+    KILL_ALL
   }
 
   private final PeerNetwork network = new PeerNetwork();
@@ -47,13 +48,17 @@ final class Nemesis implements AutoCloseable {
   private final SoakOptions options;
   private final SoakReport report;
   private final Random random;
-  private final ProcessCluster cluster; private final MovingDatabases databases;
+  private final ProcessCluster cluster;
+  private final MovingDatabases databases;
 
   Nemesis(SoakOptions options, SoakReport report) throws IOException {
     this.options = options;
     this.report = report;
     random = new Random(options.seed);
-    cluster = ProcessCluster.start(options.directory, 4, FatalSqlAgent.environment(options.directory), this::prepareNode); databases = new MovingDatabases(url(), report);
+    cluster =
+        ProcessCluster.start(
+            options.directory, 4, FatalSqlAgent.environment(options.directory), this::prepareNode);
+    databases = new MovingDatabases(url(), report);
   }
 
   private List<String> prepareNode(Member member) {
@@ -77,9 +82,11 @@ final class Nemesis implements AutoCloseable {
         + "?failoverTimeout=%1$ss&loginTimeout=%1$ss".formatted(Soak.PATIENCE.toSeconds());
   }
 
-  MovingDatabases databases() { return databases; }
+  MovingDatabases databases() {
+    return databases;
+  }
 
-List<URI> webPorts() {
+  List<URI> webPorts() {
     return List.copyOf(webPorts);
   }
 
@@ -96,11 +103,16 @@ List<URI> webPorts() {
     return upcoming.remove(0);
   }
 
-  /** Injects a fault while databases move, mostly at the leader. Undoes it after its time, and describes it. */
-String injectAndHeal(Fault fault) throws IOException, InterruptedException, SQLException {
-if (fault == Fault.FATAL_ENTRY) { return surviveFatalEntry(); }
-databases.beginSwap();
-TimeUnit.MILLISECONDS.sleep(random.nextInt(1_000));
+  /**
+   * Injects a fault while databases move, mostly at the leader. Undoes it after its time, and
+   * describes it.
+   */
+  String injectAndHeal(Fault fault) throws IOException, InterruptedException, SQLException {
+    if (fault == Fault.FATAL_ENTRY) {
+      return surviveFatalEntry();
+    }
+    databases.beginSwap();
+    TimeUnit.MILLISECONDS.sleep(random.nextInt(1_000));
     String leader = cluster.awaitLeader(Soak.PATIENCE);
     List<String> candidates = new ArrayList<>(cluster.nodes());
     if (fault == Fault.KILL || fault == Fault.RESTART) {
@@ -126,25 +138,32 @@ TimeUnit.MILLISECONDS.sleep(random.nextInt(1_000));
   }
 
   /** Restarts the nodes that a fatal entry kills, as a supervisor would, until they void it. */
-private String surviveFatalEntry() throws IOException, InterruptedException {
- CompletableFuture<Void> write = CompletableFuture.runAsync(databases::writeFatalEntry, task -> new Thread(task, "soak-fatal").start());
- List<String> died = new ArrayList<>();
- while (!write.isDone()) {
-  TimeUnit.MILLISECONDS.sleep(200);
-  for (String id : cluster.nodes()) {
-   if (!id.equals(SURVIVOR) && !cluster.process(id).isAlive()) { died.add(id); cluster.kill(id); cluster.start(id); }
+  private String surviveFatalEntry() throws IOException, InterruptedException {
+    CompletableFuture<Void> write =
+        CompletableFuture.runAsync(
+            databases::writeFatalEntry, task -> new Thread(task, "soak-fatal").start());
+    List<String> died = new ArrayList<>();
+    while (!write.isDone()) {
+      TimeUnit.MILLISECONDS.sleep(200);
+      for (String id : cluster.nodes()) {
+        if (!id.equals(SURVIVOR) && !cluster.process(id).isAlive()) {
+          died.add(id);
+          cluster.kill(id);
+          cluster.start(id);
+        }
+      }
+    }
+    write.join();
+    report.count("Injected", "fatal entry");
+    return "fatal entry " + died;
   }
- }
- write.join();
- report.count("Injected", "fatal entry");
- return "fatal entry " + died;
-}
 
-private void inject(Fault fault, String id) throws IOException, InterruptedException {
+  private void inject(Fault fault, String id) throws IOException, InterruptedException {
     int port = raftPorts.get(id);
     switch (fault) {
       case KILL, KILL_ALL -> cluster.kill(id);
-      case RESTART -> cluster.stop(id); case FATAL_ENTRY -> throw new IllegalArgumentException("a fatal entry has no single victim");
+      case RESTART -> cluster.stop(id);
+      case FATAL_ENTRY -> throw new IllegalArgumentException("a fatal entry has no single victim");
       case PAUSE -> cluster.pause(id);
       case CUT -> network.cut((from, to) -> from == port || to == port);
       case CUT_INCOMING -> network.cut((from, to) -> to == port);
@@ -202,13 +221,14 @@ private void inject(Fault fault, String id) throws IOException, InterruptedExcep
       cluster.stop(id);
     }
     for (String name : MovingDatabases.NAMES) {
- List<String> nodes = databases.nodesOf(name);
- for (String id : nodes) {
-  ContentComparison.firstDifference(stateFile(nodes.get(0), name), stateFile(id, name)).ifPresent(difference -> report.violation(name + " on " + id, difference));
-  report.count("Checked", "database files, row by row");
- }
-}
-for (String id : cluster.nodes()) {
+      List<String> nodes = databases.nodesOf(name);
+      for (String id : nodes) {
+        ContentComparison.firstDifference(stateFile(nodes.get(0), name), stateFile(id, name))
+            .ifPresent(difference -> report.violation(name + " on " + id, difference));
+        report.count("Checked", "database files, row by row");
+      }
+    }
+    for (String id : cluster.nodes()) {
       ContentComparison.firstDifference(cluster.stateFile(SURVIVOR), cluster.stateFile(id))
           .ifPresent(difference -> report.violation("the file of " + id, difference));
       report.count("Checked", "database files, row by row");
@@ -227,11 +247,15 @@ for (String id : cluster.nodes()) {
   }
 
   private Path stateFile(String id, String database) throws IOException {
- Path directory = DatabaseDirectories.find(options.directory.resolve(id), database).orElseThrow();
- return StateDirectory.numberedIn(directory.resolve(database).resolve("state")).stream().max(Comparator.comparingLong(path -> Long.parseLong(path.getFileName().toString()))).orElseThrow().resolve(StateDirectory.FILE);
-}
+    Path directory =
+        DatabaseDirectories.find(options.directory.resolve(id), database).orElseThrow();
+    return StateDirectory.numberedIn(directory.resolve(database).resolve("state")).stream()
+        .max(Comparator.comparingLong(path -> Long.parseLong(path.getFileName().toString())))
+        .orElseThrow()
+        .resolve(StateDirectory.FILE);
+  }
 
-@Override
+  @Override
   public void close() throws IOException {
     cluster.close();
     network.close();

@@ -1,15 +1,18 @@
 package dev.lockstep.testkit.soak;
 
-import java.sql.Types;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.CallableStatement;
-import java.sql.DriverManager;
 import dev.lockstep.testkit.history.Clients;
+import java.sql.CallableStatement;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Types;
 
-/** Counts by calling a procedure, alone and in transactions. Triggers keep two copies of the count. */
+/**
+ * Counts by calling a procedure, alone and in transactions. Triggers keep two copies of the count.
+ */
 final class RoutineClient implements Clients.Client {
-  static final String SCHEMA = """
+  static final String SCHEMA =
+      """
       CREATE TABLE counter (id int PRIMARY KEY, n bigint NOT NULL, updates bigint NOT NULL);
       CREATE TABLE audit (id int PRIMARY KEY, total bigint NOT NULL);
       INSERT INTO counter VALUES (1, 0, 0);
@@ -32,7 +35,10 @@ final class RoutineClient implements Clients.Client {
   private final Connection connection;
   private final CounterChecker counter;
 
-  RoutineClient(String url, CounterChecker counter) throws SQLException { this.connection = DriverManager.getConnection(url); this.counter = counter; }
+  RoutineClient(String url, CounterChecker counter) throws SQLException {
+    this.connection = DriverManager.getConnection(url);
+    this.counter = counter;
+  }
 
   @Override
   public void act() throws SQLException {
@@ -41,11 +47,15 @@ final class RoutineClient implements Clients.Client {
       call.registerOutParameter(1, Types.BIGINT);
       counter.attempt();
       call.execute();
-      if (!connection.getAutoCommit()) { connection.commit(); }
+      if (!connection.getAutoCommit()) {
+        connection.commit();
+      }
       counter.acknowledge(call.getLong(1));
     }
   }
 
   @Override
-  public void close() throws SQLException { connection.close(); }
+  public void close() throws SQLException {
+    connection.close();
+  }
 }

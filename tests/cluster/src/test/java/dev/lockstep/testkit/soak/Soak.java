@@ -62,7 +62,8 @@ public final class Soak {
     try (Nemesis nemesis = new Nemesis(options, report);
         SoakApplication application = new SoakApplication(options, nemesis.url(), report)) {
       nemesis.awaitRecovery();
-      nemesis.databases().create(); application.start(nemesis.webPorts(), nemesis.databases());
+      nemesis.databases().create();
+      application.start(nemesis.webPorts(), nemesis.databases());
       new Soak(options, report, nemesis, application).runRounds();
     } catch (Exception e) {
       report.violation("the run", Throwables.getStackTraceAsString(e));
@@ -106,7 +107,8 @@ public final class Soak {
     }
     application.beginMigration();
     String injected = nemesis.injectAndHeal(fault);
-    nemesis.awaitRecovery(); nemesis.databases().awaitPlaces();
+    nemesis.awaitRecovery();
+    nemesis.databases().awaitPlaces();
     application.awaitProgress();
     List<ListTransaction> history = application.endRound();
     Files.write(

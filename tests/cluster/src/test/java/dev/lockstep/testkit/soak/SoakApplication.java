@@ -70,7 +70,11 @@ final class SoakApplication implements AutoCloseable {
   }
 
   void start(List<URI> webPorts, MovingDatabases databases) throws SQLException {
-for (String database : MovingDatabases.NAMES) { String name = "the procedure of " + database; CounterChecker counter = new CounterChecker(name, report); start(otherClients, name, () -> new RoutineClient(databases.url(database), counter)); }
+    for (String database : MovingDatabases.NAMES) {
+      String name = "the procedure of " + database;
+      CounterChecker counter = new CounterChecker(name, report);
+      start(otherClients, name, () -> new RoutineClient(databases.url(database), counter));
+    }
     bank.open();
     new ListClient.Lists(url, 0, LISTS, listClients).createTables();
     execute(SCHEMA);

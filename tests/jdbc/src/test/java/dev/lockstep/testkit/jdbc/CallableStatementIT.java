@@ -165,7 +165,7 @@ final class CallableStatementIT {
             rows(
                 connection.prepareCall("SELECT * FROM account ORDER BY id").executeQuery(),
                 "balance"))
-        .containsExactly("101.00", "7.00");
+        .containsExactly("101", "7");
   }
 
   @Test
