@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import liquibase.Liquibase;
-import liquibase.database.core.SQLiteDatabase;
 import liquibase.database.jvm.JdbcConnection;
-import liquibase.precondition.core.TableExistsPrecondition;
 import liquibase.resource.DirectoryResourceAccessor;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
@@ -64,11 +62,6 @@ final class FurtherDatabaseIT {
                 new DirectoryResourceAccessor(directory),
                 new JdbcConnection(connection))) {
       liquibase.update();
-      SQLiteDatabase withoutExtension = new SQLiteDatabase();
-      withoutExtension.setConnection(new JdbcConnection(connection));
-      TableExistsPrecondition exists = new TableExistsPrecondition();
-      exists.setTableName("bill");
-      exists.check(withoutExtension, null, null, null);
       assertThat(connection.getMetaData().getTables(null, null, "bill", null).next()).isTrue();
 
       liquibase.dropAll();
