@@ -98,3 +98,7 @@ CREATE FUNCTION tickets() RETURNS text LANGUAGE plpgsql AS $$ DECLARE a bigint; 
 SELECT tickets()
 DO $$ BEGIN PERFORM setval('ticket', max(id)) FROM account; PERFORM setval('ticket', nextval('ticket') + 5); END $$
 SELECT tickets()
+-- A call sees the definitions before it in the same request
+CREATE FUNCTION tenfold() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.n := NEW.n * 10; RETURN NEW; END $$;
+  SELECT noted(1); CREATE TRIGGER tenfold BEFORE INSERT ON note FOR EACH ROW EXECUTE FUNCTION tenfold(); SELECT noted(2)
+SELECT n FROM note ORDER BY id

@@ -89,6 +89,15 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
 
   @Override
   public AnalyzedStatement translate(String sql) throws StatementException, SQLException {
+    AnalyzedStatement translation = compiler.sqlite().bodies().get(sql);
+    if (translation == null) {
+      translation = translateAnew(sql);
+      compiler.sqlite().bodies().put(sql, translation);
+    }
+    return translation;
+  }
+
+  private AnalyzedStatement translateAnew(String sql) throws StatementException, SQLException {
     List<AnalyzedStatement> all;
     try {
       all = compiler.analyzeSql(StatementShape.of(sql));
@@ -99,7 +108,7 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     if (refused != null) {
       throw Refusal.unsupported("a routine cannot use " + refused + "; send that statement itself");
     }
-    Program bytecode = compiler.sqlite().programs().compile(all.get(0).sql());
+    Program bytecode = compiler.sqlite().programs().of(all.get(0).sql());
     return new NarrowRows(compiler.connection(), compiler.mode().catalog())
         .discount(all.get(0), bytecode);
   }
@@ -117,7 +126,7 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
             && (lock.whenTaken() != RowLock.WhenTaken.WAIT || lock.timeoutMillis() > 0))) {
       return "WAIT, NOWAIT or SKIP LOCKED";
     }
-    Program program = compiler.sqlite().programs().compile(statement.sql());
+    Program program = compiler.sqlite().programs().of(statement.sql());
     return program.writesVirtualTable()
             || !compiler.sqlite().virtualTables().named(program.virtualTables()).isEmpty()
         ? "virtual tables"

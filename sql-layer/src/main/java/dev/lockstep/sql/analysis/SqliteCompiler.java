@@ -57,6 +57,7 @@ public final class SqliteCompiler {
   private final Set<Integer> feedRoots = new HashSet<>();
   private final Set<Integer> statisticsRoots = new HashSet<>();
   private final RecentPrograms programs;
+  private final BodyTranslations bodies = new BodyTranslations();
   private final StatementCosts costs;
   private final InliningLimit inlining;
   private final VirtualTables virtualTables;
@@ -135,10 +136,15 @@ public final class SqliteCompiler {
 
   /** Takes note of DDL that has run since this compiler was created. */
   void noteExecuted(StatementShape definition) {
+    bodies.clear();
     if (definition.word(0).equals("CREATE") && definition.word(1).equals("VIEW")) {
       inlining.addView(TextRules.definedName(definition), definition.sql());
       virtualTables.viewAdded();
     }
+  }
+
+  BodyTranslations bodies() {
+    return bodies;
   }
 
   RecentPrograms programs() {

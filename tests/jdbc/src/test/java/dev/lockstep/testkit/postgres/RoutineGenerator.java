@@ -60,10 +60,11 @@ final class RoutineGenerator {
   private static final String PROCEDURAL =
       """
       S: INSERT INTO t VALUES (#N, #N, #T); ¦ DELETE FROM t WHERE id = #N;
-      S: UPDATE t SET qty = qty + #V WHERE id >= #V; ¦ GET DIAGNOSTICS #V = ROW_COUNT;
-      S: UPDATE t SET name = s WHERE id = #V RETURNING qty INTO #V; ¦ CALL moved(#V, step => #N);
+      S: UPDATE t SET qty = qty + #V WHERE id >= #V; GET DIAGNOSTICS #V = ROW_COUNT;
+      S: UPDATE t SET name = s WHERE id = #V RETURNING qty INTO #V; ¦ CALL moved(#V, step => #V);
       S: #V := coalesce(#V, bumped(#V), bumped(1)); ¦ f := a > 0 AND bumped(#V) > 5;
-      S: SELECT * INTO r FROM below(#N); #V := r.qty; ¦ PERFORM * FROM below(#N); ¦ l[1] := #N;
+      S: SELECT * INTO r FROM below(#N); #V := r.qty; ¦ l[1] := #N;
+      S: PERFORM * FROM below(#N); GET DIAGNOSTICS #V = ROW_COUNT;
       S: #H ¦ #H ¦ #H ¦ #H ¦ #H ¦ <<part>> BEGIN #L EXIT part WHEN #B; #L END;
       S: <<again>> FOR i IN #N % 3 .. #N % 4 LOOP #V := i; #J END LOOP;
       S: <<again>> FOR i IN REVERSE 4 .. 1 BY 2 LOOP #J i := 0; END LOOP;
