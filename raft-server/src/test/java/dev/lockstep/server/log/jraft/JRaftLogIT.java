@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.ReplicatorOptions;
 import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.util.ThreadId;
@@ -16,6 +17,7 @@ import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.LogStatus.Role;
 import dev.lockstep.server.log.jraft.LogCluster.Running;
 import dev.lockstep.server.log.jraft.snapshot.ServedSnapshot;
+import dev.lockstep.server.log.jraft.transport.MemberOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -499,8 +501,11 @@ final class JRaftLogIT {
     LogOptions.Member follower = cluster.member(cluster.follower().id());
     LogMembers.Address address = new LogMembers.Address(follower.host(), follower.port());
     change(leader, all.without(Set.of(address)));
-    // A learner has answered before the engine begins to wait for it. A new voter only may have.
-    change(leader, all.without(Set.of(address)).withLearner(address));
+    // Force the order in which the member answers before the engine begins to wait for it.
+    ((MemberOptions) leader.member().getOptions())
+        .client()
+        .replicators()
+        .addReplicator(new PeerId(follower.host(), follower.port()));
     cluster.write("b", 1);
     cluster.awaitSameState();
 
