@@ -48,7 +48,7 @@ final class StaleBlockTest {
   }
 
   private static Analysis analyze(String sql, TestReplica replica) throws Exception {
-    try (StatementAnalyzer analyzer = StatementAnalyzer.open(replica.replica().currentFile())) {
+    try (StatementAnalyzer analyzer = StatementAnalyzer.open(replica.replica.currentFile())) {
       return analyzer.analyze(sql);
     }
   }
