@@ -1,12 +1,10 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.jdbc.metadata.RoutineCatalog;
 import dev.lockstep.jdbc.metadata.RoutineCatalog.Parameter;
-import dev.lockstep.protocol.ValueInfo;
-import dev.lockstep.protocol.WireNullability;
 import java.sql.ParameterMetaData;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -16,10 +14,7 @@ final class CallParameterMetaData extends LockstepParameterMetaData {
   private final Parameter[] declared;
 
   private CallParameterMetaData(Parameter[] declared) {
-    super(
-        declared.length,
-        true,
-        () -> Arrays.stream(declared).map(CallParameterMetaData::valueOf).toList());
+    super(declared.length, true, List::of);
     this.declared = declared;
   }
 
@@ -52,10 +47,10 @@ final class CallParameterMetaData extends LockstepParameterMetaData {
     return new CallParameterMetaData(declared);
   }
 
-  private static ValueInfo valueOf(Parameter parameter) {
-    return parameter == null
-        ? ValueInfo.UNKNOWN
-        : new ValueInfo(parameter.type(), WireNullability.POSSIBLE);
+  @Override
+  DeclaredType type(int index) throws SQLException {
+    DeclaredType unknown = super.type(index);
+    return declared[index - 1] == null ? unknown : declared[index - 1].type();
   }
 
   @Override

@@ -84,7 +84,7 @@ class LockstepParameterMetaData implements ParameterMetaData, SelfWrapper {
     return parameterModeIn;
   }
 
-  private DeclaredType type(int parameter) throws SQLException {
+  DeclaredType type(int parameter) throws SQLException {
     String declaration = info(parameter).type();
     return standardMode ? StandardTypes.of(declaration) : DeclaredType.of(declaration);
   }

@@ -46,7 +46,12 @@ public final class RoutineCatalog {
    * @param position counted from 1; 0 for a function's result
    */
   public record Parameter(
-      String routine, int position, String name, Mode mode, String type, String defaultValue) {}
+      String routine,
+      int position,
+      String name,
+      Mode mode,
+      DeclaredType type,
+      String defaultValue) {}
 
   private final MetaDataSource source;
 
@@ -78,11 +83,17 @@ public final class RoutineCatalog {
                 row.getInt(2),
                 row.getString(3),
                 Mode.valueOf(row.getString(4)),
-                row.getString(5),
+                typeOf(row.getString(5)),
                 row.getString(6)),
         kind,
         routinePattern,
         namePattern);
+  }
+
+  private static DeclaredType typeOf(String declaration) {
+    return declaration.endsWith("[]")
+        ? StandardTypes.of(declaration.replace("[]", "")).asArray()
+        : StandardTypes.of(declaration);
   }
 
   private <T> List<T> query(String sql, Catalog.RowMapper<T> mapper, String... patterns)

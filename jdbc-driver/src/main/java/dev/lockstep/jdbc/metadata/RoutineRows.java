@@ -85,7 +85,7 @@ final class RoutineRows {
 
   /** Builds a parameter's row. Only procedures have further columns after REMARKS. */
   private Object[] column(Parameter parameter, long mode, Object... afterRemarks) {
-    DeclaredType type = StandardTypes.of(parameter.type());
+    DeclaredType type = parameter.type();
     List<Object> row = new ArrayList<>();
     Collections.addAll(row, null, schema, parameter.routine(), parameter.name(), mode);
     Collections.addAll(row, (long) type.jdbcType(), type.name(), (long) type.size(), null);
