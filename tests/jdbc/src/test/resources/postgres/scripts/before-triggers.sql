@@ -173,3 +173,11 @@ CREATE FUNCTION copied() RETURNS trigger LANGUAGE plpgsql AS $$ DECLARE _new rec
 warns: CREATE TRIGGER copied BEFORE UPDATE ON ticket FOR EACH ROW EXECUTE FUNCTION copied()
 UPDATE ticket SET place = 1 RETURNING *
 refused 0AL01: UPDATE ticket SET place = lockstep_v0_1 FROM (SELECT 1 AS lockstep_v0_1) s
+
+-- OLD is NULL in an INSERT.
+CREATE TABLE history (n int, was jsonb)
+CREATE FUNCTION remember() RETURNS trigger LANGUAGE plpgsql
+  AS 'BEGIN NEW.was := to_jsonb(OLD); RETURN NEW; END'
+CREATE TRIGGER r BEFORE INSERT OR UPDATE ON history FOR EACH ROW EXECUTE FUNCTION remember()
+INSERT INTO history (n) VALUES (1) RETURNING *
+UPDATE history SET n = 2 RETURNING *
