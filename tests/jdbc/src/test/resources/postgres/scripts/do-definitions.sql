@@ -103,3 +103,13 @@ DELETE FROM note RETURNING what
 refused 42P01: DO $$ BEGIN PERFORM 1 FROM pg_roles; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
 refused 0AL01: DO $$ BEGIN PERFORM reltuples FROM pg_class; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
 refused 0AL01: DO $$ BEGIN CREATE INDEX ON note (hashtext(what)); EXCEPTION WHEN OTHERS THEN NULL; END $$
+refused 0AL01: DO $$ BEGIN EXECUTE 'SELECT $1' USING 1; END $$
+-- Inside a script, and around the definition of a trigger.
+BEGIN; CREATE TABLE u (a int);
+  DO $$ BEGIN SET LOCAL lock_timeout = '1s'; LOCK TABLE u; BEGIN ALTER TABLE u ADD b int; CREATE TABLE u (a int); EXCEPTION WHEN duplicate_table THEN
+  COMMENT ON TABLE u IS 'x'; END; END $$; INSERT INTO u VALUES (1); COMMIT
+SELECT * FROM u
+DO $o$ BEGIN IF NOT EXISTS (SELECT 1 FROM pg_proc WHERE proname = 'k') THEN
+  CREATE FUNCTION k() RETURNS trigger AS $i$ BEGIN NEW.a := coalesce(length(to_jsonb(OLD)::text), -1); RETURN NEW; END $i$ LANGUAGE plpgsql;
+  CREATE TRIGGER k BEFORE INSERT ON u FOR EACH ROW EXECUTE FUNCTION k(); INSERT INTO u VALUES (2); END IF; END $o$
+SELECT * FROM u

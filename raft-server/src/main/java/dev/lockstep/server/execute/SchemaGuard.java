@@ -26,10 +26,14 @@ final class SchemaGuard {
     // was analyzed before the database switched to that mode, and lacks the mode's type checks.
     if (!haveOnlyCurrentTableDigests(connection, statements)
         || (createsOrAlters(statements) && SqlMode.isStandard(connection.writer().connection()))) {
-      throw new StatementRefused(
-          SqlModes.SCHEMA_CHANGED,
-          "the schema changed while the statement was on its way; try again");
+      throw stale();
     }
+  }
+
+  static StatementRefused stale() {
+    return new StatementRefused(
+        SqlModes.SCHEMA_CHANGED,
+        "the schema changed while the statement was on its way; try again");
   }
 
   private static boolean haveOnlyCurrentTableDigests(

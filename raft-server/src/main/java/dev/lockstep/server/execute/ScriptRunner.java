@@ -29,6 +29,7 @@ import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
+import dev.lockstep.sql.runtime.stored.IndexGuard;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
@@ -574,6 +575,9 @@ public final class ScriptRunner {
   private StatementResult define(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
     String sql = statement.call().sql();
+    if (IndexGuard.isStale(sql, connection.writer().connection())) {
+      throw SchemaGuard.stale();
+    }
     run.script().hasTemporaryObjects |= TemporaryObjects.createsMarker(sql);
     if (AccessTable.mustRemove(sql)) {
       return removeUser(statement, run);

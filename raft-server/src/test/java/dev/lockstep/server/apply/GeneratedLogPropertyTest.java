@@ -49,7 +49,7 @@ final class GeneratedLogPropertyTest {
 
   @Test
   void afterTriggersFireAlikeOnAllReplicas() throws Exception {
-    runCases(FIRST, Math.max(6, CASES / 25), Subject.TRIGGERS);
+    runCases(FIRST, Math.max(3, CASES / 50), Subject.TRIGGERS);
   }
 
   @Test

@@ -173,12 +173,14 @@ final class GoldenProgramsTest {
 
   @Test
   void clientSeesOnlyItsOwnWrite() throws SQLException {
+    reportInserts();
     String program =
         """
-        PROGRAM 1 0 1
-        ROUTINE 0  1 2
-        ANSWER 0 CHANGE 36 INSERT INTO t VALUES (?) RETURNING v 1 0
-        RUN 1 CHANGE 35 INSERT INTO t VALUES (?1), (?1 + 1) 1 -3 ANY 0 -1
+        PROGRAM 1 0 2
+        ROUTINE 0  1 1
+        ANSWER 0 FIRING 1 1 t 6 INSERT 0 1 1 NONE CHANGE 36 INSERT INTO t VALUES (?) RETURNING v 1 0
+        ROUTINE 1 f 2 1
+        RUN 1 FIRING 1 1 t 6 INSERT 0 0 NONE CHANGE 35 INSERT INTO t VALUES (?1), (?1 + 1) 1 -3 ANY 0 -1
         END\
         """;
     Executed result = (Executed) replica.applyOne(call(program, 3L, 40L));
@@ -231,11 +233,7 @@ final class GoldenProgramsTest {
 
   @Test
   void writeFiresItsTriggersAtItsEndAndCannotSkipThem() throws SQLException {
-    replica.apply(
-        TestReplica.execute(
-            ++sequence,
-            "CREATE VIEW lockstep_trigger_1_t_x AS SELECT '[INSERT]' AS after_events, 't' AS"
-                + " after_table"));
+    reportInserts();
     String program =
         """
         PROGRAM 0 0 2
@@ -251,6 +249,15 @@ final class GoldenProgramsTest {
             replica.applyOne(TestReplica.execute(++sequence, "INSERT OR IGNORE INTO t VALUES (3)")))
         .isInstanceOfSatisfying(Failed.class, e -> assertThat(e.sqlState()).isEqualTo("0AL01"));
     assertThat(stored()).containsExactly("112", "212");
+  }
+
+  /** Stores what replicas read of an AFTER INSERT trigger. */
+  private void reportInserts() {
+    replica.apply(
+        TestReplica.execute(
+            ++sequence,
+            "CREATE VIEW lockstep_trigger_1_t_x AS SELECT '[INSERT]' AS after_events, 't' AS"
+                + " after_table"));
   }
 
   private ExecuteCommand call(String program, Object... values) {

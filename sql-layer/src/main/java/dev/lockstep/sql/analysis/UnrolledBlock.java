@@ -6,8 +6,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.Cancellation;
-import dev.lockstep.sql.runtime.function.FormatGate;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.stored.IndexGuard;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
@@ -18,21 +17,13 @@ import dev.lockstep.sql.translate.block.BlockUnroller;
 import dev.lockstep.sql.translate.block.Script;
 import dev.lockstep.sql.translate.hint.MissingFeatures;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** The statements that replace a DO block with DDL in its request. */
 final class UnrolledBlock implements Script {
-  /** The digest of the schema leaves out the indexes, but a block may ask for them. */
-  private static final String INDEX_DIGEST =
-      "SELECT lockstep_md5(coalesce(group_concat(name || ' ' || tbl_name, ',' ORDER BY name), ''))"
-          + " FROM main.sqlite_schema WHERE type = 'index' AND sql NOT NULL"
-          + " AND tbl_name NOT GLOB 'sqlite_*'";
-
   private static final Pattern CATALOG = Pattern.compile("(?i)\\b(pg_|information_schema)");
 
   private final TextAnalysis text;
@@ -58,28 +49,11 @@ final class UnrolledBlock implements Script {
     Connection schema = text.schema().schema();
     try (ConstantQueries constants = new ConstantQueries(schema, cancellation)) {
       UnrolledBlock unrolled = new UnrolledBlock(text, constants);
-      unrolled.add(guard(schema));
+      // As DDL, the guard also takes a block with nothing to do to the log, which checks the
+      // schema.
+      unrolled.add(AnalyzedStatement.ofDefinition(IndexGuard.of(schema)));
       BlockUnroller.unroll(block, unrolled);
       return unrolled.pieces;
-    }
-  }
-
-  /**
-   * Returns a statement that has the request sent again if the indexes have changed. As DDL, it
-   * also makes a block that finds nothing to do pass the log, which checks the rest of the schema.
-   */
-  private static AnalyzedStatement guard(Connection schema) throws SQLException {
-    String stale =
-        new InvalidValueException(
-                "55L01", "the schema changed while the statement was on its way; try again")
-            .encoded();
-    try (Statement statement = schema.createStatement();
-        ResultSet digest = statement.executeQuery(INDEX_DIGEST)) {
-      digest.next();
-      return AnalyzedStatement.ofDefinition(
-          "SELECT %s lockstep_error(%s) WHERE (%s) <> '%s'"
-              .formatted(
-                  FormatGate.mark("DO"), Words.string(stale), INDEX_DIGEST, digest.getString(1)));
     }
   }
 

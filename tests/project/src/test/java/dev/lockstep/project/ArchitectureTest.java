@@ -70,6 +70,7 @@ final class ArchitectureTest {
       "system",
       "runtime.connection",
       "runtime.feed",
+      "runtime.trigger",
       // What the stages hand each other.
       "syntax",
       "syntax.routine",
@@ -97,7 +98,9 @@ final class ArchitectureTest {
       "rules",
       "rows",
       // Routines, whose statements each take all the stages.
+      "translate.after",
       "translate.procedure",
+      "translate.block",
       // What drives the stages.
       "analysis",
       "file"

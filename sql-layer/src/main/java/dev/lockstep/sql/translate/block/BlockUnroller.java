@@ -245,6 +245,14 @@ public final class BlockUnroller {
 
   private void execute(PlStatement.Sql execute) throws StatementException, SQLException {
     String expression = execute.sql().substring("EXECUTE".length());
+    Words words = Words.of(expression);
+    for (int i = 0;
+        i < words.size();
+        i = (words.isSymbol(i, '(') ? Math.max(i, words.close(i)) : i) + 1) {
+      if (words.are(i, "USING")) {
+        throw Refusal.unsupported("EXECUTE … USING is not supported; use format() with %L");
+      }
+    }
     if (!(evaluator.required(expression, VariableType.TEXT) instanceof String text)) {
       throw Refusal.of("22004", "query string argument of EXECUTE is null");
     }
