@@ -313,7 +313,7 @@ enum StatusMetric {
 
   /** The metrics of what all databases of a node share. */
   private static final Set<StatusMetric> OF_NODE =
-      EnumSet.of(UP, CONNECTIONS_MAX, SOCKETS, FRAME_BYTES, DISK_FREE);
+      EnumSet.of(UP, CONNECTIONS_MAX, SOCKETS, DISK_FREE);
 
   /**
    * Released alerts take the maximum or minimum of these metrics over a cluster. Samples of further

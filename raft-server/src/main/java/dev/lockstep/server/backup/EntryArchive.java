@@ -411,7 +411,12 @@ final class EntryArchive implements AutoCloseable {
   private synchronized void miss(long after, long upTo) {
     if (upTo > missed) {
       missed = upTo;
-      LOG.warn("the archive lacks the entries after {} up to {}", after, upTo);
+      if (after == 0) {
+        // That is usual: a created, moved or restored database begins with a snapshot.
+        LOG.info("the archive begins after entry {}", upTo);
+      } else {
+        LOG.warn("the archive lacks the entries after {} up to {}", after, upTo);
+      }
       gap.accept(upTo);
     }
   }

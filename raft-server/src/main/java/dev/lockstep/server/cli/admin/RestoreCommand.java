@@ -141,7 +141,7 @@ public final class RestoreCommand implements Callable<Integer> {
       throw wrong(
           "give --verify, or the new node by --data, --cluster, --node and --address, or --into");
     }
-    if (into != null && !into.matches("[^/]+/[\\w.-]+")) {
+    if (into != null && !into.matches("[^/]+/.+")) {
       throw wrong("--into takes a node and the new database's name, such as db1:7400/shop_monday");
     }
     if ((file == null) == (archive == null)) {
@@ -155,6 +155,9 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     PointInTime.Target target = target();
     try (BackupSource source = source()) {
+      if (into != null) {
+        NodeConfig.checkName("database", into.substring(into.indexOf('/') + 1));
+      }
       Path besideData = node.besideData();
       SqliteLibrary.require(besideData == null ? source.path() : besideData);
       return restore(source, target);

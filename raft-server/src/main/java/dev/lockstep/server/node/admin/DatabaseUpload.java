@@ -11,6 +11,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator.Located;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -70,8 +71,9 @@ public final class DatabaseUpload {
       throw new IOException(
           "the database " + name + " exists; a restore never overwrites one: choose another name");
     }
-    if (!first.status().containsKey("database.names")) {
-      throw new IOException("this cluster can have only one database: upgrade all its nodes");
+    if (Integer.parseInt(format) < DatabaseCatalog.FORMAT) {
+      throw new IOException(
+          "this cluster cannot create databases until all its nodes are upgraded and have run");
     }
     return new DatabaseUpload(first, name);
   }
