@@ -148,3 +148,8 @@ SELECT p || ' EUR' FROM prices(1) WHERE p > 0
 CREATE FUNCTION parts(a int[], j jsonb) RETURNS text LANGUAGE sql
   AS $$ SELECT a[1] || (j->>'k') || (SELECT sum(x) FROM unnest(a) x) || (2 = ANY (a)) $$
 SELECT parts(ARRAY[id, 2], '{"k":"v"}') FROM item ORDER BY id
+
+-- An assignment fails even if its value is never used.
+CREATE FUNCTION wasted(a int) RETURNS int LANGUAGE plpgsql
+  AS 'BEGIN a := a / (SELECT count(*) FROM item WHERE id < 0); RETURN 1; END'
+fails 22012: SELECT wasted(id) FROM item

@@ -203,6 +203,7 @@ abstract class BodyEvaluator {
     Row source = rowNamed(value);
     if (target instanceof Slot slot) {
       path.assign(slot, expression(value));
+      bindings.force(slot.value);
     } else if (source == null) {
       throw unfoldable("assigns an expression to a whole record");
     } else if (target instanceof Row copy && copy.fields().isEmpty()) {
