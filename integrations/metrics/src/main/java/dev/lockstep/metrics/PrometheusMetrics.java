@@ -108,7 +108,14 @@ public final class PrometheusMetrics implements MetricsCollector {
   }
 
   @Override
-  public synchronized String text() {
+  public String text() {
+    refresh();
+    String samples = UNKNOWN.matcher(registry.scrape()).replaceAll("");
+    return EMPTY_LABEL.matcher(samples).replaceAll("");
+  }
+
+  /** Reads all statuses, and removes the meters of databases that the node no longer has. */
+  private synchronized void refresh() {
     first.refresh(firstStatus);
     Map<String, Supplier<Map<String, String>>> hosted = otherStatuses.get();
     hosted.forEach((database, status) -> metersOf(database).refresh(status));
@@ -119,8 +126,6 @@ public final class PrometheusMetrics implements MetricsCollector {
             others.remove(database);
           }
         });
-    String known = UNKNOWN.matcher(registry.scrape()).replaceAll("");
-    return EMPTY_LABEL.matcher(known).replaceAll("");
   }
 
   @Override

@@ -21,7 +21,7 @@ public interface MetricsCollector extends Measurements, AutoCloseable {
   void of(Supplier<Map<String, String>> status);
 
   /** Sets the source of the statuses, by name, of the node's databases other than the first. */
-  void ofOtherDatabases(Supplier<Map<String, Supplier<Map<String, String>>>> statuses);
+  default void ofOtherDatabases(Supplier<Map<String, Supplier<Map<String, String>>>> statuses) {}
 
   /**
    * Returns all current metrics, including values from the node's status, in Prometheus' text
