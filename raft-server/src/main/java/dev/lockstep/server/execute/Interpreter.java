@@ -206,10 +206,10 @@ final class Interpreter {
     Cursor rows = cursorOf(result);
     Object[] first = rows.next();
     if (first == null && op.expect() == Op.Expect.ONE) {
-      throw new RoutineError("P0002", "query returned no rows");
+      throw new RoutineError(SqlState.NO_DATA_FOUND.code(), "query returned no rows");
     }
     if (op.expect() != Op.Expect.ANY && rows.next() != null) {
-      throw new RoutineError("P0003", "query returned more than one row");
+      throw new RoutineError(SqlState.TOO_MANY_ROWS.code(), "query returned more than one row");
     }
     frame.setAll(op.into(), first == null ? CallFrame.NO_VALUES : first);
     frame.set(op.count(), countOf(result));
