@@ -68,10 +68,13 @@ final class Logins {
     if (anybody && !options.secretRequired()) {
       return entrance.apply(ANYBODY, "");
     }
+    if (!node
+        && lacksFirstDatabase()
+        && (hello.user().isEmpty() || database.replica().users().isEmpty())) {
+      // The cluster may need no password, so let the driver try another node.
+      return Greeting.refusal(USERS_UNKNOWN);
+    }
     if (!node && !anybody && hello.user().isEmpty()) {
-      if (lacksFirstDatabase()) {
-        return Greeting.refusal(USERS_UNKNOWN);
-      }
       return refused(
           connection,
           hello,

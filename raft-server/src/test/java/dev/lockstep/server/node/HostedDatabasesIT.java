@@ -9,6 +9,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
 import java.io.IOException;
@@ -93,6 +94,22 @@ final class HostedDatabasesIT {
     }
     assertThat(leftover).doesNotExist();
     assertThat(config.dataDirectory().resolve("node.properties")).content().contains("format=2");
+  }
+
+  @Test
+  void nodeThatLacksTheFirstDatabaseAdmitsNobodyWithoutALogin() throws Exception {
+    NodeConfig config = TestNodes.firstOf(data, 2);
+    try (LockstepNode node = start(config)) {
+      node.databases().found("billing", "id1", false, null);
+      ProtocolClient.connect(node.clientPort(), "billing").close();
+    }
+    new RebuildMark(config.dataDirectory().resolve("shop/rebuild")).write("it is damaged");
+
+    try (LockstepNode node = start(config);
+        ProtocolClient client = new ProtocolClient(node.clientPort())) {
+      assertThat(((Failure) client.ask(ProtocolClient.helloOf("billing"))).message())
+          .contains("does not know any users");
+    }
   }
 
   private static LockstepNode start(NodeConfig config) throws NodeStartException {
