@@ -181,3 +181,16 @@ CREATE FUNCTION remember() RETURNS trigger LANGUAGE plpgsql
 CREATE TRIGGER r BEFORE INSERT OR UPDATE ON history FOR EACH ROW EXECUTE FUNCTION remember()
 INSERT INTO history (n) VALUES (1) RETURNING *
 UPDATE history SET n = 2 RETURNING *
+
+-- With a BEFORE trigger, every UPDATE counts as one of the generated columns.
+CREATE TABLE square (label text, side int, area int GENERATED ALWAYS AS (side * side) STORED)
+INSERT INTO square VALUES ('a', 1)
+CREATE FUNCTION widen() RETURNS trigger LANGUAGE plpgsql
+  AS 'BEGIN NEW.side := NEW.side + 1; RETURN NEW; END'
+CREATE FUNCTION note_area() RETURNS trigger LANGUAGE plpgsql
+  AS 'BEGIN INSERT INTO history (n) VALUES (NEW.area); RETURN NEW; END'
+CREATE TRIGGER widen BEFORE UPDATE OF area ON square FOR EACH ROW EXECUTE FUNCTION widen()
+CREATE TRIGGER note AFTER UPDATE OF area ON square FOR EACH ROW EXECUTE FUNCTION note_area()
+UPDATE square SET side = 2 RETURNING *
+UPDATE square SET label = 'b' RETURNING *
+SELECT n FROM history ORDER BY n

@@ -26,6 +26,7 @@ import dev.lockstep.sql.runtime.feed.ReplacedTables;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
@@ -33,6 +34,7 @@ import dev.lockstep.sql.runtime.stored.IndexGuard;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -451,6 +453,9 @@ public final class ScriptRunner {
 
   /** Turns the reports for AFTER triggers off before a series of definitions, and on after it. */
   private void reportRowEvents(boolean on) throws SQLException {
+    if (!connection.hasAgreedOn(RoutineProgram.FORMAT)) {
+      return;
+    }
     connection.writer().checkTransaction();
     connection.defining();
     if (on) {
@@ -646,10 +651,12 @@ public final class ScriptRunner {
 
   private Failed failed(SQLException e, List<StatementCommand> list, StatementRunner.Run run)
       throws Interrupted, SQLException {
-    SqlFailure failure =
-        connection.hasAgreedOn(ValueFunctions.FORMAT)
-            ? SqlErrors.classify(e)
-            : SqlErrors.classifyUndecoded(e);
+    SqlFailure undecoded = SqlErrors.classifyUndecoded(e);
+    int decodingFormat =
+        InvalidValueException.isRaised(undecoded.error().message())
+            ? RoutineProgram.FORMAT
+            : ValueFunctions.FORMAT;
+    SqlFailure failure = connection.hasAgreedOn(decodingFormat) ? SqlErrors.classify(e) : undecoded;
     return switch (failure.kind()) {
       case STATEMENT -> failed(withStateOfSequences(failure.error()), run);
       case INTERRUPTED -> throw new Interrupted();

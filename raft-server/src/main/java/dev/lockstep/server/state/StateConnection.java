@@ -13,6 +13,7 @@ import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
@@ -106,7 +107,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     formatCommitted();
     feeds = FeedCapture.install(writer);
     rowEvents = new RowEvents(writer);
-    rowEvents.install();
+    if (hasAgreedOn(RoutineProgram.FORMAT)) {
+      rowEvents.install();
+    }
   }
 
   private void formatCommitted() throws SQLException {
@@ -462,6 +465,10 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
             .prepareStatement("UPDATE sqlite_lockstep_state SET format = max(format, ?)")) {
       state.setInt(1, agreed);
       state.execute();
+    }
+    if (format < RoutineProgram.FORMAT && agreed >= RoutineProgram.FORMAT) {
+      defining();
+      rowEvents.install();
     }
     format = Math.max(format, agreed);
     if (key != null) {

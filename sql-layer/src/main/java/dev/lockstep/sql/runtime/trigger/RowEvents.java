@@ -100,6 +100,10 @@ public final class RowEvents {
                 + " AND name GLOB 'lockstep_trigger_*' AND sql GLOB ? ORDER BY name",
             "*' AS after_events, '*' AS after_table")) {
       Words words = Words.of(view);
+      if (words.size() < 7 || !words.are(words.size() - 6, "AS", "AFTER_EVENTS")) {
+        // The pattern has matched a comment.
+        continue;
+      }
       String table = SqlNames.lower(words.unquoted(words.size() - 3));
       List<String> columns =
           texts(

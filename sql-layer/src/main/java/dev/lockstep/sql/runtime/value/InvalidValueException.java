@@ -56,6 +56,11 @@ public final class InvalidValueException extends Exception {
     return new InvalidValueException(RAISED_PREFIX, RaisedStates.forClient(sqlState), message);
   }
 
+  /** Whether SQLite's message encodes the error of a RAISE. Formats before 4 do not decode it. */
+  public static boolean isRaised(String message) {
+    return message.startsWith(RAISED_PREFIX);
+  }
+
   public String sqlState() {
     return sqlState;
   }

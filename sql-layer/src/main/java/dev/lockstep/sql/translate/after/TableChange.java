@@ -119,18 +119,25 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
         && (event != Event.UPDATE || updateOf.isEmpty() || assignsAny(updateOf, catalog));
   }
 
-  /** A generated column counts as assigned if one of its inputs is. */
+  /** A generated column counts as assigned if one of its inputs is, or a trigger may assign it. */
   private boolean assignsAny(List<String> names, Catalog catalog) throws SQLException {
     CatalogTable stored = catalog.table(table);
     for (String name : names) {
       CatalogTable.Column column = stored.column(name);
       if (columns.contains(SqlNames.lower(name))
           || (column != null && column.rowid() && assignsRowid(stored))
-          || (column != null && column.generated() && assignsAny(inputs(stored, name), catalog))) {
+          || (column != null
+              && column.generated()
+              && (hasBeforeUpdateTrigger(catalog) || assignsAny(inputs(stored, name), catalog)))) {
         return true;
       }
     }
     return false;
+  }
+
+  private boolean hasBeforeUpdateTrigger(Catalog catalog) {
+    return catalog.routines().triggersOf(table).stream()
+        .anyMatch(trigger -> trigger.isBefore() && trigger.events().contains(Event.UPDATE));
   }
 
   private boolean assignsRowid(CatalogTable stored) {

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -111,9 +112,13 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
     return fired.isEmpty() ? null : new RowTransform(fired, event, columns, catalog, translator);
   }
 
-  List<FunctionTrigger> fired(String table, Event event, List<String> columns) {
+  List<FunctionTrigger> fired(String table, Event event, List<String> columns) throws SQLException {
     Set<String> assigned = new TreeSet<>(SqlNames.ORDER);
     assigned.addAll(columns);
+    // As in PostgreSQL, all generated columns count, because a trigger may change their inputs.
+    catalog.columnsOf(table).stream()
+        .filter(CatalogTable.Column::generated)
+        .forEach(column -> assigned.add(column.name()));
     return catalog.routines().triggersOf(table).stream()
         .filter(trigger -> trigger.isBefore() && trigger.events().contains(event))
         .filter(
