@@ -39,7 +39,7 @@ final class CountingWriter implements AutoCloseable {
     while (!stopped) {
       run(connection, "INSERT INTO counted VALUES (" + acknowledged.get() + ")");
       acknowledged.incrementAndGet();
-      Thread.sleep(50);
+      Thread.sleep(200);
     }
   }
 
