@@ -107,7 +107,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   /** Returns the statement's required privileges if cached, or null. Safe on event loops. */
   public RequiredRights requiredIfKnown(AnalyzedStatement statement) {
     return statement.program() == null
-        ? cache.get(Fact.RIGHTS, statement.sql())
+        ? cache.get(Fact.RIGHTS, rightsKey(statement))
         : statement.program().required(this::requiredIfKnown);
   }
 
@@ -126,10 +126,17 @@ public final class StatementAnalyzer implements AutoCloseable {
     return find(
             cache,
             Fact.RIGHTS,
-            statement.sql(),
+            rightsKey(statement),
             Cancellation.ENDLESS,
             connection -> connection.required(statement))
         .result();
+  }
+
+  /** Functions that need different rights can be folded into the same SQL. */
+  private static String rightsKey(AnalyzedStatement statement) {
+    return statement.callerView() == null
+        ? statement.sql()
+        : statement.sql() + '\0' + statement.callerView();
   }
 
   /**

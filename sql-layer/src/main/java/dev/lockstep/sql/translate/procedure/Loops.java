@@ -18,6 +18,7 @@ record Loops(Unit unit, BodyCompiler body, Assignments statements) {
   void compile(PlStatement.Loop loop, Scope outer) throws StatementException, SQLException {
     Scope scope = new Scope(outer, loop.label());
     if (loop instanceof PlStatement.While plain) {
+      unit.program.mayNeverEnd = true;
       scope.repeat = unit.code.here();
       if (plain.condition() != null) {
         unit.values.jumpUnless(unit.resolve(plain.condition(), scope), scope.exit);

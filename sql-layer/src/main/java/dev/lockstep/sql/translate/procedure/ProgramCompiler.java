@@ -3,6 +3,7 @@ package dev.lockstep.sql.translate.procedure;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.ProgramFacts;
@@ -40,6 +41,9 @@ public final class ProgramCompiler {
 
   /** Whether a unit has a handler for OTHERS. */
   boolean catchesOthers;
+
+  /** Whether a unit has a LOOP or WHILE. */
+  boolean mayNeverEnd;
 
   private final List<Entry> entries = new ArrayList<>();
   private final Map<List<Object>, Integer> indexes = new HashMap<>();
@@ -148,7 +152,24 @@ public final class ProgramCompiler {
             entries.stream()
                 .map(entry -> entry.unit().code.finish(entry.name(), catchesOthers))
                 .toList());
-    return new ProgramFacts(code, List.copyOf(parts), new RequiredRights(rights, 0));
+    return new ProgramFacts(
+        code,
+        parts.stream().map(this::withCostOfRepetition).toList(),
+        new RequiredRights(rights, 0));
+  }
+
+  /**
+   * Fuel does not count the bytes that stay inside SQLite. So without a dry run, an endless loop
+   * over a large row would keep all replicas busy for minutes.
+   */
+  private ProgramFacts.Part withCostOfRepetition(ProgramFacts.Part part) {
+    StatementCost cost = part.statement().cost();
+    if (!mayNeverEnd || !part.bounded() || cost.largeValues() == 0) {
+      return part;
+    }
+    StatementCost repeated =
+        new StatementCost(StatementCost.Loops.OVER_ROWS, cost.largeValues(), cost.pairwiseCalls());
+    return new ProgramFacts.Part(part.statement().withCost(repeated), part.asCaller(), false);
   }
 
   private static void compile(Entry entry) throws StatementException, SQLException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -33,6 +34,8 @@ final class ClientCallTest {
         UPDATE account SET balance = balance - 1 WHERE id = who RETURNING balance INTO rest;
         IF rest < 0 THEN CALL note(due); END IF;
       END $$;
+      CREATE FUNCTION trusted_funds(top int) RETURNS numeric SECURITY DEFINER
+        RETURN (SELECT sum(balance) FROM account WHERE id < top);
       CREATE FUNCTION funds(top int) RETURNS numeric
         RETURN (SELECT sum(balance) FROM account WHERE id < top)
       """;
@@ -94,6 +97,31 @@ final class ClientCallTest {
   void callerNeedsNoRightsInsideSecurityDefiner() throws Exception {
     assertThat(analyzer.required(analyze("CALL pay(?, ?, ?)")).tables())
         .containsOnlyKeys("account", "lockstep_routine_note");
+  }
+
+  @Test
+  void statementsWithTheSameTranslationKeepTheirOwnRights() throws Exception {
+    AnalyzedStatement invoker = analyze("SELECT funds(1) AS n FROM label");
+    AnalyzedStatement definer = analyze("SELECT trusted_funds(1) AS n FROM label");
+
+    assertThat(definer.sql()).isEqualTo(invoker.sql());
+    assertThat(analyzer.required(invoker).tables()).containsOnlyKeys("label", "account");
+    assertThat(analyzer.required(definer).tables())
+        .containsOnlyKeys("label", "lockstep_routine_trusted_funds");
+    assertThat(analyzer.requiredIfKnown(definer)).isEqualTo(analyzer.required(definer));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LOOP UPDATE page SET body = body || 'a' WHERE id = 1, OVER_ROWS",
+    "WHILE true LOOP UPDATE page SET body = body || 'a' WHERE id = 1, OVER_ROWS",
+    "LOOP UPDATE account SET balance = NULL WHERE id = 1, NONE",
+    "FOR i IN 1..3 LOOP UPDATE page SET body = body || 'a' WHERE id = i, NONE"
+  })
+  void loopThatMayCopyLargeValuesForEverNeedsDryRun(String loop, StatementCost.Loops expected)
+      throws Exception {
+    assertThat(analyze("DO $$ BEGIN " + loop + "; END LOOP; END $$").cost().loops())
+        .isEqualTo(expected);
   }
 
   @Test
