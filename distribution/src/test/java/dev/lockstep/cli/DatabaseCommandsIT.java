@@ -123,7 +123,7 @@ final class DatabaseCommandsIT {
     assertThat(run(1, "restore", file, "--into", n1 + "/billing").err())
         .contains("never overwrites");
     assertThat(run(0, "restore", file, "--into", n1 + "/copy").out())
-        .contains("copy is a copy of billing");
+        .contains("copy is a copy of billing", "open to everybody");
 
     assertThat(sql("copy", "UPDATE t SET v = v || '!'; SELECT v, length(b) FROM t, large"))
         .endsWith("billing!,3000000");
@@ -204,6 +204,7 @@ final class DatabaseCommandsIT {
     run(4, "recover", "--data", directory + "/n3", "--database", "nothing");
     assertThat(inBilling("rebuild", "--data", directory + "/n3")).contains("state of billing");
 
+    assertThat(run(0, "recover", "--data", data).out()).contains("NOT RECOVERED", "billing on n");
     inBilling("recover", "--data", data, "--lose-what-the-others-had");
     cluster.start("n2");
 

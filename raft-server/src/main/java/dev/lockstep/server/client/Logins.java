@@ -79,7 +79,7 @@ final class Logins {
           connection,
           hello,
           SqlState.INVALID_AUTHORIZATION.code(),
-          database.first().hasNoUsers()
+          database.clusterHasNoUsers()
               ? "the cluster has no users yet: start a node with --admin-password-file"
               : "a user and a password are needed");
     }

@@ -12,6 +12,8 @@ import dev.lockstep.server.node.runtime.HistoryRecorder;
 import dev.lockstep.server.node.runtime.HostedDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -121,12 +123,28 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Checks the node's health with a blocking read-index request.
+   * Checks the node's health with a blocking read-index request. While the first database is out of
+   * service or has no leader, another one decides whether the node is ready.
    *
    * @param lagMillisMax how long the node may take to catch up; 0 to skip the request
    */
   public NodeHealth health(int lagMillisMax) {
-    return first().health(lagMillisMax);
+    Database first = first();
+    Database serving =
+        databases.all().stream()
+            .flatMap(hosted -> hosted.current().stream())
+            .filter(
+                open ->
+                    open.served().unavailable() == null && !open.log().status().leader().isEmpty())
+            .findFirst()
+            .orElse(first);
+    if (serving.served().isFirst()) {
+      return serving.health(lagMillisMax);
+    }
+    NodeHealth ofFirst = first.health(0);
+    List<String> reasons = new ArrayList<>(List.of("the first database is not served"));
+    reasons.addAll(ofFirst.reasons());
+    return new NodeHealth(ofFirst.live(), serving.health(lagMillisMax).ready(), reasons);
   }
 
   /** Whether a statement that cannot be cancelled blocks the node, so that only a restart helps. */

@@ -39,6 +39,7 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
           SqlState.INSUFFICIENT_RESOURCES,
           "a cluster holds at most " + DATABASES_MAX + " further databases");
     }
+    checkNoUnlistedCopy(name);
     choice.check(create.nodes(), List.of());
     boolean pinned = !create.nodes().isEmpty();
     List<String> nodes = pinned ? create.nodes() : choice.forNewDatabase();
@@ -60,6 +61,21 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
             "",
             origin,
             ""));
+  }
+
+  /** A copy whose row was lost in a recovery still serves, and would share the name's clients. */
+  private void checkNoUnlistedCopy(String name) throws StatementException {
+    for (NodeReport report : choice.survey().reports()) {
+      for (CopyReport copy : report.copies().values()) {
+        if (copy.name().equals(name) && choice.catalog().withId(copy.id()).isEmpty()) {
+          throw refusal(
+              SqlState.OBJECT_IN_USE,
+              name,
+              "is not listed, but node %s has a copy: stop that node, and move node.databases/%s away"
+                  .formatted(copy.node(), copy.id()));
+        }
+      }
+    }
   }
 
   private String nodeOfUpload(DatabaseCommand.Create create) throws StatementException {

@@ -73,7 +73,9 @@ public final class Coordinator {
 
   private List<DatabaseEntry> whileCreating(
       DatabaseEntry entry, CopyReport leader, NodeChoice choice) {
-    if (isPlaced(entry, leader)) {
+    // "lockstep recover" can set the catalog back to before the admission of clients.
+    if (isPlaced(entry, leader)
+        || choice.survey().copies(entry.id()).stream().anyMatch(copy -> copy.is(Flag.ADMITTED))) {
       return List.of(entry.in(State.READY));
     }
     DatabaseEntry.Origin origin = entry.origin();
@@ -137,7 +139,7 @@ public final class Coordinator {
 
   /** Once all wanted nodes vote, removes the others: silent ones first, and the leader last. */
   private static Optional<Action> removal(DatabaseEntry entry, CopyReport leader, Survey survey) {
-    if (!leader.group().voters().containsAll(entry.nodes())) {
+    if (!leader.group().voters().containsAll(entry.nodes()) || !hasHealthyMajority(entry, survey)) {
       return Optional.empty();
     }
     return survey.members(entry.id()).stream()
@@ -146,6 +148,14 @@ public final class Coordinator {
             Comparator.comparing((String node) -> survey.copy(entry.id(), node).isPresent())
                 .thenComparing(node -> node.equals(leader.node())))
         .map(node -> new Action.Remove(entry.id(), leader, node));
+  }
+
+  /** A condemned or failed copy is still a voter, but cannot replace one that has the data. */
+  private static boolean hasHealthyMajority(DatabaseEntry entry, Survey survey) {
+    return survey.copies(entry.id()).stream()
+            .filter(copy -> entry.nodes().contains(copy.node()) && copy.is(Flag.HEALTHY))
+            .count()
+        > entry.nodes().size() / 2;
   }
 
   private Optional<Action> handOver(DatabaseEntry entry, CopyReport leader, Survey survey) {

@@ -133,8 +133,11 @@ public final class ServedDatabase {
 
   /** Returns whether clients must authenticate. The first database decides that for all. */
   public boolean loginRequired() {
-    return options.login().required()
-        || !(isFirst() ? replica.users().isEmpty() : first.hasNoUsers());
+    return options.login().required() || !clusterHasNoUsers();
+  }
+
+  public boolean clusterHasNoUsers() {
+    return isFirst() ? replica.users().isEmpty() : first.hasNoUsers();
   }
 
   public Topology topology() {

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.command.Command;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.runtime.Databases;
@@ -98,10 +99,13 @@ final class HostedDatabasesIT {
 
   @Test
   void nodeThatLacksTheFirstDatabaseAdmitsNobodyWithoutALogin() throws Exception {
-    NodeConfig config = TestNodes.firstOf(data, 2);
-    try (LockstepNode node = start(config)) {
+    List<NodeConfig> configs = TestNodes.configs(data, 2);
+    NodeConfig config = configs.get(0);
+    try (LockstepNode node = start(config);
+        LockstepNode other = start(configs.get(1))) {
+      await().atMost(PATIENCE).until(() -> other.health(1_000).ready());
       node.databases().found("billing", "id1", false, null);
-      ProtocolClient.connect(node.clientPort(), "billing").close();
+      fill(node, "billing", 1);
     }
     new RebuildMark(config.dataDirectory().resolve("shop/rebuild")).write("it is damaged");
 
@@ -109,6 +113,49 @@ final class HostedDatabasesIT {
         ProtocolClient client = new ProtocolClient(node.clientPort())) {
       assertThat(((Failure) client.ask(ProtocolClient.helloOf("billing"))).message())
           .contains("does not know any users");
+    }
+  }
+
+  @Test
+  void nodeIsReadyWhileAnyDatabaseServes() throws Exception {
+    try (LockstepNode node = start(TestNodes.single(data))) {
+      HostedDatabase billing = node.databases().found("billing", "id1", false, null);
+      fill(node, "billing", 1);
+
+      node.databases().first().latest().replica().suspend("a test");
+      assertThat(node.health(60_000).ready()).isTrue();
+      assertThat(node.health(0).reasons()).contains("the first database is not served");
+
+      billing.latest().replica().suspend("a test");
+      assertThat(node.health(60_000).ready()).isFalse();
+    }
+  }
+
+  @Test
+  void firstDatabaseWithoutAnyEntryOpensNoOther() throws Exception {
+    try (LockstepNode node = start(TestNodes.configs(data, 2).get(0))) {
+      HostedDatabase billing = node.databases().found("billing", "id1", false, null);
+
+      assertThat(billing.latest().served().loginRequired()).isTrue();
+    }
+  }
+
+  @Test
+  void replayedFirstDatabaseAdmitsClientsThoughItsLogEndsWithAnElection() throws Exception {
+    NodeConfig config = TestNodes.configs(data, 1).get(0);
+    try (LockstepNode node = start(config)) {
+      node.databases().found("billing", "id1", false, null);
+      fill(node, "billing", 4);
+      // Another port would be written to the log at each start.
+      assertThat(node.clientPort()).isEqualTo(config.self().clientPort());
+    }
+    try (LockstepNode node = start(config)) {
+      await().atMost(PATIENCE).until(() -> node.databases().first().latest().health(1_000).ready());
+    }
+    new FileOperations().deleteTree(config.dataDirectory().resolve("shop/state"));
+
+    try (LockstepNode node = start(config)) {
+      assertValue(node, "billing", 4);
     }
   }
 

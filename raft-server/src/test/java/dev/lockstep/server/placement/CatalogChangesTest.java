@@ -104,6 +104,67 @@ final class CatalogChangesTest {
                 41));
   }
 
+  @Test
+  void intactCopyStaysWhileTheWantedOneIsUnhealthy() throws Exception {
+    DatabaseEntry entry = create("billing", "n1", "n2");
+    catalog = catalog.with(List.of(entry.movingTo(List.of("n2"), 1, "")));
+    NodeReport leader = voter("n1", entry, CopyReport.Flag.LEADS, CopyReport.Flag.HEALTHY);
+    Coordinator coordinator = new Coordinator(world::newId);
+
+    assertThat(coordinator.next(choice(leader, voter("n2", entry)), 0).actions()).isEmpty();
+    assertThat(
+            coordinator
+                .next(choice(leader, voter("n2", entry, CopyReport.Flag.HEALTHY)), 0)
+                .actions())
+        .containsExactly(new Action.Remove(entry.id(), leader.copies().get(entry.id()), "n1"));
+  }
+
+  @Test
+  void catalogThatWasSetBackKeepsAnAdmittedDatabase() throws Exception {
+    DatabaseEntry entry = create("billing", "n1", "n2");
+    NodeChoice choice = choice(voter("n2", entry, CopyReport.Flag.ADMITTED));
+
+    assertThat(new Coordinator(world::newId).next(choice, 0).changes())
+        .containsExactly(entry.in(DatabaseEntry.State.READY));
+  }
+
+  @Test
+  void nameOfAnUnlistedCopyIsNotGivenAgain() throws Exception {
+    DatabaseEntry entry = create("billing", "n1", "n2");
+    catalog = DatabaseCatalog.EMPTY;
+    CatalogChanges rules =
+        new CatalogChanges(
+            "main", choice(voter("n2", entry), new NodeReport("n3", "", Map.of(), Map.of())));
+    DatabaseCommand.Create again =
+        new DatabaseCommand.Create(false, "billing", List.of("n3"), null, null);
+
+    assertThatThrownBy(() -> rules.create(again, world.newId(), true))
+        .hasMessageContaining("node n2 has a copy");
+  }
+
+  /** Reports a copy in a group of n1 and n2. */
+  private static NodeReport voter(String node, DatabaseEntry entry, CopyReport.Flag... flags) {
+    Map<String, String> members = Map.of("n1", "a", "n2", "b");
+    CopyReport.Group group = new CopyReport.Group(entry.id(), 1, 5, members, members.keySet());
+    CopyReport copy =
+        new CopyReport(
+            node,
+            entry.id(),
+            entry.name(),
+            members.get(node),
+            Set.of(flags),
+            group,
+            9,
+            700,
+            0,
+            100);
+    return new NodeReport(node, "", Map.of(entry.id(), copy), Map.of());
+  }
+
+  private NodeChoice choice(NodeReport... reports) {
+    return new NodeChoice(catalog, world.members(), new Survey(List.of(reports)));
+  }
+
   private Map<String, String> status(CopyReport copy) {
     Map<String, String> status = new HashMap<>(Map.of("node", copy.node()));
     new NodeReport(copy.node(), "", Map.of(copy.id(), copy), Map.of()).describe(status);

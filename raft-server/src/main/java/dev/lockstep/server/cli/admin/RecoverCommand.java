@@ -81,6 +81,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 + " as failed; run this on ALL other nodes, too, before any of them starts");
         return ExitCodes.OK;
       }
+      warnOfFurther(survivor, out);
       if (!confirmed) {
         out.println(
             "nothing was changed; with --lose-what-the-others-had the node continues alone");
@@ -106,5 +107,17 @@ public final class RecoverCommand implements Callable<Integer> {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
       return ExitCodes.FAILED;
     }
+  }
+
+  private static void warnOfFurther(QuorumLossRecovery.Survivor survivor, PrintWriter out) {
+    if (survivor.further().isEmpty()) {
+      return;
+    }
+    out.println(
+        "THESE DATABASES ARE NOT RECOVERED WITH IT; back them up before you empty any node:");
+    survivor
+        .further()
+        .forEach(
+            entry -> out.println("  " + entry.name() + " on " + String.join(", ", entry.nodes())));
   }
 }

@@ -51,7 +51,13 @@ interface RestoreTarget {
           Runtime.getRuntime().removeShutdownHook(cleanup);
         }
       }
-      return name + " is a copy of " + formerName + " now";
+      return name
+          + " is a copy of "
+          + formerName
+          + " now"
+          + (upload.isOpenToEverybody()
+              ? " (open to everybody: the first database has no users)"
+              : "");
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator.Located;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
@@ -76,6 +77,11 @@ public final class DatabaseUpload {
           "this cluster cannot create databases until all its nodes are upgraded and have run");
     }
     return new DatabaseUpload(first, name);
+  }
+
+  /** Whether the cluster asks for no login, so that the file's own users protect nothing. */
+  public boolean isOpenToEverybody() {
+    return !login.user().equals(LoginOptions.NODE) && first.welcome().proof().isEmpty();
   }
 
   /** Uploads the file, and returns when the new database serves clients. */

@@ -93,7 +93,7 @@ public final class Database {
   private DatabaseClients clients;
 
   /** The index that a state which was missing at the start must reach; otherwise 0. */
-  private long completeIndex;
+  private volatile long completeIndex;
 
   /** The log archive, or null if archiving is off. */
   private Archive archive;
@@ -146,7 +146,9 @@ public final class Database {
     if (condemned != null) {
       completeIndex = Long.MAX_VALUE;
     } else if (empty) {
-      completeIndex = log.lastIndexAtOpening().orElse(0);
+      long last = log.lastIndexAtOpening().orElse(0);
+      // A node that joins replays the cluster's past, in which there may have been no users.
+      completeIndex = last == 0 && members.identity().joined() ? Long.MAX_VALUE : Math.max(1, last);
     }
     openMonitors();
     openService();
@@ -159,6 +161,16 @@ public final class Database {
   /** False while a state that was missing or condemned at the start has not been restored. */
   boolean hasState() {
     return replica.appliedIndex() >= completeIndex;
+  }
+
+  /**
+   * Records that all committed entries are applied. The applied index alone may never show that,
+   * because it does not count the entries of elections.
+   */
+  void caughtUp() {
+    if (replica.isTrusted()) {
+      completeIndex = 0;
+    }
   }
 
   private void openReplica() throws IOException, SQLException {
@@ -301,6 +313,9 @@ public final class Database {
           pushTopology.run();
           divergence.start();
         });
+    if (!options.first()) {
+      node.first.learnUsers(pools.timer());
+    }
     events.to(pushTopology);
     pushTopology.run();
   }

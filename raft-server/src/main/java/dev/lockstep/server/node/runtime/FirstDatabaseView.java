@@ -6,6 +6,7 @@ import dev.lockstep.server.request.ClusterDatabases;
 import dev.lockstep.server.request.FirstDatabase;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class FirstDatabaseView implements FirstDatabase {
   private static final long CATCH_UP_MILLIS_MAX = 2_000;
+  private static final long RETRY_MILLIS = 200;
 
   private final LoginDelays delays = new LoginDelays();
   private volatile Database latest;
@@ -42,6 +44,15 @@ final class FirstDatabaseView implements FirstDatabase {
     return Math.max(formerFormat, latest.replica().format());
   }
 
+  /** Keeps catching up until the users are known, or the timer has stopped. Does not block. */
+  void learnUsers(ScheduledExecutorService timer) {
+    if (users().isEmpty()) {
+      catchUp()
+          .thenRun(
+              () -> timer.schedule(() -> learnUsers(timer), RETRY_MILLIS, TimeUnit.MILLISECONDS));
+    }
+  }
+
   void belongTo(ClusterDatabases all) {
     cluster = all;
   }
@@ -59,7 +70,16 @@ final class FirstDatabaseView implements FirstDatabase {
   @Override
   public CompletableFuture<Void> catchUp() {
     CompletableFuture<Void> applied = new CompletableFuture<>();
-    latest.log().readIndex((index, failure) -> applied.complete(null));
+    Database database = latest;
+    database
+        .log()
+        .readIndex(
+            (index, failure) -> {
+              if (failure == null) {
+                database.caughtUp();
+              }
+              applied.complete(null);
+            });
     return applied.completeOnTimeout(null, CATCH_UP_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 }

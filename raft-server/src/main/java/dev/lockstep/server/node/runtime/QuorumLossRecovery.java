@@ -16,8 +16,10 @@ import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.SkippedEntries;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +40,15 @@ public final class QuorumLossRecovery {
    * @param appliedIndex the last log index applied to the database; the log may have later entries
    * @param unfinishedIndex the index of the entry that was being applied when the process ended; 0
    *     if none
+   * @param further the further databases that its catalog lists
    */
   public record Survivor(
-      String node, String cluster, long appliedIndex, long appliedTerm, long unfinishedIndex) {}
+      String node,
+      String cluster,
+      long appliedIndex,
+      long appliedTerm,
+      long unfinishedIndex,
+      List<DatabaseEntry> further) {}
 
   /**
    * Reads the state of a stopped node.
@@ -56,7 +64,8 @@ public final class QuorumLossRecovery {
           config.cluster(),
           replica.applied().index(),
           replica.applied().term(),
-          ApplyingMark.read(directory.stateOf(config.database())));
+          ApplyingMark.read(directory.stateOf(config.database())),
+          replica.databases().live());
     } catch (IOException | RuntimeException e) {
       throw new NodeStartException(Reason.FAILED, e.getMessage(), e);
     }
