@@ -26,8 +26,6 @@ final class GeneratedRoutinesIT {
   private static final int CASES = Integer.getInteger("lockstep.routines.cases", 45);
   private static final long SEED = Long.getLong("lockstep.routines.seed", 1);
 
-  private static final String NOT_COMPUTED = "not computed";
-
   private final List<String> differences = new ArrayList<>();
   private final Map<String, Integer> outcomes = new TreeMap<>();
 
@@ -48,7 +46,6 @@ final class GeneratedRoutinesIT {
     assertThat(differences.stream().limit(5))
         .as("the shortest of %s", differences.size())
         .isEmpty();
-    assertThat(outcomes.getOrDefault(NOT_COMPUTED, 0)).isLessThanOrEqualTo(CASES / 15);
   }
 
   private void compare(long seed, ComparedScript both) {
@@ -66,12 +63,7 @@ final class GeneratedRoutinesIT {
     for (String query : queries) {
       Answer expected = ComparedScript.answer(both.postgres(), query);
       Answer actual = ComparedScript.answer(both.lockstep(), query);
-      if (query.contains("WHERE")
-          && expected.value().startsWith("22")
-          && !expected.value().equals(actual.value())) {
-        // A folded function computes a value only when it is used, so it can miss this error.
-        outcomes.merge(NOT_COMPUTED, 1, Integer::sum);
-      } else if (!expected.value().equals(actual.value())) {
+      if (!expected.value().equals(actual.value())) {
         differences.add(
             "%nseed %s: %s%n%s%n  PostgreSQL: %s%n  Lockstep:   %s"
                 .formatted(seed, function, query, expected, actual));
