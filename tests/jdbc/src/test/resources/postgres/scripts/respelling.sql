@@ -25,4 +25,11 @@ INSERT INTO transaction (place, commit) VALUES (5, 'it''s '
 SELECT commit FROM transaction WHERE place = 5
 fails 42601: COMMENT ON TABLE entry IS 'one' 'two'
 ALTER TABLE entry ADD n INT, ALTER transaction SET NOT NULL
+TRUNCATE entry, transaction
+TRUNCATE transaction RESTART IDENTITY CASCADE
+SELECT count(*) FROM transaction
 DROP TABLE entry, transaction CASCADE
+
+-- An operator with its schema.
+SELECT 'a' OPERATOR(pg_catalog.||) 1 + 2, 'a' operator(pg_catalog.~) 'b', 'operator(pg_catalog.||)'
+refused 0AL01: SELECT 1 + 2 OPERATOR(pg_catalog.*) 3

@@ -56,7 +56,7 @@ public final class Respelling {
     return words.replaceEach(
         i ->
             isName(words, i)
-                    && (words.are(0, "DROP")
+                    && (words.isOneOf(0, "DROP", "TRUNCATE")
                         || words.isOneOf(
                             i - 1, "TABLE", "VIEW", "EXISTS", "COLUMN", "ALTER", "ONLY"))
                 ? Words.name(words.unquoted(i))

@@ -12,6 +12,7 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -21,6 +22,10 @@ import java.util.stream.IntStream;
  */
 public final class DefaultSchema {
   private static final Pattern MENTION = Pattern.compile("(?i)public|pg_catalog");
+
+  /** Leaves out operators such as + and =, whose precedence differs inside OPERATOR(…). */
+  private static final Pattern OPERATOR =
+      Pattern.compile("(?i)operator\\s*\\(pg_catalog\\.(\\|\\||!?~\\*?)\\)");
 
   private final Words words;
 
@@ -39,7 +44,18 @@ public final class DefaultSchema {
   }
 
   public static String withoutPrefixes(String sql) {
-    return MENTION.matcher(sql).find() ? new DefaultSchema(sql).edited() : sql;
+    return MENTION.matcher(sql).find() ? new DefaultSchema(withPlainOperators(sql)).edited() : sql;
+  }
+
+  /** Replaces {@code OPERATOR(pg_catalog.||)} with {@code ||}. */
+  private static String withPlainOperators(String sql) {
+    Matcher operator = OPERATOR.matcher(sql);
+    if (!operator.find()) {
+      return sql;
+    }
+    Set<Integer> starts = new HashSet<>();
+    ClientTokens.of(sql).forEach(token -> starts.add(token.start()));
+    return operator.replaceAll(match -> starts.contains(match.start()) ? " $1 " : "$0");
   }
 
   private String edited() {

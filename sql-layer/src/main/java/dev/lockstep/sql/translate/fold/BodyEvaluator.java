@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.fold;
 
+import dev.lockstep.sql.translate.variable.RecordChoice;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -101,7 +102,7 @@ abstract class BodyEvaluator {
 
   /** Returns the record that an expression names, or null if it is something else. */
   final Row rowNamed(String expression) throws StatementException {
-    String name = expression.replaceAll("^[\\s(\"]+|[\\s)\"]+$", "");
+    String name = RecordChoice.of(expression, variables).replaceAll("^[\\s(\"]+|[\\s)\"]+$", "");
     return variables.find(List.of(name)) instanceof Row row ? row : null;
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.fold;
 
+import dev.lockstep.sql.translate.variable.ConstantConditions;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.syntax.Dialect;

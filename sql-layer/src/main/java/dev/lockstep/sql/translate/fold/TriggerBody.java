@@ -92,11 +92,7 @@ final class TriggerBody extends BodyEvaluator {
 
   @Override
   void returns(String value) throws StatementException {
-    String written = String.valueOf(value);
-    if (written.matches("(?i)coalesce\\s*\\(\\s*new\\s*,\\s*old\\s*\\)")) {
-      return;
-    }
-    Row row = rowNamed(written);
+    Row row = rowNamed(String.valueOf(value));
     if (row == null || row.equals(absent) || row.fields().size() != newRow.fields().size()) {
       throw Refusal.unsupported(
           "a BEFORE %s trigger must return %s, and cannot skip the row; raise an error instead"

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.procedure;
 
+import dev.lockstep.sql.translate.variable.RecordChoice;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -118,11 +119,9 @@ record Assignments(Unit unit, Routine routine, Status status) {
   }
 
   /** Prepares an expression whose value is a record: a variable, a call or a row constructor. */
-  Rows row(String value, Scope scope) throws StatementException, SQLException {
+  Rows row(String written, Scope scope) throws StatementException, SQLException {
+    String value = RecordChoice.of(written, scope);
     Words words = Words.of(value);
-    if (value.matches("(?i)coalesce\\s*\\(\\s*(new|old)\\s*,\\s*(new|old)\\s*\\)")) {
-      return row(words.unquoted(scope.isAbsent(SqlNames.lower(words.unquoted(2))) ? 4 : 2), scope);
-    }
     int open = words.are(0, "ROW") ? 1 : 0;
     String list = value;
     if (words.size() == 1 && scope.record(List.of(words.unquoted(0))) != null) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.translate.procedure;
 
+import dev.lockstep.sql.translate.expand.TypedOperators;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -122,7 +123,7 @@ record Errors(Unit unit, Status status) {
     RecordVariable record = words.size() == 1 ? outer.record(List.of(words.unquoted(0))) : null;
     if (record != null) {
       return record.read(outer).slots().stream()
-          .map(field -> "coalesce(" + text(field) + ", '')")
+          .map(field -> "coalesce(" + text(field.sql()) + ", '')")
           .collect(Collectors.joining(" || ',' || ", "'(' || ", " || ')'"));
     }
     Scope scope = outer.nested();
@@ -133,16 +134,13 @@ record Errors(Unit unit, Status status) {
                     .replaceEach(i -> words.is(i, SqlToken.Type.STRING) ? "s" : null)
                     .split("\\|\\|", -1))
             .allMatch(operand -> operand.strip().matches("[\\w.$\"]++"));
-    return text(unit.values.evaluate(unit.resolve(expression, scope)));
+    String sql = unit.resolve(expression, scope);
+    Slot variable = unit.code.slotReadBy(sql);
+    return variable == null ? unit.values.evaluate(text(sql), VariableType.TEXT).sql() : text(variable.sql());
   }
 
-  private static String text(Slot value) {
-    ColumnType type = value.type().column();
-    return switch (type.kind()) {
-      case BOOLEAN -> "substr(CAST(" + value.sql() + " AS TEXT), 1, 1)";
-      case DECIMAL -> "lockstep_digits(" + value.sql() + ", " + Math.max(0, type.scale()) + ")";
-      default -> type.equals(ColumnType.TEXT) ? value.sql() : VariableType.TEXT.typed(value.sql());
-    };
+  private static String text(String value) {
+    return TypedOperators.PLACEHOLDER + "('IN MESSAGE', " + value + ")";
   }
 
   void check(PlStatement.Assert assertion, Scope scope) throws StatementException, SQLException {

@@ -290,7 +290,10 @@ final class CastRules {
       restrictParameters(operand, ColumnType.TEXT, Use.CAST);
     }
     TypeErrors.refuseInterval(operand.type());
-    TypeErrors.requireFixedScale(operand);
+    // A message is not stored, so it may lack trailing zeros.
+    if (context.messageDepth == 0) {
+      TypeErrors.requireFixedScale(operand);
+    }
     int scale = Math.max(0, operand.type().scale());
     String sql = operand.sql();
     return switch (operand.type().kind()) {

@@ -88,6 +88,8 @@ final class ExpressionRewriter {
     } else if (node.form() == Form.COMPARISON) {
       return comparison(node, scope);
     }
+    int messages = "IN MESSAGE".equals(OperatorRules.nameOf(node)) ? 1 : 0;
+    context.messageDepth += messages;
     List<Operand> operands = new ArrayList<>();
     for (Expression operand : node.operands()) {
       Operand row = customs.json.calls.row(node, operand, scope);
@@ -98,6 +100,7 @@ final class ExpressionRewriter {
             passesOverflowOn(node) ? rewrite(operand, scope) : rewriteChecked(operand, scope));
       }
     }
+    context.messageDepth -= messages;
     if (JsonArrows.seesBlanks(node)) {
       operands = customs.json.arrows.spaced(operands);
     }

@@ -48,6 +48,9 @@ final class RewriteContext {
   /** Whether the SQL is in the schema already, and so is not refused for its operators. */
   boolean isStored;
 
+  /** The number of RAISE arguments around the current expression. */
+  int messageDepth;
+
   boolean clockHasFraction = true;
 
   private final Set<Integer> unconvertedParameters;

@@ -35,11 +35,13 @@ public final class VariableResolver {
 
   private final Variables variables;
   private final VariableConflict conflict;
+  private final String original;
   private final EditedText text;
 
   private VariableResolver(String sql, Variables variables, VariableConflict conflict) {
     this.variables = variables;
     this.conflict = conflict;
+    this.original = sql;
     this.text = new EditedText(sql);
   }
 
@@ -246,7 +248,7 @@ public final class VariableResolver {
     if (value != null) {
       text.replace(node.span(), value);
     } else {
-      expressions(node.operands(), scope);
+      operands(node, scope);
       expressions(node.clauses(), scope);
       query(node.query(), scope);
     }
@@ -289,10 +291,7 @@ public final class VariableResolver {
   private String onRecords(Expression node, VisibleColumns scope) throws StatementException {
     Map<String, String> first = node.operands().isEmpty() ? null : fields(node.operand(0), scope);
     if (first != null && node.form() == Form.CALL && node.name().matches("to_jsonb?|row_to_json")) {
-      return WholeRecords.asJson(
-          first,
-          node.isCallOf("to_jsonb") ? "JSONB" : "JSON",
-          variables.isAbsent(SqlNames.lower(node.operand(0).ungrouped().name())));
+      return asJson(node.operand(0), node.isCallOf("to_jsonb") ? "JSONB" : "JSON");
     }
     return first == null
         ? null
@@ -300,16 +299,26 @@ public final class VariableResolver {
             node, first, node.operands().size() == 2 ? fields(node.operand(1), scope) : null);
   }
 
+  private String asJson(Expression record, String type) throws StatementException {
+    String name = SqlNames.lower(RecordChoice.of(record, original, variables).name());
+    return WholeRecords.asJson(variables.fields(name), type, variables.isAbsent(name));
+  }
+
+  private void operands(Expression node, VisibleColumns scope)
+      throws StatementException, SQLException {
+    boolean buildsJson = node.form() == Form.CALL && node.name().matches("jsonb?_build_(object|array)");
+    for (Expression operand : node.operands()) {
+      if (buildsJson && fields(operand, scope) != null) {
+        text.replace(operand.span(), asJson(operand, "JSON"));
+      } else {
+        expression(operand, scope);
+      }
+    }
+  }
+
   private Map<String, String> fields(Expression node, VisibleColumns scope)
       throws StatementException {
-    Expression name = node.ungrouped();
-    if (name.isCallOf("coalesce") && name.operands().size() == 2) {
-      // Of coalesce(NEW, OLD), the event tells which one exists.
-      String first = SqlNames.lower(name.operand(0).name());
-      return first.matches("new|old")
-          ? fields(name.operand(variables.isAbsent(first) ? 1 : 0), scope)
-          : null;
-    }
+    Expression name = RecordChoice.of(node, original, variables);
     return name.form() == Form.COLUMN
             && name.qualifier() == null
             && !scope.contains(null, name.name())

@@ -22,7 +22,8 @@ final class WholeRecords {
   private WholeRecords() {}
 
   /** Replaces {@code record.*} with the fields in a list, and elsewhere with the record's name. */
-  static String withoutStars(String sql, Variables variables) throws StatementException {
+  static String withoutStars(String written, Variables variables) throws StatementException {
+    String sql = withoutParentheses(written, variables);
     Words words = new Words(sql, ClientTokens.of(sql));
     EditedText text = new EditedText(sql);
     for (int i = 1; i < words.size(); i++) {
@@ -39,6 +40,20 @@ final class WholeRecords {
                     .map(field -> record + "." + SqlNames.quoted(field))
                     .collect(Collectors.joining(", "))
                 : record);
+      }
+    }
+    return text.current();
+  }
+
+  /** Replaces {@code (record).field} with {@code record.field}. */
+  private static String withoutParentheses(String sql, Variables variables) throws StatementException {
+    Words words = new Words(sql, ClientTokens.of(sql));
+    EditedText text = new EditedText(sql);
+    for (int i = 1; i < words.size(); i++) {
+      if (words.isSymbol(i - 1, '(') && words.isSymbol(i + 1, ')') && words.isSymbol(i + 2, '.')
+          && variables.fields(SqlNames.lower(words.unquoted(i))) != null) {
+        text.replace(new Span(words.tokens().get(i - 1).start(), words.tokens().get(i + 1).end()),
+            " " + words.text(i, i + 1));
       }
     }
     return text.current();

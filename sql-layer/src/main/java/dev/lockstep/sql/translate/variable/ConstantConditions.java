@@ -1,4 +1,4 @@
-package dev.lockstep.sql.translate.fold;
+package dev.lockstep.sql.translate.variable;
 
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -9,12 +9,12 @@ import java.util.Objects;
  * Decides conditions that compare constant texts, as with TG_OP. A branch for another event or
  * table is then left out, with all that could not be folded in it.
  */
-final class ConstantConditions {
+public final class ConstantConditions {
 
   private ConstantConditions() {}
 
   /** Returns the value of a condition, or null if it is not known. */
-  static Boolean valueOf(Expression condition) {
+  public static Boolean valueOf(Expression condition) {
     Expression node = condition.ungrouped();
     if (node.form() == Form.COMPARISON && node.name().matches("=|<>|!=|IN|NOT IN")) {
       List<String> texts = node.operands().stream().map(ConstantConditions::text).toList();
