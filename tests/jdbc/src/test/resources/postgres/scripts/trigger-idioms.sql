@@ -46,3 +46,7 @@ refused 0AL01: DO $$ DECLARE x numeric := 1.50; BEGIN UPDATE history SET guest =
 
 refused 0AL01: SELECT pg_trigger_depth()
 refused 0AL01: SELECT (now(), now()) OVERLAPS (now(), now())
+
+-- A missing semicolon must not leave a table that rejects all writes.
+fails 42601: CREATE OR REPLACE FUNCTION early() RETURNS trigger LANGUAGE plpgsql AS $$
+  BEGIN NEW.id := 1 RETURN NEW; END $$

@@ -432,6 +432,8 @@ public record Plan(
       throws RefusedException {
     if (!execute.keys().wanted()) {
       return statement;
+    } else if (execute.expectation() == Expectation.COUNT && statement.returnsRows()) {
+      return statement.withReturningAsKeys();
     }
     try {
       return statement.withGeneratedKeys(execute.keys().columns());

@@ -209,6 +209,15 @@ public record AnalyzedStatement(
   }
 
   /**
+   * Makes the rows of a write's own RETURNING its generated keys. Queries and calls stay as they
+   * are.
+   */
+  public AnalyzedStatement withReturningAsKeys() {
+    boolean isWrite = kind == StatementKind.DML && (program == null || program.code().hasAnswer());
+    return isWrite && returnsRows() ? copy().returnsGeneratedKeys(true).build() : this;
+  }
+
+  /**
    * Returns the column list for a RETURNING clause. Names are quoted with backticks, because SQLite
    * treats an unknown double-quoted name as a string. Each column gets an alias, because SQLite
    * would otherwise label every name of the rowid as "rowid".

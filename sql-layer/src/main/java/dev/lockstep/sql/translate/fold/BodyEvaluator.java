@@ -1,6 +1,5 @@
 package dev.lockstep.sql.translate.fold;
 
-import dev.lockstep.sql.translate.variable.RecordChoice;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -10,6 +9,7 @@ import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.translate.fold.Environment.Row;
 import dev.lockstep.sql.translate.fold.Environment.Slot;
+import dev.lockstep.sql.translate.variable.RecordChoice;
 import dev.lockstep.sql.translate.variable.RoutineCall;
 import dev.lockstep.sql.translate.variable.VariableResolver;
 import dev.lockstep.sql.translate.variable.VariableType;

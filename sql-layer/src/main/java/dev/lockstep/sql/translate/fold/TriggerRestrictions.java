@@ -29,7 +29,7 @@ public record TriggerRestrictions(TriggerFolding folding) {
       try {
         new RowTransform(List.of(trigger), event, columns, catalog, folding.translator());
       } catch (StatementException e) {
-        if (e.error().sqlState().equals(Refusal.UNSUPPORTED)) {
+        if (List.of(Refusal.UNSUPPORTED, Refusal.SYNTAX).contains(e.error().sqlState())) {
           throw e;
         }
       }

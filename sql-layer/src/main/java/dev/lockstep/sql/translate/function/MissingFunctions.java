@@ -36,7 +36,8 @@ public final class MissingFunctions {
               "pg_(try_)?advisory_\\w+",
               "use lockstep_lock() and lockstep_unlock(), or lock a row with FOR UPDATE"),
           new Missing("pg_notify", "read the changes from a feed"),
-          new Missing("pg_trigger_depth", "keep a trigger from firing itself with UPDATE OF or WHEN (…)"),
+          new Missing(
+              "pg_trigger_depth", "keep a trigger from firing itself with UPDATE OF or WHEN (…)"),
           new Missing("hstore", "use JSONB"),
           new Missing("crosstab", "use PIVOT, or aggregates with FILTER"),
           new Missing(

@@ -135,7 +135,10 @@ public final class MissingFeatures {
         && (call || words.are(index + 1, "USING"))) {
       return "exclusion constraints are not supported; use a unique index, or a trigger that raises"
           + " an error";
-    } else if (call && index > 0 && words.are(index, "OVERLAPS") && words.isSymbol(index - 1, ')')) {
+    } else if (call
+        && index > 0
+        && words.are(index, "OVERLAPS")
+        && words.isSymbol(index - 1, ')')) {
       return "OVERLAPS is not supported; use start1 < end2 AND start2 < end1";
     } else if (call && words.are(index, "OPERATOR") && words.are(index + 2, "PG_CATALOG")) {
       return "OPERATOR(…) is not supported here; write the operator alone";

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.translate.procedure;
 
-import dev.lockstep.sql.translate.variable.RecordChoice;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -12,6 +11,7 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineType;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.variable.RecordChoice;
 import dev.lockstep.sql.translate.variable.VariableType;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,11 +1,9 @@
 package dev.lockstep.sql.translate.procedure;
 
-import dev.lockstep.sql.translate.expand.TypedOperators;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
-import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.routine.Conditions;
 import dev.lockstep.sql.syntax.routine.PlStatement;
@@ -13,6 +11,7 @@ import dev.lockstep.sql.syntax.routine.PlStatement.Level;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.translate.expand.TypedOperators;
 import dev.lockstep.sql.translate.variable.VariableType;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -136,7 +135,9 @@ record Errors(Unit unit, Status status) {
             .allMatch(operand -> operand.strip().matches("[\\w.$\"]++"));
     String sql = unit.resolve(expression, scope);
     Slot variable = unit.code.slotReadBy(sql);
-    return variable == null ? unit.values.evaluate(text(sql), VariableType.TEXT).sql() : text(variable.sql());
+    return variable == null
+        ? unit.values.evaluate(text(sql), VariableType.TEXT).sql()
+        : text(variable.sql());
   }
 
   private static String text(String value) {

@@ -306,7 +306,8 @@ public final class VariableResolver {
 
   private void operands(Expression node, VisibleColumns scope)
       throws StatementException, SQLException {
-    boolean buildsJson = node.form() == Form.CALL && node.name().matches("jsonb?_build_(object|array)");
+    boolean buildsJson =
+        node.form() == Form.CALL && node.name().matches("jsonb?_build_(object|array)");
     for (Expression operand : node.operands()) {
       if (buildsJson && fields(operand, scope) != null) {
         text.replace(operand.span(), asJson(operand, "JSON"));

@@ -46,13 +46,17 @@ final class WholeRecords {
   }
 
   /** Replaces {@code (record).field} with {@code record.field}. */
-  private static String withoutParentheses(String sql, Variables variables) throws StatementException {
+  private static String withoutParentheses(String sql, Variables variables)
+      throws StatementException {
     Words words = new Words(sql, ClientTokens.of(sql));
     EditedText text = new EditedText(sql);
     for (int i = 1; i < words.size(); i++) {
-      if (words.isSymbol(i - 1, '(') && words.isSymbol(i + 1, ')') && words.isSymbol(i + 2, '.')
+      if (words.isSymbol(i - 1, '(')
+          && words.isSymbol(i + 1, ')')
+          && words.isSymbol(i + 2, '.')
           && variables.fields(SqlNames.lower(words.unquoted(i))) != null) {
-        text.replace(new Span(words.tokens().get(i - 1).start(), words.tokens().get(i + 1).end()),
+        text.replace(
+            new Span(words.tokens().get(i - 1).start(), words.tokens().get(i + 1).end()),
             " " + words.text(i, i + 1));
       }
     }

@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +57,35 @@ final class UpsertKeysIT {
     open = clients.begin();
     assertThat(run(open, "INSERT INTO tag (name) VALUES ('open') RETURNING id"))
         .containsExactly("2");
+  }
+
+  @Test
+  void ownReturningClauseGivesTheGeneratedKeys() throws SQLException {
+    String upsert =
+        "INSERT INTO tag (name) VALUES (?) ON CONFLICT (name) DO UPDATE SET uses = uses + 1"
+            + " RETURNING uses";
+    try (PreparedStatement statement =
+        open.prepareStatement(upsert, Statement.RETURN_GENERATED_KEYS)) {
+      statement.setString(1, "old");
+      assertThat(statement.executeUpdate()).isEqualTo(1);
+      assertThat(generatedUses(statement)).containsExactly(1);
+
+      statement.addBatch();
+      statement.addBatch();
+      assertThat(statement.executeBatch()).containsExactly(1, 1);
+      assertThat(generatedUses(statement)).containsExactly(2, 3);
+    }
+    open.commit();
+  }
+
+  private static List<Integer> generatedUses(Statement statement) throws SQLException {
+    List<Integer> uses = new ArrayList<>();
+    try (ResultSet keys = statement.getGeneratedKeys()) {
+      while (keys.next()) {
+        uses.add(keys.getInt("uses"));
+      }
+    }
+    return uses;
   }
 
   @ParameterizedTest

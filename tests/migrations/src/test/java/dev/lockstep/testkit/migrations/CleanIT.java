@@ -51,15 +51,18 @@ final class CleanIT {
   @ParameterizedTest
   @EnumSource
   void routinesAreDroppedWithTheirTriggersAndViews(Tool tool) throws Exception {
-    fillAndClean(tool, STANDARD, List.of(
-        "CREATE TYPE mood AS ENUM ('calm')",
-        "CREATE TABLE note (mood mood)",
-        "INSERT INTO note VALUES ('calm')",
-        "CREATE FUNCTION notes(m mood) RETURNS SETOF note LANGUAGE sql AS 'SELECT * FROM note'",
-        "CREATE VIEW calm AS SELECT * FROM notes('calm')",
-        "CREATE FUNCTION deny() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN RAISE 'no'; END$$",
-        "CREATE TRIGGER early BEFORE DELETE ON note FOR EACH ROW EXECUTE FUNCTION deny()",
-        "CREATE TRIGGER late AFTER DELETE ON note FOR EACH ROW EXECUTE FUNCTION deny()"));
+    fillAndClean(
+        tool,
+        STANDARD,
+        List.of(
+            "CREATE TYPE mood AS ENUM ('calm')",
+            "CREATE TABLE note (mood mood)",
+            "INSERT INTO note VALUES ('calm')",
+            "CREATE FUNCTION notes(m mood) RETURNS SETOF note LANGUAGE sql AS 'SELECT * FROM note'",
+            "CREATE VIEW calm AS SELECT * FROM notes('calm')",
+            "CREATE FUNCTION deny() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN RAISE 'no'; END$$",
+            "CREATE TRIGGER early BEFORE DELETE ON note FOR EACH ROW EXECUTE FUNCTION deny()",
+            "CREATE TRIGGER late AFTER DELETE ON note FOR EACH ROW EXECUTE FUNCTION deny()"));
   }
 
   @ParameterizedTest
