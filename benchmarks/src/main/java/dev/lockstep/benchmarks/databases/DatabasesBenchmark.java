@@ -44,8 +44,8 @@ public final class DatabasesBenchmark {
 
   public static void main(String[] arguments) throws Exception {
     if (arguments.length < 3 || Integer.parseInt(arguments[1]) < 2) {
-      throw new IllegalArgumentException(
-          "arguments: NODES DATABASES(2 or more) SECONDS [JVM_OPTION...]");
+      System.err.println("arguments: NODES DATABASES(2 or more) SECONDS [JVM_OPTION...]");
+      System.exit(List.of(arguments).contains("--help") ? 0 : 2);
     }
     Path directory = Files.createTempDirectory("lockstep-databases");
     System.out.println("after a failure, the logs are in " + directory);

@@ -10,9 +10,11 @@ import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
+import dev.lockstep.server.node.runtime.QuorumLossRecovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +71,20 @@ final class HostedDatabasesIT {
                       old.config().login(), "127.0.0.1", node.clientPort(), "", 60_000))
           .hasMessageContaining("no database of that name and id");
     }
+  }
+
+  @Test
+  void recoveryProtectsCopiesWhoseCreationSeemsUnfinished() throws Exception {
+    NodeConfig config = TestNodes.single(data);
+    Path copy;
+    try (LockstepNode node = start(config)) {
+      copy = node.databases().found("billing", "id1", false, null).config().dataDirectory();
+    }
+    assertThat(DatabaseDirectories.isAdmitted(copy)).isFalse();
+
+    QuorumLossRecovery.goOnAlone(config.login(), config.dataDirectory());
+
+    assertThat(DatabaseDirectories.isAdmitted(copy)).isTrue();
   }
 
   @Test

@@ -19,6 +19,9 @@ public final class DatabaseDirectories {
   /** Marks a directory that is being filled or deleted. No id contains a dot. */
   private static final String PARTIAL = ".partial";
 
+  /** Marks a copy that may hold clients' rows, so that its creation is never given up. */
+  private static final String ADMITTED = "node.admitted";
+
   private final Path root;
   private final FileOperations disk = new FileOperations();
 
@@ -37,6 +40,16 @@ public final class DatabaseDirectories {
         .all().stream()
             .filter(each -> Files.exists(DataDirectory.membersOf(each, name)))
             .findFirst();
+  }
+
+  public static boolean isAdmitted(Path directory) {
+    return Files.exists(directory.resolve(ADMITTED));
+  }
+
+  /** Records durably that clients may use the copy in this directory. */
+  public static void admit(Path directory) throws IOException {
+    Files.write(directory.resolve(ADMITTED), new byte[0]);
+    new FileOperations().force(directory);
   }
 
   /** Lists the complete directories. */

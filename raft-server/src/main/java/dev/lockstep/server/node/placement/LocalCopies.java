@@ -3,11 +3,11 @@ package dev.lockstep.server.node.placement;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.node.runtime.Database;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
@@ -35,7 +35,6 @@ import java.util.stream.Collectors;
 
 /** Reports on this node's copies of further databases, and carries out actions. Thread-safe. */
 final class LocalCopies {
-  private static final String ADMITTED_FILE = "node.admitted";
   private static final int ANSWER_MILLIS = 15_000;
   private static final long LONG_WORK_MILLIS = 500;
   private static final int PROBLEM_CHARACTERS_MAX = 1_000;
@@ -50,7 +49,7 @@ final class LocalCopies {
     this.databases = databases;
     this.first = databases.first();
     for (HostedDatabase copy : further()) {
-      if (Files.exists(admittedFile(copy))) {
+      if (DatabaseDirectories.isAdmitted(copy.config().dataDirectory())) {
         admitted.add(copy.id());
       }
     }
@@ -58,10 +57,6 @@ final class LocalCopies {
 
   private List<HostedDatabase> further() {
     return databases.all().stream().filter(copy -> !copy.isFirst()).toList();
-  }
-
-  private static Path admittedFile(HostedDatabase copy) {
-    return copy.config().dataDirectory().resolve(ADMITTED_FILE);
   }
 
   boolean isAdmitted(HostedDatabase copy) {
@@ -168,9 +163,7 @@ final class LocalCopies {
     } else if (action instanceof Action.Join join) {
       databases.join(join.leader().name(), id, membersOf(join.leader()));
     } else if (action instanceof Action.Admit) {
-      Path file = admittedFile(databases.withId(id).orElseThrow());
-      Files.write(file, new byte[0]);
-      new FileOperations().force(file.getParent());
+      DatabaseDirectories.admit(databases.withId(id).orElseThrow().config().dataDirectory());
       admitted.add(id);
     } else if (action instanceof Action.Delete delete) {
       HostedDatabase copy = databases.withId(id).orElseThrow();

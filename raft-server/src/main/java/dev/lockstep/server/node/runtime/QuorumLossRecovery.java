@@ -11,6 +11,7 @@ import dev.lockstep.server.node.NodeStartException.Reason;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.state.ApplyingMark;
@@ -134,6 +135,10 @@ public final class QuorumLossRecovery {
                 + "); delete "
                 + mark
                 + " to rebuild it from the node's own snapshot and log");
+      }
+      // The lost members may have completed a creation that this catalog still shows as open.
+      for (Path copy : new DatabaseDirectories(data).all()) {
+        DatabaseDirectories.admit(copy);
       }
       directory.become(directory.identity().goingOnAlone());
     } catch (IOException e) {
