@@ -74,7 +74,8 @@ public final class DatabaseUpload {
     }
     if (Integer.parseInt(format) < DatabaseCatalog.FORMAT) {
       throw new IOException(
-          "this cluster cannot create databases until all its nodes are upgraded and have run");
+          "this cluster cannot create databases until all its nodes are upgraded and running;"
+              + " 'lockstep status' says which are not");
     }
     return new DatabaseUpload(first, name);
   }
