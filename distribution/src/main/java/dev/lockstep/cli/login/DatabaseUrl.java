@@ -81,7 +81,11 @@ public final class DatabaseUrl {
   /** Whether the cluster has several databases. Older nodes answer this too. */
   public static boolean hasOtherDatabases(Connection connection) throws SQLException {
     try (ResultSet catalogs = connection.getMetaData().getCatalogs()) {
-      return catalogs.next() && catalogs.next();
+      int count = 0;
+      while (catalogs.next()) {
+        count++;
+      }
+      return count > 1;
     }
   }
 

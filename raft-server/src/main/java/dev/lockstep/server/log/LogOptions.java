@@ -2,6 +2,7 @@ package dev.lockstep.server.log;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The settings with which a member opens the replicated log.
@@ -17,6 +18,7 @@ import java.util.List;
  * @param proposalsMax the maximum number of pending proposals on this member
  * @param acknowledgedIndex the last index that this member has acknowledged, according to its
  *     peers; 0 if unknown
+ * @param abstains whether this member must neither vote nor stand for election now; must not block
  */
 public record LogOptions(
     String group,
@@ -28,7 +30,8 @@ public record LogOptions(
     int electionTimeoutMillis,
     SnapshotRules snapshots,
     int proposalsMax,
-    long acknowledgedIndex) {
+    long acknowledgedIndex,
+    BooleanSupplier abstains) {
   public static final int DEFAULT_ELECTION_TIMEOUT_MILLIS = 750;
   public static final int DEFAULT_PROPOSALS_MAX = 8_192;
 
@@ -59,7 +62,8 @@ public record LogOptions(
         electionTimeoutMillis,
         snapshots,
         proposalsMax,
-        0);
+        0,
+        () -> false);
   }
 
   /** Creates options for a log that all its members bootstrap together. */
@@ -83,7 +87,8 @@ public record LogOptions(
         proposalsMax);
   }
 
-  public LogOptions withAcknowledged(long newAcknowledgedIndex) {
+  /** Returns these options with the two conditions that restrict this member in elections. */
+  public LogOptions withElectionGuards(long newAcknowledgedIndex, BooleanSupplier newAbstains) {
     return new LogOptions(
         group,
         cluster,
@@ -94,7 +99,8 @@ public record LogOptions(
         electionTimeoutMillis,
         snapshots,
         proposalsMax,
-        newAcknowledgedIndex);
+        newAcknowledgedIndex,
+        newAbstains);
   }
 
   /** How a starting member chooses its initial Raft configuration. */

@@ -42,10 +42,28 @@ final class HostedDatabasesIT {
           .atMost(PATIENCE)
           .until(() -> "n1,n2".equals(founded.latest().status().values().get("members.voters")));
       assertValue(two, "billing", 7);
+      assertThat(joined.members().isNewcomer()).isFalse();
       assertThat(joined.latest().replica().settings().standardMode()).isTrue();
       assertThat(joined.latest().replica().settings().cascadingDrop()).isFalse();
       assertThat(joined.members().identity().incarnation())
           .isNotEqualTo(two.databases().first().members().identity().incarnation());
+    }
+  }
+
+  @Test
+  void copyThatHasNotAppliedItsAdmissionStaysANewcomer() throws Exception {
+    List<NodeConfig> configs = TestNodes.configs(data, 2);
+    NodeConfig config = configs.get(1);
+    try (LockstepNode founder = start(configs.get(0));
+        LockstepNode node = start(config)) {
+      HostedDatabase founded = founder.databases().found("billing", "id1", false, null);
+      fill(founder, "billing", 1);
+      founded.latest().log().close();
+      node.databases().join("billing", "id1", founded.members().all());
+    }
+
+    try (LockstepNode node = start(config)) {
+      assertThat(node.databases().named("billing").orElseThrow().members().isNewcomer()).isTrue();
     }
   }
 

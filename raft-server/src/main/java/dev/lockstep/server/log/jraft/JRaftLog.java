@@ -162,7 +162,12 @@ public final class JRaftLog implements ReplicatedLog {
             this::takeDueSnapshot);
     this.node =
         new RaftNode(
-            options.qualifiedGroup(), peers.self(), storage::term, options.acknowledgedIndex());
+            options.qualifiedGroup(),
+            peers.self(),
+            storage::term,
+            options.acknowledgedIndex(),
+            options.abstains());
+    storage.allowOwnVoteIf(node::mayStand);
     storage.beforeFirstApply(() -> ApplyThread.replace(node, "lockstep-apply-" + options.group()));
     this.configuration = new ConfigurationChanges(options, node, tasks, this::replicators);
     this.leadership = new LeadershipChanges(options, node, peers, statusTracker);
@@ -249,8 +254,7 @@ public final class JRaftLog implements ReplicatedLog {
     PeerGreeting greeting =
         new PeerGreeting(options.cluster(), options.group(), self.getIp(), self.getPort());
     MemberOptions engine =
-        new MemberOptions(
-            options.qualifiedGroup(), server, greeting, () -> !node.lacksAcknowledged());
+        new MemberOptions(options.qualifiedGroup(), server, greeting, node::mayStand);
     EngineOptions.fill(engine, options, peers, callbacks, storage, throttle);
     return engine;
   }
@@ -299,7 +303,7 @@ public final class JRaftLog implements ReplicatedLog {
 
   /** Starts an election, unless the log is closing or the disk is full. */
   private long startElection(long term) {
-    if (refusing || !callbacks.hasRoom()) {
+    if (refusing || !callbacks.hasRoom() || !node.mayStand()) {
       return term;
     }
     return leadership.startElection(term);

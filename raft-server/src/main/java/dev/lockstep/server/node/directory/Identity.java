@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  *     configuration
  * @param alone whether such a recovery is in progress; the node then makes itself the only voter,
  *     until the log records that membership
+ * @param newcomer whether the node has joined, and has yet to apply the entry that added it
  */
 public record Identity(
     String cluster,
@@ -28,7 +29,8 @@ public record Identity(
     List<String> formerIds,
     String incarnation,
     boolean joined,
-    boolean alone) {
+    boolean alone,
+    boolean newcomer) {
 
   public Identity {
     formerIds = List.copyOf(formerIds);
@@ -44,7 +46,8 @@ public record Identity(
         List.of(),
         UUID.randomUUID().toString(),
         config.origin().joins(),
-        false);
+        false,
+        config.origin().joins());
   }
 
   /**
@@ -67,7 +70,7 @@ public record Identity(
     List<String> former = new ArrayList<>(formerIds);
     former.add(clusterId);
     return new Identity(
-        cluster, node, UUID.randomUUID().toString(), former, incarnation, joined, true);
+        cluster, node, UUID.randomUUID().toString(), former, incarnation, joined, true, false);
   }
 
   /**
@@ -75,7 +78,12 @@ public record Identity(
    * the only voter. Used when a recovery from the loss of a majority is complete.
    */
   public Identity settled() {
-    return new Identity(cluster, node, clusterId, formerIds, incarnation, joined, false);
+    return new Identity(cluster, node, clusterId, formerIds, incarnation, joined, false, newcomer);
+  }
+
+  /** Returns the identity of a node that is no newcomer any more. */
+  public Identity arrived() {
+    return new Identity(cluster, node, clusterId, formerIds, incarnation, joined, alone, false);
   }
 
   /** Returns the cluster's name and id, for display and for drivers to tell clusters apart. */
@@ -117,6 +125,7 @@ public record Identity(
     properties.setProperty("incarnation", incarnation);
     properties.setProperty("joined", String.valueOf(joined));
     properties.setProperty("alone", String.valueOf(alone));
+    properties.setProperty("newcomer", String.valueOf(newcomer));
   }
 
   /**
@@ -133,7 +142,8 @@ public record Identity(
         idsIn(properties.getProperty("cluster.formerIds", "")),
         required(properties, "incarnation"),
         Boolean.parseBoolean(properties.getProperty("joined")),
-        Boolean.parseBoolean(properties.getProperty("alone")));
+        Boolean.parseBoolean(properties.getProperty("alone")),
+        Boolean.parseBoolean(properties.getProperty("newcomer")));
   }
 
   private static List<String> idsIn(String text) {

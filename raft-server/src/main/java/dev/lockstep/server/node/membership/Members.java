@@ -432,6 +432,21 @@ public final class Members implements ReplicaListener {
     return seen;
   }
 
+  /**
+   * Whether this node must stay out of elections. Raft knows members by address, so the older
+   * entries that a joining node receives may name it as a voter, and mean a former member.
+   */
+  public boolean isNewcomer() {
+    return identity().newcomer();
+  }
+
+  /** Ends this node's time as a newcomer, for good, if the list in its own state includes it. */
+  void arriveIfListedIn(MemberList applied) throws IOException {
+    if (isNewcomer() && rowIn(applied).isPresent()) {
+      directory.become(identity().arrived());
+    }
+  }
+
   /** Returns the member list with this node's current address, which may not be committed yet. */
   List<ClusterMember> withOwnAddress() {
     Member self = self();

@@ -71,6 +71,8 @@ public final class MembershipReconciler implements AutoCloseable {
   /** The maximum number of entries by which a member may lag when it is made a voter. */
   private static final long LAG_MAX = 1_000;
 
+  private static final String NEWCOMER = "members.newcomer";
+
   private static final String FOREIGN_NODE =
       " has the data of a former cluster with the same name and members, and takes no part: ";
 
@@ -130,6 +132,7 @@ public final class MembershipReconciler implements AutoCloseable {
 
   /** Adds membership values to the node's status. */
   public void describe(Map<String, String> values) {
+    values.put(NEWCOMER, String.valueOf(members.isNewcomer()));
     values.put("members.version", String.valueOf(members.list().version()));
     values.put(
         "members.learners",
@@ -191,6 +194,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private boolean isAtRest() {
     LogStatus status = log.status();
     return members.unpublished().isEmpty()
+        && !members.isNewcomer()
         && (status.leads() ? members.isSettled(status.term()) : !status.leader().isEmpty());
   }
 
@@ -206,6 +210,7 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   private void reconcile() throws IOException, MemberChangeException {
+    members.arriveIfListedIn(replica.members());
     boolean leads = log.status().leads();
     if (!leads && members.removal().isPresent()) {
       if (config.databaseId().isEmpty()) {
@@ -374,6 +379,7 @@ public final class MembershipReconciler implements AutoCloseable {
     boolean caughtUp =
         status.belongsTo(members.identity().clusterId())
             && status.fault().isEmpty()
+            && !Boolean.parseBoolean(status.values().get(NEWCOMER))
             && applied >= Math.max(version, replica.appliedIndex() - LAG_MAX);
     if (!caughtUp && !status.equals(PeerStatus.UNKNOWN)) {
       waiting.put(
@@ -473,8 +479,10 @@ public final class MembershipReconciler implements AutoCloseable {
         // meanwhile, it would ask to join again.
         fetchMemberList();
       }
-      // Give the updated member list time to arrive through the log.
-      backoff.pause(PAUSE_MILLIS);
+      if (members.unpublished().isPresent()) {
+        // Give the updated member list time to arrive through the log.
+        backoff.pause(PAUSE_MILLIS);
+      }
     } else if (now - leaderSeenNanos > LEADERLESS_NANOS) {
       Optional<String> hidden =
           LoopbackNameCheck.trouble(config, members.others(), InetAddress::getByName);

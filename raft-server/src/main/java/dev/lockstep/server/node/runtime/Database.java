@@ -226,7 +226,7 @@ public final class Database {
                 machine ->
                     logs.open(
                         ComponentOptions.log(config, members, directory)
-                            .withAcknowledged(acknowledged),
+                            .withElectionGuards(acknowledged, members::isNewcomer),
                         machine),
                 archive == null ? replica : archive.stateMachine()));
     peers.logOpened(log, acknowledged);

@@ -42,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(600)
 @Tag("slow")
@@ -490,6 +492,21 @@ final class JRaftLogIT {
     cluster.write("marker", 1);
     assertThat(cluster.leader().machine().commands()).containsAll(acknowledged).contains("marker0");
     cluster.awaitSameState();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void abstainingMemberElectsNeitherItselfNorAnother(int voters) throws Exception {
+    cluster = new LogCluster(root, voters).electionTimeout("n0", 300).electionTimeout("n1", 300);
+    cluster.abstaining.add("n0");
+    cluster.startAll();
+
+    await()
+        .during(Duration.ofSeconds(2))
+        .until(() -> cluster.running().stream().noneMatch(Running::leads));
+
+    cluster.abstaining.clear();
+    assertThat(cluster.leader().id()).isIn("n0", "n1");
   }
 
   @Test

@@ -20,11 +20,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Members of one log in this JVM, on loopback ports. */
 public final class LogCluster implements AutoCloseable {
   public static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  /** The members that stay out of elections. */
+  final Set<String> abstaining = ConcurrentHashMap.newKeySet();
 
   private final Path root;
   private final List<LogOptions.Member> members = new ArrayList<>();
@@ -111,7 +116,7 @@ public final class LogCluster implements AutoCloseable {
             electionTimeouts.getOrDefault(id, LogOptions.DEFAULT_ELECTION_TIMEOUT_MILLIS),
             snapshots,
             proposalsMax)
-        .withAcknowledged(acknowledged.getOrDefault(id, 0L));
+        .withElectionGuards(acknowledged.getOrDefault(id, 0L), () -> abstaining.contains(id));
   }
 
   LogOptions.Member member(String id) {

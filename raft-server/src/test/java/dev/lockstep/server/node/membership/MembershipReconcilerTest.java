@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class MembershipReconcilerTest {
   private static final Identity OWN =
-      new Identity("shops", "n3", "7d0c", List.of(), "c", false, false);
+      new Identity("shops", "n3", "7d0c", List.of(), "c", false, false, false);
 
   private static ServerMessage.Members said(String... ids) {
     List<ClusterMember> members =

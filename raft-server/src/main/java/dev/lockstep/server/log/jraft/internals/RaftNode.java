@@ -31,6 +31,7 @@ import dev.lockstep.server.log.jraft.request.ReadIndexBatcher;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,6 +86,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
    */
   private final long acknowledgedIndex;
 
+  private final BooleanSupplier abstains;
+
   private volatile long settledTerm = -1;
 
   /**
@@ -106,8 +109,14 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
    * @param storedTerm supplies this member's current term; must not block on SOFAJRaft
    * @param acknowledgedIndex the last index that this member has acknowledged, according to its
    *     peers; 0 if unknown
+   * @param abstains whether this member must stay out of elections
    */
-  public RaftNode(String group, PeerId self, LongSupplier storedTerm, long acknowledgedIndex) {
+  public RaftNode(
+      String group,
+      PeerId self,
+      LongSupplier storedTerm,
+      long acknowledgedIndex,
+      BooleanSupplier abstains) {
     super(group, self);
     this.ownRead =
         ReadIndexRequest.newBuilder()
@@ -118,16 +127,21 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
             .build();
     this.storedTerm = storedTerm;
     this.acknowledgedIndex = acknowledgedIndex;
+    this.abstains = abstains;
   }
 
   @Override
   public Message handlePreVoteRequest(RequestVoteRequest request) {
-    return mayHaveForgotten(request) ? NO_VOTE : super.handlePreVoteRequest(request);
+    return abstains.getAsBoolean() || mayHaveForgotten(request)
+        ? NO_VOTE
+        : super.handlePreVoteRequest(request);
   }
 
   @Override
   public Message handleRequestVoteRequest(RequestVoteRequest request) {
-    return mayHaveForgotten(request) ? NO_VOTE : super.handleRequestVoteRequest(request);
+    return abstains.getAsBoolean() || mayHaveForgotten(request)
+        ? NO_VOTE
+        : super.handleRequestVoteRequest(request);
   }
 
   /**
@@ -159,6 +173,11 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
         request.getServerId(),
         offered);
     return true;
+  }
+
+  /** Whether this member may become the leader. */
+  public boolean mayStand() {
+    return !abstains.getAsBoolean() && !lacksAcknowledged();
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.lockstep.server.log.jraft.snapshot.VerifiedSnapshots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,7 @@ public final class EngineStorage implements JRaftServiceFactory {
   private volatile VerifiedSnapshots snapshots;
   private IOException refusal;
   private Runnable beforeFirstApply = () -> {};
+  private BooleanSupplier ownVoteAllowed = () -> true;
   private volatile boolean diskFull;
 
   public EngineStorage(LogOptions options, StateMachine machine) {
@@ -64,6 +66,18 @@ public final class EngineStorage implements JRaftServiceFactory {
    */
   public void beforeFirstApply(Runnable action) {
     beforeFirstApply = action;
+  }
+
+  /**
+   * Sets when this member's vote for itself counts. A member that takes itself for the only voter
+   * sends no request, so nothing else can keep it from leading. Call before SOFAJRaft starts.
+   */
+  public void allowOwnVoteIf(BooleanSupplier condition) {
+    ownVoteAllowed = condition;
+  }
+
+  boolean isOwnVoteAllowed() {
+    return ownVoteAllowed.getAsBoolean();
   }
 
   public static Path logIn(Path directory) {

@@ -161,14 +161,14 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   /**
-   * Whether {@code newVote} is this member's vote for itself although the member is no longer a
-   * candidate. That happens if the election times out while the vote is being written to disk.
-   * Without this check, SOFAJRaft would still count the vote, and a one-node cluster would then
-   * fail to start.
+   * Whether {@code newVote} is this member's vote for itself although the member may not stand, or
+   * is no longer a candidate. The latter happens if the election times out while the vote is being
+   * written to disk. Without this check, SOFAJRaft would still count the vote, and a one-node
+   * cluster would then fail to start.
    */
   private boolean isWithdrawn(PeerId newVote) {
     return newVote.equals(node.getNodeId().getPeerId())
-        && ((NodeImpl) node).getNodeState() != State.STATE_CANDIDATE;
+        && (((NodeImpl) node).getNodeState() != State.STATE_CANDIDATE || !owner.isOwnVoteAllowed());
   }
 
   @Override

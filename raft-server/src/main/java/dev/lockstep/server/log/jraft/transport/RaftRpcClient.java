@@ -134,7 +134,7 @@ public final class RaftRpcClient implements RpcClient {
     int extraMillis = options.server().adaptiveTimeout().extraMillis();
     PeerCall call = new PeerCall(callback, timeoutMillis + extraMillis);
     if (request instanceof RequestVoteRequest && !options.mayStartElection()) {
-      call.failed(new RemotingException("this member lacks entries that it has acknowledged"));
+      call.failed(new RemotingException("this member lacks entries that a candidate needs"));
       return;
     }
     try {
