@@ -16,9 +16,9 @@ final class ThroughputChartTest {
   private static final Path PAGE = Path.of("../docs/BENCHMARKS.md");
   private static final Path CHART = Path.of("../docs/images/throughput.svg");
 
-  private static final int BARS_LEFT = 170;
+  private static final int BARS_LEFT = 200;
   private static final int BARS_TOP = 66;
-  private static final int BAR_WIDTH_MAX = 380;
+  private static final int BAR_WIDTH_MAX = 350;
   private static final int ROW_HEIGHT = 24;
 
   private static final String FRAME =
@@ -40,8 +40,8 @@ final class ThroughputChartTest {
           <text x="-10" y="14">%s</text>
           <rect width="%d" height="18" rx="3" fill="#4f5bec"/>
           <text x="34" y="14" fill="#fff">%.2f</text>
-          <text x="470" y="14">%s</text>
-          <text x="574" y="14">%s</text>
+          <text x="440" y="14">%s</text>
+          <text x="544" y="14">%s</text>
         </g>
       """;
 
