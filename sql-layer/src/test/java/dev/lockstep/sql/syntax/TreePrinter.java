@@ -644,7 +644,7 @@ final class TreePrinter {
                 "DROP DATABASE",
                 when(n.ifExists(), "IF EXISTS"),
                 name(n.name()),
-                when(n.force(), "(FORCE)")));
+                when(n.force(), "WITH (FORCE)")));
     add(
         AccessCommand.CreateUser.class,
         n ->
