@@ -632,7 +632,7 @@ final class TreePrinter {
                 when(n.ifNotExists(), "IF NOT EXISTS"),
                 name(n.name()),
                 names("ON NODES (%s)", n.nodes()),
-                when(n.sqlMode() != null, "SQL_MODE " + n.sqlMode()),
+                when(n.sqlMode() != null, "SQL_MODE = " + n.sqlMode()),
                 when(n.upload() != null, "UPLOAD " + textOrNull(n.upload()))));
     add(
         DatabaseCommand.Move.class,
