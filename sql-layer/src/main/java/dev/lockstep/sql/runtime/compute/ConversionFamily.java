@@ -6,7 +6,7 @@ import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import java.util.List;
 
-/** The function behind {@link Coercion#call}. */
+/** The function behind {@code Coercion.call}. */
 public final class ConversionFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily().scalar("lockstep_convert", 4, ConversionFamily::convert);

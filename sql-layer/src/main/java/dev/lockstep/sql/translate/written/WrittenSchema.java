@@ -56,7 +56,7 @@ public final class WrittenSchema {
     return texts.find(object);
   }
 
-  /** Returns the {@link WrittenTexts} updates for the statements since the last call. */
+  /** Returns the {@code WrittenTexts} updates for the statements since the last call. */
   public List<String> takeUpdates() {
     return texts.takeUpdates();
   }
