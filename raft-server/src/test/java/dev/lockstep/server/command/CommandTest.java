@@ -241,11 +241,11 @@ final class CommandTest {
   @Test
   void newerVersionIsRefusedInWordsForAPerson() {
     byte[] entry = OPEN.encode();
-    entry[0] = 5;
+    entry[0] = 6;
     assertThatThrownBy(() -> Command.decode(entry))
         .isInstanceOf(ProtocolException.class)
         .hasMessage(
-            "command of format version 5; this node reads up to version 4: it needs a newer"
+            "command of format version 6; this node reads up to version 5: it needs a newer"
                 + " Lockstep");
   }
 

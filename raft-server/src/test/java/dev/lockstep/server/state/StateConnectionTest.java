@@ -127,12 +127,12 @@ final class StateConnectionTest {
 
   @Test
   void newerFormatIsRefused() throws SQLException {
-    change("UPDATE sqlite_lockstep_state SET format = 5");
+    change("UPDATE sqlite_lockstep_state SET format = 6");
     assertThatThrownBy(() -> StateConnection.open(file, options("c1", "shop")))
         .isInstanceOf(NewerFormatException.class)
         .hasMessage(
             file
-                + " is of format 5, and this Lockstep reads up to format 4: it needs a newer"
+                + " is of format 6, and this Lockstep reads up to format 5: it needs a newer"
                 + " version, such as the one that made it");
   }
 
