@@ -38,7 +38,6 @@ import dev.lockstep.server.sequence.SequenceCache;
 import dev.lockstep.server.sequence.SequenceCachingBarrier;
 import dev.lockstep.server.share.Resource;
 import dev.lockstep.sql.runtime.function.FormatGate;
-import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
@@ -260,14 +259,12 @@ public final class Writes implements AutoCloseable {
           Failures.formatNotAgreed(
               "routines and DO are available when all members run a version that has them"));
     }
-    if (database.replica().format() < FunctionFamilies.FORMAT) {
-      for (Plan.Statement each : plan.statements()) {
-        String feature = FormatGate.newFeatureIn(each.call().sql());
-        if (feature != null) {
-          throw new RefusedException(
-              Failures.formatNotAgreed(
-                  feature + " is available when all members run a version that has it"));
-        }
+    for (Plan.Statement each : plan.statements()) {
+      String feature = FormatGate.newFeatureIn(each.call().sql(), database.replica().format());
+      if (feature != null) {
+        throw new RefusedException(
+            Failures.formatNotAgreed(
+                feature + " is available when all members run a version that has it"));
       }
     }
   }

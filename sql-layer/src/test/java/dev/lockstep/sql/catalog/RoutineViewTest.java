@@ -24,7 +24,7 @@ final class RoutineViewTest {
 
     assertThat(view.sql()).isEqualTo(STORED);
     assertThat(RoutineView.parse(STORED)).isEqualTo(view);
-    assertThat(FormatGate.newFeatureIn(STORED)).isEqualTo("a stored routine");
+    assertThat(FormatGate.newFeatureIn(STORED, 3)).isEqualTo("a stored routine");
   }
 
   @Test

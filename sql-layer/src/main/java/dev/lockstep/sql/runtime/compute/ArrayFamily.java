@@ -26,6 +26,7 @@ import java.util.StringJoiner;
 public final class ArrayFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
+          .since(4)
           .strict("lockstep_array_item", 2, a -> type(a).item(a[0]))
           .scalar("lockstep_array", VARIADIC, a -> array(Arrays.asList(a)))
           .aggregate("lockstep_array_agg", 1, ArrayFamily::aggregate)

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 public final class BytesFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
+          .since(4)
           .strict("lockstep_encode", 2, a -> encode(bytes(a[0]), word(a[1])))
           .strict("lockstep_decode", 2, a -> decode(text(a[0]), word(a[1])))
           .strict("lockstep_convert_to", 2, a -> convertTo(text(a[0]), charset(a[1])))

@@ -9,6 +9,7 @@ import dev.lockstep.sql.text.SqlNames;
 public final class CitextFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
+          .since(4)
           .strict("lockstep_citext_keyed", 1, a -> keyed(FunctionFamily.text(a[0])))
           .strict("lockstep_citext_unkeyed", 1, a -> unkeyed(FunctionFamily.text(a[0])))
           .strict("lockstep_citext_nocase", 1, a -> checkedForNocase(FunctionFamily.text(a[0])));

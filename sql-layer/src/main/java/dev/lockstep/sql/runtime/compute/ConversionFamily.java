@@ -9,7 +9,7 @@ import java.util.List;
 /** The function behind {@code Coercion.call}. */
 public final class ConversionFamily {
   public static final FunctionFamily FUNCTIONS =
-      new FunctionFamily().scalar("lockstep_convert", 4, ConversionFamily::convert);
+      new FunctionFamily().since(4).scalar("lockstep_convert", 4, ConversionFamily::convert);
 
   private ConversionFamily() {}
 

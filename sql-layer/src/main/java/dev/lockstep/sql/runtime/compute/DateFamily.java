@@ -23,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 public final class DateFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
+          .since(4)
           .strict("lockstep_make_date", 3, checked(a -> Timestamps.text(date(a))))
           .strict("lockstep_make_time", 3, checked(a -> Timestamps.text(time(a, 0))))
           .strict(

@@ -13,6 +13,8 @@ import java.util.List;
  * The Java functions of one subject, such as arrays. A result depends on the arguments alone, and
  * is null, a Boolean, an Integer, a Long, a Double, a String or a byte array. A family is changed
  * only while it is built, and all threads share its functions.
+ *
+ * <p>Each function has the first log format in which replicas know it; see {@link #since}.
  */
 public final class FunctionFamily {
   /** The argument count of a function that takes any number of arguments. */
@@ -25,17 +27,27 @@ public final class FunctionFamily {
     Object apply(List<Object[]> rows) throws InvalidValueException;
   }
 
-  public record Scalar(String name, int argumentCount, Body body) {}
+  public record Scalar(String name, int argumentCount, int format, Body body) {}
 
-  public record Aggregate(String name, int argumentCount, GroupBody body) {}
+  public record Aggregate(String name, int argumentCount, int format, GroupBody body) {}
 
   private final List<Scalar> scalars = new ArrayList<>();
   private final List<Aggregate> aggregates = new ArrayList<>();
+  private int format;
+
+  /**
+   * Sets the first log format of the functions that are added next. A new function needs a format
+   * that is not released yet. So does a new number of arguments, which also needs a new name.
+   */
+  public FunctionFamily since(int firstFormat) {
+    format = firstFormat;
+    return this;
+  }
 
   /** Adds a function that also sees NULL arguments. */
   public FunctionFamily scalar(String name, int argumentCount, Body body) {
     checkName(name, false);
-    scalars.add(new Scalar(name, argumentCount, body));
+    scalars.add(new Scalar(name, argumentCount, format, body));
     return this;
   }
 
@@ -55,11 +67,14 @@ public final class FunctionFamily {
   /** Adds an aggregate, which is also a window function. */
   public FunctionFamily aggregate(String name, int argumentCount, GroupBody body) {
     checkName(name, true);
-    aggregates.add(new Aggregate(name, argumentCount, body));
+    aggregates.add(new Aggregate(name, argumentCount, format, body));
     return this;
   }
 
-  private static void checkName(String name, boolean isAggregate) {
+  private void checkName(String name, boolean isAggregate) {
+    if (format == 0) {
+      throw new IllegalStateException(name + " needs its first log format; call since()");
+    }
     if (!name.startsWith("lockstep_") || AggregateNames.isInJava(name) != isAggregate) {
       throw new IllegalArgumentException(
           name + " must begin with lockstep_, and end in _agg exactly if it is an aggregate");

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 public final class JsonFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
+          .since(4)
           .strict("lockstep_json_of", 2, a -> JsonBuilder.value(a[0], ColumnType.of(text(a[1]))))
           .strict("lockstep_json_text", 1, a -> JsonParts.unquoted(text(a[0])))
           .strict("lockstep_json_at", 2, a -> JsonParts.at(text(a[0]), ArrayText.parse(a[1])))

@@ -10,7 +10,7 @@ public final class RaisedError {
   public static final String FUNCTION = "lockstep_raise";
 
   public static final FunctionFamily FUNCTIONS =
-      new FunctionFamily().scalar(FUNCTION, 2, RaisedError::raise);
+      new FunctionFamily().since(4).scalar(FUNCTION, 2, RaisedError::raise);
 
   private static final int MESSAGE_CHARACTERS_MAX = 1 << 16;
 

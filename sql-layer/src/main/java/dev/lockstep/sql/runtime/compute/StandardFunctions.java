@@ -24,7 +24,9 @@ public final class StandardFunctions {
 
   /** The stubs that came with log format 4. */
   public static final FunctionFamily PLACEHOLDERS =
-      new FunctionFamily().scalar("lockstep_operator", VARIADIC, StandardFunctions::notRewritten);
+      new FunctionFamily()
+          .since(4)
+          .scalar("lockstep_operator", VARIADIC, StandardFunctions::notRewritten);
 
   /**
    * The Java implementation of an SQL function. Each argument is null, a Long, a Double, a String

@@ -27,6 +27,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.function.LongToIntFunction;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
@@ -79,7 +80,9 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
 
   private boolean refusesVersions;
   private boolean offersValueFunctions;
-  private boolean offersFamilies;
+
+  /** The newest log format that {@link #offerFunctions} was called with. */
+  private int functionsFormat;
 
   /** Whether foreign keys are enforced, as they are on a new connection. */
   private boolean foreignKeys = true;
@@ -404,18 +407,32 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     }
   }
 
-  /**
-   * Adds the {@link FunctionFamilies} to the value functions. Call once the log has their format.
-   * Idempotent.
-   */
+  /** Registers the value functions and all newer ones, for a file that follows no log. */
   public void offerAllFunctions() throws SQLException {
-    offerValueFunctions();
-    if (!offersFamilies) {
-      FunctionFamilies.register(connection);
-      CurrentValueFunctions.register(connection, context);
-      ForeignKeysFunction.register(connection, this::enforcesForeignKeys);
-      offersFamilies = true;
+    offerFunctions(Integer.MAX_VALUE);
+  }
+
+  /**
+   * Registers the value functions and the {@link FunctionFamilies} as far as a log format has them.
+   * An older entry may rely on getting "no such function" for the others. Idempotent.
+   */
+  public void offerFunctions(int format) throws SQLException {
+    int offered = functionsFormat;
+    if (format <= offered) {
+      return;
     }
+    IntPredicate isDue = first -> offered < first && first <= format;
+    if (isDue.test(ValueFunctions.FORMAT)) {
+      offerValueFunctions();
+    }
+    FunctionFamilies.register(connection, isDue);
+    if (isDue.test(CurrentValueFunctions.FORMAT)) {
+      CurrentValueFunctions.register(connection, context);
+    }
+    if (isDue.test(ForeignKeysFunction.FORMAT)) {
+      ForeignKeysFunction.register(connection, this::enforcesForeignKeys);
+    }
+    functionsFormat = format;
   }
 
   /**

@@ -23,6 +23,7 @@ public final class TextFamily {
 
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
+          .since(4)
           .strict("lockstep_initcap", 1, a -> capitalized(text(a[0])))
           .strict("lockstep_md5", 1, a -> md5(a[0]))
           .strict("lockstep_split_part", 3, a -> field(text(a[0]), text(a[1]), integer(a[2])))

@@ -13,13 +13,15 @@ import dev.lockstep.sql.runtime.format.TextFamily;
 import dev.lockstep.sql.runtime.regex.RegexFamily;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.IntPredicate;
 import org.sqlite.Function;
 
-/** The Java functions that exist from log format 4 on. */
+/** The Java functions that log formats have added from format 4 on, each with its first format. */
 public final class FunctionFamilies {
   public static final int FORMAT = 4;
 
@@ -36,36 +38,63 @@ public final class FunctionFamilies {
           StandardFunctions.PLACEHOLDERS,
           TextFamily.FUNCTIONS);
 
-  public static final Set<String> NAMES =
-      Stream.concat(
-              Stream.of(
-                  CurrentValueFunctions.GET, CurrentValueFunctions.SET, ForeignKeysFunction.NAME),
-              ALL.stream()
-                  .flatMap(
-                      family ->
-                          Stream.concat(
-                              family.scalars().stream().map(FunctionFamily.Scalar::name),
-                              family.aggregates().stream().map(FunctionFamily.Aggregate::name))))
-          .collect(Collectors.toUnmodifiableSet());
+  /** The first format of each function, by its name. */
+  private static final Map<String, Integer> FORMATS = formats();
+
+  public static final Set<String> NAMES = FORMATS.keySet();
+
+  /** The newest format that has added a function. */
+  static final int NEWEST_FORMAT = Collections.max(FORMATS.values());
 
   private FunctionFamilies() {}
 
-  public static void register(Connection connection) throws SQLException {
+  private static Map<String, Integer> formats() {
+    Map<String, Integer> formats = new HashMap<>();
+    formats.put(CurrentValueFunctions.GET, CurrentValueFunctions.FORMAT);
+    formats.put(CurrentValueFunctions.SET, CurrentValueFunctions.FORMAT);
+    formats.put(ForeignKeysFunction.NAME, ForeignKeysFunction.FORMAT);
+    for (FunctionFamily family : ALL) {
+      family.scalars().forEach(each -> add(formats, each.name(), each.format()));
+      family.aggregates().forEach(each -> add(formats, each.name(), each.format()));
+    }
+    return Map.copyOf(formats);
+  }
+
+  /** The {@link FormatGate} sees only names, so all signatures of a name share one format. */
+  private static void add(Map<String, Integer> formats, String name, int format) {
+    Integer other = formats.put(name, format);
+    if (other != null && other != format) {
+      throw new IllegalStateException(
+          "%s has the formats %d and %d; rename the newer one".formatted(name, other, format));
+    }
+  }
+
+  /** Returns the first format of a function, or 0 if no family has it. */
+  static int formatOf(String name) {
+    return FORMATS.getOrDefault(name, 0);
+  }
+
+  /** Registers the functions of all families whose first format passes a test. */
+  public static void register(Connection connection, IntPredicate formats) throws SQLException {
     for (FunctionFamily family : ALL) {
       for (FunctionFamily.Scalar each : family.scalars()) {
-        ScalarFunction.register(
-            connection,
-            each.name(),
-            each.argumentCount(),
-            arguments -> storable(each.body().apply(arguments)));
+        if (formats.test(each.format())) {
+          ScalarFunction.register(
+              connection,
+              each.name(),
+              each.argumentCount(),
+              arguments -> storable(each.body().apply(arguments)));
+        }
       }
       for (FunctionFamily.Aggregate each : family.aggregates()) {
-        Function.create(
-            connection,
-            each.name(),
-            new CollectingAggregate(rows -> storable(each.body().apply(rows))),
-            each.argumentCount(),
-            0);
+        if (formats.test(each.format())) {
+          Function.create(
+              connection,
+              each.name(),
+              new CollectingAggregate(rows -> storable(each.body().apply(rows))),
+              each.argumentCount(),
+              0);
+        }
       }
     }
   }

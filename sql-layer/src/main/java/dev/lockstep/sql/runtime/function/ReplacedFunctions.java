@@ -70,7 +70,7 @@ public final class ReplacedFunctions implements AutoCloseable {
       if (session == Session.OF_THE_CLIENT) {
         NextValueFunction.register(connection, context, false);
         ValueFunctions.register(connection, context);
-        FunctionFamilies.register(connection);
+        FunctionFamilies.register(connection, format -> true);
         CurrentValueFunctions.register(connection, context);
         ForeignKeysFunction.register(connection, () -> true);
       }

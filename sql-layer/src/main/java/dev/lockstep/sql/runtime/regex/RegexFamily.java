@@ -18,6 +18,7 @@ import java.util.Objects;
 public final class RegexFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
+          .since(4)
           .strict("lockstep_regexp_like", 2, 3, a -> matcher(a, 1, flags(a, 2)).hasMatch())
           .strict("lockstep_regexp_count", 2, 4, RegexFamily::count)
           .strict("lockstep_regexp_instr", 2, 7, RegexFamily::position)
