@@ -85,7 +85,9 @@ fails 22012: DO $$ BEGIN RAISE division_by_zero USING MESSAGE = 'm'; END $$
 fails 42601: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN UPDATE item SET; END $$
 fails 42601: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN nobody := 1; END $$
 fails 22005: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ DECLARE c CONSTANT int := 1; BEGIN c := 2; END $$
-refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN PERFORM 1 FROM item FOR UPDATE SKIP LOCKED; END $$
+CREATE PROCEDURE pass_locked() LANGUAGE plpgsql AS $$ BEGIN PERFORM 1 FROM item FOR UPDATE SKIP LOCKED; END $$
+CALL pass_locked()
+DROP PROCEDURE pass_locked
 refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN PERFORM lockstep_lock('a', 1); END $$
 refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN PERFORM sqlite_version(); END $$
 refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ DECLARE i interval; BEGIN END $$

@@ -50,6 +50,7 @@ final class ProgramStatements {
     StatementCommand part = partOf(sql, arguments, rowsMax);
     PartObserver observer = run.script().observer();
     if (observer != null) {
+      preview(part, observer);
       observer.before(part);
     }
     StatementResult result;
@@ -73,6 +74,18 @@ final class ProgramStatements {
       fuel.useBytes(rows.byteCount());
     }
     return result;
+  }
+
+  private void preview(StatementCommand part, PartObserver observer)
+      throws SQLException, StatementRefused, RowidCheckNeeded {
+    StatementCommand query = observer.preview(part);
+    if (query != null) {
+      try {
+        observer.previewed(run(query, parts).rows());
+      } catch (RoutineError alsoOfTheStatement) {
+        observer.previewed(null);
+      }
+    }
   }
 
   /** Executes an {@link Op.Charge}. */

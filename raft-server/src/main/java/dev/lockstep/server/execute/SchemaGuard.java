@@ -19,7 +19,7 @@ final class SchemaGuard {
   static void check(StateConnection connection, List<StatementCommand> statements)
       throws SQLException, StatementRefused {
     int digest = statements.get(0).schemaDigest();
-    if (digest != 0 && digest == connection.schemaDigest()) {
+    if (digest != 0 && isCurrent(digest, connection)) {
       return;
     }
     // In the standard SQL mode, a CREATE or ALTER carries a digest of the schema. One without it
@@ -28,6 +28,12 @@ final class SchemaGuard {
         || (createsOrAlters(statements) && SqlMode.isStandard(connection.writer().connection()))) {
       throw stale();
     }
+  }
+
+  private static boolean isCurrent(int digest, StateConnection connection) throws SQLException {
+    return digest == connection.schemaDigest()
+        || (connection.hasAgreedOn(SqlMode.CATALOG_DIGEST_FORMAT)
+            && digest == SqlMode.catalogDigest(connection.writer().connection()));
   }
 
   static StatementRefused stale() {

@@ -22,6 +22,7 @@ import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.statement.AccessChange;
@@ -38,8 +39,10 @@ import dev.lockstep.sql.text.StatementSplitter;
 import dev.lockstep.sql.translate.PortableCasts;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -51,13 +54,15 @@ import java.util.Set;
  * @param schemaVersion the schema version under which all statements were analyzed, or {@link
  *     Analysis#NO_VERSION} if they have no common version
  * @param schemaDigest see {@link Analysis#schemaDigest}
+ * @param catalogDigest see {@link Analysis#catalogDigest}
  */
 public record Plan(
     List<Statement> statements,
     boolean writes,
     boolean usesSession,
     int schemaVersion,
-    int schemaDigest) {
+    int schemaDigest,
+    int catalogDigest) {
   private static final Set<String> GROWING =
       Set.of("INSERT", "REPLACE", "UPDATE", "WITH", "CREATE", "ALTER");
 
@@ -160,7 +165,12 @@ public record Plan(
           Failures.protocol("rows to skip of something else than one query"));
     }
     return new Plan(
-        statements, writes, usesSession, schemaVersion(analyses), schemaDigest(analyses));
+        statements,
+        writes,
+        usesSession,
+        schemaVersion(analyses),
+        schemaDigest(analyses),
+        catalogDigest(analyses));
   }
 
   /**
@@ -175,6 +185,28 @@ public record Plan(
       }
     }
     return 0;
+  }
+
+  /** Returns the first catalog digest among the analyses of the oldest schema, or 0. */
+  private static int catalogDigest(List<Analysis> analyses) {
+    for (Analysis analysis : analyses) {
+      if (analysis.catalogDigest() != 0) {
+        return analysis.schemaDigest() == schemaDigest(analyses) ? analysis.catalogDigest() : 0;
+      }
+    }
+    return 0;
+  }
+
+  /**
+   * Returns the digest by which replicas check the schema before the first statement, or 0. Most
+   * plain queries need none: a transaction reaches the log only with a write or a row lock, whose
+   * digest covers them.
+   */
+  public int guard(int agreedFormat) {
+    if (catalogDigest != 0 && agreedFormat >= SqlMode.CATALOG_DIGEST_FORMAT) {
+      return catalogDigest;
+    }
+    return writes || rowLock() != null ? schemaDigest : 0;
   }
 
   private static int schemaVersion(List<Analysis> analyses) {
@@ -225,7 +257,7 @@ public record Plan(
       return this;
     }
     List<Statement> portable = statements.stream().map(Statement::withPortableCasts).toList();
-    return new Plan(portable, writes, usesSession, schemaVersion, schemaDigest);
+    return new Plan(portable, writes, usesSession, schemaVersion, schemaDigest, catalogDigest);
   }
 
   /**
@@ -394,6 +426,20 @@ public record Plan(
   /** Returns the row lock that the plan takes in a transaction, or null if it locks no rows. */
   public RowLock rowLock() {
     return statements.size() == 1 ? statements.get(0).analyzed().lock() : null;
+  }
+
+  /** Returns the row locks that the routines of the plan take in a transaction, by their SQL. */
+  public Map<String, RowLock> routineLocks() {
+    if (!hasProgram()) {
+      return Map.of();
+    }
+    Map<String, RowLock> locks = new HashMap<>(0);
+    for (Statement statement : statements) {
+      if (statement.analyzed().program() != null) {
+        locks.putAll(statement.analyzed().program().routineLocks());
+      }
+    }
+    return locks;
   }
 
   /**
@@ -646,8 +692,9 @@ public record Plan(
         }
       }
     }
-    if (schemaDigest != 0 && writes) {
-      commands.set(0, commands.get(0).withSchemaDigest(schemaDigest));
+    int guard = guard(agreedFormat);
+    if (guard != 0) {
+      commands.set(0, commands.get(0).withSchemaDigest(guard));
     }
     return commands;
   }

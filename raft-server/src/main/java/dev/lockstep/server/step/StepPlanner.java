@@ -1,6 +1,7 @@
 package dev.lockstep.server.step;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.server.keys.RowidAllocator;
@@ -13,13 +14,21 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.TransactionSchema;
+import dev.lockstep.server.transaction.Translation;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.RowLock;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * Plans the requests of read-write transactions, and decides who generates their keys. Thread-safe.
@@ -36,13 +45,68 @@ final class StepPlanner {
   /** Plans a request under the schema that the transaction sees, and checks its permissions. */
   Plan plan(Execute execute, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> analyzer =
-        texts -> transaction.active().schema().analyze(database.analyzer(), texts);
-    List<Analysis> analyses =
-        new BatchAnalysis<>(database, permissions, analyzer).of(execute.calls());
+    TransactionSchema schema = transaction.active().schema();
+    StatementAnalyzer analyzer = database.analyzer();
+    Translation.Translator translator = other -> translate(execute, other);
+    int version = schema.beginPlan(analyzer);
+    List<Analysis> analyses;
+    try {
+      BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> own =
+          texts -> schema.analyze(analyzer, texts);
+      analyses = new BatchAnalysis<>(database, permissions, own).of(execute.calls());
+    } catch (RefusedException e) {
+      // The refusal may become a step, because the client learns about the schema from it.
+      schema.planQueries(analyzer, translator, version, translationOf(e));
+      throw e;
+    }
     Plan plan = planOf(execute, analyses);
+    if (!plan.writes()) {
+      int used = transaction.active().definesSchema() ? version : plan.schemaVersion();
+      schema.planQueries(analyzer, translator, used, translationOf(plan));
+    }
+    Map<String, RowLock> locks = plan.routineLocks();
+    transaction.active().statements().expectLocks(locks);
+    if (!locks.isEmpty()) {
+      transaction.noteRowLockRequest();
+    }
     transaction.writes().add(analyses);
     return plan;
+  }
+
+  private Translation translate(Execute execute, Translation.Analyzer analyzer)
+      throws SQLException {
+    BatchAnalysis.Analyzer<RuntimeException, RuntimeException> other = analyzer::analyze;
+    try {
+      return translationOf(
+          planOf(execute, new BatchAnalysis<>(database, permissions, other).of(execute.calls())));
+    } catch (RefusedException e) {
+      return translationOf(e);
+    }
+  }
+
+  private static Translation translationOf(RefusedException refusal) {
+    return new Translation(List.of(), refusal.failure().sqlState().hashCode(), 0);
+  }
+
+  private Translation translationOf(Plan plan) {
+    List<StatementCall> calls = new ArrayList<>(plan.statements().size());
+    int traits = 0;
+    for (Plan.Statement statement : plan.statements()) {
+      AnalyzedStatement analyzed = statement.analyzed();
+      calls.add(statement.call());
+      traits =
+          Objects.hash(
+              traits,
+              analyzed.kind(),
+              analyzed.writes(),
+              analyzed.columns(),
+              analyzed.dates(),
+              analyzed.nodeValues(),
+              analyzed.plain(),
+              analyzed.lock(),
+              analyzed.cost().loops() == Loops.RECURSIVE);
+    }
+    return new Translation(calls, traits, plan.guard(database.replica().format()));
   }
 
   private Plan planOf(Execute execute, List<Analysis> analyses) throws RefusedException {
@@ -99,11 +163,19 @@ final class StepPlanner {
         only != null
             && (only.analyzed().returnsRows()
                 || database.transactions().policy().isKeyAsked(only.analyzed().sql()));
-    if (only == null || (!isRead && keys.isEmpty())) {
+    if (only == null || (!isRead && keys.isEmpty()) || skipsRows(plan)) {
       return false;
     }
     KeyedInsert insert = keyedInsertOf(only);
     return insert != null && (isRead || keys.has(insert.table()));
+  }
+
+  /**
+   * SKIP LOCKED in a trigger rewrites the program, and so does a drawn key. Only one of them can.
+   */
+  private static boolean skipsRows(Plan plan) {
+    return plan.routineLocks().values().stream()
+        .anyMatch(lock -> lock.whenTaken() == RowLock.WhenTaken.SKIP);
   }
 
   /** Learns which INSERTs are followed by {@code last_insert_rowid()}, as those of jOOQ are. */

@@ -44,6 +44,9 @@ final class CallCapture implements PartObserver, AutoCloseable {
   /** The write that is being captured, or null. */
   private StepRanges running;
 
+  /** Null unless the current statement has SKIP LOCKED. */
+  private SkippingPart skipping;
+
   CallCapture(
       StepRanges call, ScriptContext script, ScriptConnection connection, ChangeCapture capture) {
     this.call = call;
@@ -56,14 +59,16 @@ final class CallCapture implements PartObserver, AutoCloseable {
   @Override
   public void before(StatementCommand part) throws SQLException {
     running = null;
-    StatementRanges known = call.ranges().get(0).parts().get(part.call().sql());
+    skipping = call.skipping().get(part.call().sql());
+    String sql = skipping == null ? part.call().sql() : skipping.original();
+    StatementRanges known = call.ranges().get(0).parts().get(sql);
     if (isCoarse || known.usesNoTable()) {
       return;
     }
     isCoarse = ++parts == PARTS_MAX;
-    StepRanges ranges = StepRanges.of(List.of(part), sql -> known);
+    StepRanges ranges = StepRanges.of(List.of(part), text -> known);
     if (!ranges.canCapture()) {
-      reads.addAll(ranges.reads(connection));
+      addReads(ranges.reads(connection));
       return;
     }
     try {
@@ -83,18 +88,22 @@ final class CallCapture implements PartObserver, AutoCloseable {
       if (succeeded) {
         capture.afterRun();
         ChangeCapture.Effects effects = capture.finish(false);
-        reads.addAll(effects.reads());
+        addReads(effects.reads());
         writes.add(new Write(running, effects.changes()));
         tableEnds.addAll(effects.tableEnds());
         rowCount += effects.rowCount();
       } else {
-        reads.addAll(running.reads());
+        addReads(running.reads());
       }
     } catch (SQLException e) {
       giveUp(e);
     } finally {
       capture.abort();
     }
+  }
+
+  private void addReads(List<KeyRange> more) {
+    reads.addAll(skipping == null ? more : skipping.narrow(more));
   }
 
   /** Replicas make no lookups, so the error of one must never become the call's result. */

@@ -18,7 +18,12 @@ final class ExecutedStep {
   /**
    * The request's statements and the digest of their result, as written to the commit's log entry.
    */
-  final Step step;
+  Step step;
+
+  /**
+   * The source of a request without writes, whose latest translation {@link #step} has; or null.
+   */
+  QuerySource source;
 
   /**
    * The number of statements that the transaction ran before this request. A replay needs the
@@ -30,7 +35,7 @@ final class ExecutedStep {
    * The analysis of the request's SQL, from which the key ranges in {@link #reads} can be computed
    * again. Null if those ranges did not come from analysing the SQL.
    */
-  final StepRanges ranges;
+  StepRanges ranges;
 
   /** Whether this request consists only of queries that can run on a read-only connection. */
   final boolean isPlainQuery;

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
@@ -13,6 +14,8 @@ import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -134,7 +137,7 @@ final class ExecutedSteps {
    */
   void add(ExecutedStep taken, int stepBytes, int statementsRun, long cpuNanos) {
     steps.add(taken);
-    schema.record();
+    schema.record(taken);
     count = steps.size();
     bytes += stepBytes;
     lastStepBytes = stepBytes;
@@ -149,6 +152,38 @@ final class ExecutedSteps {
       wrote = true;
       appendedTables.addAll(taken.ranges.appendedTables());
     }
+  }
+
+  /**
+   * Gives a step the translation for the schema that a connection sees. Call before the step runs
+   * there again, which shows whether its result is still the same.
+   *
+   * @return false if the step cannot have the same result; it is then unchanged
+   */
+  boolean translate(ExecutedStep step, Connection connection, int schemaVersion)
+      throws SQLException {
+    if (step.source == null || !step.source.isOutdated(schemaVersion)) {
+      return true;
+    }
+    Translation former = step.source.latest();
+    Translation there = step.source.translate(connection, schemaVersion);
+    List<StatementCommand> statements = former.replaceBy(there, step.step.statements());
+    if (statements == null) {
+      return false;
+    }
+    Step replaced = new Step(statements, step.step.seen());
+    int growth = bytesOf(replaced) - bytesOf(step.step);
+    if (growth > limits.scriptBytesMax() - bytes) {
+      return false;
+    }
+    bytes += growth;
+    step.step = replaced;
+    step.source.adopt(there, schemaVersion);
+    if (!former.meansSameAs(there)) {
+      step.ranges = null;
+      step.reads = List.of(KeyRange.EVERYTHING);
+    }
+    return true;
   }
 
   /** Undoes the latest {@link #add}, which must have added a query. */

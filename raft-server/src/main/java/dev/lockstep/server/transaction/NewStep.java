@@ -1,9 +1,13 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.sql.rows.StatementRanges;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -26,6 +30,21 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
         && !limits.refuse(result)
         && !large.sink().hasRefused()
         && !(ifFailing && result instanceof CommandResult.Executed);
+  }
+
+  /**
+   * Returns this step with another translation.
+   *
+   * @param keepsSql whether the SQL is the same, so that the key ranges are still known
+   */
+  NewStep with(List<StatementCommand> statements, boolean keepsSql) {
+    StepRanges known =
+        keepsSql
+            ? new StepRanges(statements, ranges.ranges())
+            : new StepRanges(
+                statements, Collections.nCopies(statements.size(), StatementRanges.OPAQUE));
+    int size = ExecutedSteps.bytesOf(new Step(statements, Digest.ZERO));
+    return new NewStep(known, size, ifFailing, large, cost);
   }
 
   /** Returns the text of the first statement. */

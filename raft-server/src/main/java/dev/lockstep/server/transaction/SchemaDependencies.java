@@ -1,19 +1,12 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.apply.WriterAccess;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptContext;
-import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.statement.Analysis;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.AssumedType;
-import dev.lockstep.sql.translate.rewrite.TypeAssumptions;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * All that an open transaction assumes about the committed schema, and what follows if DDL breaks
@@ -24,10 +17,8 @@ import java.util.Set;
  *       #isOutdated}).
  *   <li>Its statements were found deterministic under one version. Under another, they are checked
  *       again ({@link #guard}).
- *   <li>Its queries were translated for an SQL mode and for column types. With others it gets 40001
- *       ({@link #fitWriter}, {@link #allFit}).
- *   <li>Its read-only calls contain routines, and are treated likewise after any change of the
- *       schema.
+ *   <li>Its queries were translated for one version. Under another, they are translated again
+ *       before they run ({@link QuerySource}).
  *   <li>Its steps ran with certain triggers and views. With others, replicas return the commit
  *       ({@link #triggerDigest}).
  * </ul>
@@ -44,17 +35,11 @@ final class SchemaDependencies {
   /** The oldest schema version under which a statement may have been analysed. */
   private int analysedVersion;
 
-  /** The analyses of the request in progress. */
-  private final List<Analysis> planned = new ArrayList<>(1);
+  /** The source of the request in progress; null if that request writes. */
+  private QuerySource source;
 
-  /** What the recorded steps assume. */
-  private final Set<AssumedType> recorded = new HashSet<>(0);
-
-  /** The digests of the schemas for which the recorded read-only calls were translated. */
-  private final Set<Integer> callDigests = new HashSet<>(0);
-
-  /** A schema version under which the {@link #recorded} assumptions hold. */
-  private int version = Analysis.NO_VERSION;
+  /** The translation that the statements of that request were made from. */
+  private Translation translation;
 
   SchemaDependencies(WriterAccess writer, int analysedVersion) {
     this.writer = writer;
@@ -87,72 +72,50 @@ final class SchemaDependencies {
     }
   }
 
-  /** Whether all translations are right on the writer, whose lock the caller holds. */
-  boolean fitWriter() throws SQLException {
-    return validated.isStandard() == writer.schema().isStandard()
-        && allFit(writer.connection().writer().connection(), writer.schema().version());
+  /** Whether the database has switched its SQL mode since the steps were last validated. */
+  boolean hasModeChanged() {
+    return validated.isStandard() != writer.schema().isStandard();
   }
 
-  void plan(Analysis analysis) {
-    if (analysis.schemaDigest() == 0 || isReadOnlyCall(analysis)) {
-      planned.add(analysis);
-    }
-  }
-
-  private static boolean isReadOnlyCall(Analysis analysis) {
-    return !analysis.writes()
-        && analysis.statements().stream().anyMatch(each -> each.program() != null);
+  void plan(QuerySource planned) {
+    source = planned;
+    translation = planned.latest();
   }
 
   void forgetPlanned() {
-    planned.clear();
+    source = null;
+    translation = null;
   }
 
-  /** Keeps the assumptions of the planned request, which has become a step. */
-  void record() {
-    for (Analysis analysis : planned) {
-      addAssumptions(analysis, recorded);
-      if (analysis.schemaDigest() != 0) {
-        callDigests.add(analysis.schemaDigest());
-      }
-    }
+  /** Hands the source of the planned request over to the step that the request has become. */
+  void record(ExecutedStep step) {
+    step.source = source;
     forgetPlanned();
   }
 
-  private static void addAssumptions(Analysis analysis, Set<AssumedType> to) {
-    for (AnalyzedStatement statement : analysis.statements()) {
-      to.addAll(statement.mode().assumed());
-    }
+  /** Whether the planned request means the same under the schema that a connection sees. */
+  boolean plannedHoldsOn(Connection connection, int schemaVersion) throws SQLException {
+    return source == null || translation.meansSameAs(plannedOn(connection, schemaVersion));
   }
 
-  /** Whether the recorded steps are right for the schema that a connection sees. */
-  boolean recordedFit(Connection connection, int schemaVersion) throws SQLException {
-    if (version != schemaVersion
-        && !(TypeAssumptions.hold(recorded, connection) && callsFit(connection))) {
-      return false;
+  /**
+   * Returns the planned step, translated for the schema that a connection sees; or null if its
+   * columns or its kind would differ there.
+   */
+  NewStep translated(NewStep step, Connection connection, int schemaVersion) throws SQLException {
+    if (source == null) {
+      return step;
     }
-    version = schemaVersion;
-    return true;
+    Translation there = plannedOn(connection, schemaVersion);
+    if (there.equals(translation)) {
+      return step;
+    }
+    List<StatementCommand> statements = translation.replaceBy(there, step.statements());
+    return statements == null ? null : step.with(statements, translation.meansSameAs(there));
   }
 
-  private boolean callsFit(Connection connection) throws SQLException {
-    return callDigests.isEmpty() || callDigests.equals(Set.of(SqlMode.schemaDigest(connection)));
-  }
-
-  /** Like {@link #recordedFit}, for the planned request too. */
-  boolean allFit(Connection connection, int schemaVersion) throws SQLException {
-    Set<AssumedType> unchecked = new HashSet<>(0);
-    for (Analysis analysis : planned) {
-      if (analysis.schemaVersion() != schemaVersion) {
-        addAssumptions(analysis, unchecked);
-        if (analysis.schemaDigest() != 0
-            && analysis.schemaDigest() != SqlMode.schemaDigest(connection)) {
-          return false;
-        }
-      }
-    }
-    unchecked.removeAll(recorded);
-    return recordedFit(connection, schemaVersion)
-        && (unchecked.isEmpty() || TypeAssumptions.hold(unchecked, connection));
+  private Translation plannedOn(Connection connection, int schemaVersion) throws SQLException {
+    source.adopt(source.translate(connection, schemaVersion), schemaVersion);
+    return source.latest();
   }
 }

@@ -108,15 +108,30 @@ final class SnapshotWorkspace implements Workspace {
     }
     return work(
         () -> {
+          // Like changed rows, a changed part of the schema is a reason to move.
+          if (snapshot != null && !frozen && !plannedHolds() && !move()) {
+            return new NeedsWriter();
+          }
           Optional<List<KeyRange>> locked = lockAndRefresh(step, reads);
-          if (locked.isPresent() && fitsSnapshot()) {
-            return runOnSnapshot(step, locked.get());
-          }
-          if (locked.isPresent() && frozen) {
-            throw state.lose(locks.conflict());
-          }
-          return new NeedsWriter();
+          return locked.isPresent() ? runTranslated(step, locked.get()) : new NeedsWriter();
         });
+  }
+
+  /** Runs a step as the snapshot's schema has it, which may not be the one it was planned for. */
+  private Result runTranslated(NewStep planned, List<KeyRange> reads)
+      throws SQLException, TransactionLostException {
+    NewStep step =
+        steps.schema.translated(
+            planned, snapshot.connection().connection(), snapshot.schemaVersion());
+    if (plannedHolds()) {
+      return runOnSnapshot(step, reads);
+    } else if (step != null && steps.onlyPlainReads()) {
+      steps.limitValidAt(snapshot.index());
+      return runOnSnapshot(step, step.ranges().reads());
+    } else if (frozen && !planned.ifFailing()) {
+      throw state.lose(locks.conflict());
+    }
+    return new NeedsWriter();
   }
 
   /** Runs a query that is not recorded as a step. The view must be {@linkplain #freeze frozen}. */
@@ -124,16 +139,17 @@ final class SnapshotWorkspace implements Workspace {
       throws TransactionLostException, E, Interrupted {
     return this.<T, E>work(
         () -> {
-          if ((snapshot == null && !move()) || !fitsSnapshot()) {
+          if ((snapshot == null && !move()) || !plannedHolds()) {
             throw state.lose(locks.conflict());
           }
           return query.run(snapshot.connection());
         });
   }
 
-  /** Whether the snapshot has the column types for which all queries were translated. */
-  private boolean fitsSnapshot() throws SQLException {
-    return steps.schema.allFit(snapshot.connection().connection(), snapshot.schemaVersion());
+  /** Whether the request in progress means the same under the snapshot's schema. */
+  private boolean plannedHolds() throws SQLException {
+    return steps.schema.plannedHoldsOn(
+        snapshot.connection().connection(), snapshot.schemaVersion());
   }
 
   /**
@@ -238,9 +254,8 @@ final class SnapshotWorkspace implements Workspace {
                     steps.validAt(),
                     candidate.index(),
                     new BudgetedRanges(context, steps.processorNanos())));
-    for (int i = 0; !changes.isEmpty() && i < steps.count(); i++) {
-      ExecutedStep step = steps.list().get(i);
-      if (!RangeIndex.anyMayOverlap(steps.dependenciesOf(step), changes)) {
+    for (ExecutedStep step : steps.list()) {
+      if (!mayDiffer(step, changes)) {
         continue;
       }
       if (!step.isPlainQuery || !step.needs.isEmpty()) {
@@ -262,7 +277,29 @@ final class SnapshotWorkspace implements Workspace {
     return true;
   }
 
+  /** Whether the candidate may show a step other rows, or give it another translation. */
+  private boolean mayDiffer(ExecutedStep step, List<KeyRange> changes) {
+    boolean hasOtherSchema =
+        step.source != null
+            && !step.isEmptySavepoint
+            && step.source.isOutdated(candidate.schemaVersion());
+    return hasOtherSchema
+        || (!changes.isEmpty() && RangeIndex.anyMayOverlap(steps.dependenciesOf(step), changes));
+  }
+
   private boolean givesSameResult(ExecutedStep step, SnapshotReader reader) throws SQLException {
+    boolean same =
+        steps.translate(step, reader.connection().connection(), reader.schemaVersion())
+            && rerun(step, reader).seen().equals(step.step.seen());
+    if (!same && steps.onlyPlainReads()) {
+      context.policy.neededSnapshot(locks.profile());
+    }
+    step.ranAt = same ? reader.index() : step.ranAt;
+    return same;
+  }
+
+  private SnapshotReader.Answer rerun(ExecutedStep step, SnapshotReader reader)
+      throws SQLException {
     context.counters.count(Event.REPLAYED_STEP);
     ScriptContext script = scriptAt(step.firstStatement);
     script.fuel().fill(Fuel.afterRun(step.fuel));
@@ -275,14 +312,7 @@ final class SnapshotWorkspace implements Workspace {
             RowSink.NOWHERE,
             room);
     rerunNanos += ProcessorTime.coarseNanos() - began;
-    boolean same =
-        now.seen().equals(step.step.seen())
-            && steps.schema.recordedFit(reader.connection().connection(), reader.schemaVersion());
-    if (!same && steps.onlyPlainReads()) {
-      context.policy.neededSnapshot(locks.profile());
-    }
-    step.ranAt = same ? reader.index() : step.ranAt;
-    return same;
+    return now;
   }
 
   private ScriptContext scriptAt(int statement) {

@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -24,8 +25,16 @@ import java.util.Set;
  * request in a transaction, or of one log entry.
  *
  * @param ranges the key ranges of each statement
+ * @param skipping the statements of a program that are rewritten for SKIP LOCKED, by their new SQL
  */
-record StepRanges(List<StatementCommand> statements, List<StatementRanges> ranges) {
+record StepRanges(
+    List<StatementCommand> statements,
+    List<StatementRanges> ranges,
+    Map<String, SkippingPart> skipping) {
+  StepRanges(List<StatementCommand> statements, List<StatementRanges> ranges) {
+    this(statements, ranges, Map.of());
+  }
+
   /** Finds the key ranges that an SQL statement reads and writes under the committed schema. */
   interface Source {
     StatementRanges of(String sql) throws SQLException;

@@ -9,7 +9,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.RowSink;
-import dev.lockstep.server.execute.TransactionAbortedException;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.server.transaction.StepOutcome.Recorded;
@@ -21,8 +21,10 @@ import dev.lockstep.sql.statement.RowLock;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +37,9 @@ public final class StepRouter {
       new Unrecorded(
           new Failed(
               Cause.STATEMENT, SqlState.QUERY_CANCELED.code(), "the statement was cancelled"));
+
+  private static final StepOutcome NO_LONGER_FAILS =
+      new Unrecorded(new CommandResult.Executed(List.of()));
 
   private final TransactionContext context;
   private final TransactionState state;
@@ -57,6 +62,11 @@ public final class StepRouter {
   private Supplier<RowSink> sinks;
 
   private StepCost cost = StepCost.NONE;
+
+  /** The row locks of the routines that the next step may run, by the SQL that takes them. */
+  private Map<String, RowLock> routineLocks = Map.of();
+
+  private RowChoice routineChoice = new RowChoice(List.of());
 
   StepRouter(
       TransactionContext context,
@@ -102,7 +112,19 @@ public final class StepRouter {
     }
   }
 
+  /** Records the row locks of the routines that the transaction will run next, by their SQL. */
+  public void expectLocks(Map<String, RowLock> next) {
+    routineLocks = next;
+    routineChoice = new RowChoice(List.of());
+  }
+
+  /** Names the record of the rows that SKIP LOCKED takes in those routines. */
+  public void expectChoice(RowChoice next) {
+    routineChoice = next;
+  }
+
   void endRequest() {
+    routineLocks = Map.of();
     steps.schema.forgetPlanned();
     cost = StepCost.NONE;
   }
@@ -171,7 +193,8 @@ public final class StepRouter {
         false,
         step -> {
           StepRanges withoutKeys = rangesOf(insert.withoutKeys());
-          return onWriter(step, workspace -> workspace.runKeyed(step, insert, withoutKeys));
+          return withRoutineLocks(
+              step, (workspace, same) -> workspace.runKeyed(same, insert, withoutKeys));
         });
   }
 
@@ -192,7 +215,8 @@ public final class StepRouter {
                 locking.loadTables();
                 NewStep small =
                     new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
-                return onWriter(step, workspace -> locking.run(workspace, small, choice));
+                return onWriter(
+                    small, (workspace, current) -> locking.run(workspace, current, choice));
               });
     } catch (LockWaitException wait) {
       throw wait.withTimeout(lock.timeoutMillis());
@@ -259,13 +283,34 @@ public final class StepRouter {
 
   /** Runs a step on a snapshot if possible, and otherwise on the write connection. */
   private StepOutcome route(NewStep step)
-      throws TransactionLostException, LockWaitException, Interrupted {
+      throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     if (StepRanges.arePlainQueries(step.statements())
         && mayUseSnapshot()
         && snapshot.run(step) instanceof StepOutcome outcome) {
       return outcome;
     }
-    return onWriter(step, workspace -> workspace.run(step));
+    return withRoutineLocks(step, WriterWorkspace::run);
+  }
+
+  /**
+   * Like {@link #onWriter}, but first locks the rows that the step's routines select FOR UPDATE.
+   */
+  private StepOutcome withRoutineLocks(NewStep step, WriterStep work)
+      throws TransactionLostException, LockWaitException, Interrupted, SQLException {
+    // A trial run would repeat a script's DDL, so certification alone protects its rows.
+    if (routineLocks.isEmpty()
+        || !step.ranges().writes()
+        || ScriptContext.containsDefinition(step.statements())) {
+      return onWriter(step, work);
+    }
+    Set<String> appended = step.ranges().appendedTables();
+    Function<RowLock, RowFinder> finders =
+        lock -> new RowFinder(context, steps, locks, session, lock, appended);
+    for (RowLock lock : routineLocks.values()) {
+      finders.apply(lock).loadTables();
+    }
+    LockingCall call = new LockingCall(locks, routineLocks, finders, routineChoice);
+    return onWriter(step, (workspace, same) -> call.run(workspace, same, work));
   }
 
   private boolean mayUseSnapshot() {
@@ -293,15 +338,6 @@ public final class StepRouter {
     return !session.isLong();
   }
 
-  private interface WriterStep {
-    StepOutcome runIn(WriterWorkspace workspace)
-        throws SQLException,
-            TransactionAbortedException,
-            Interrupted,
-            TransactionLostException,
-            LockWaitException;
-  }
-
   /** Runs the work of a step on the write connection. */
   private StepOutcome onWriter(NewStep step, WriterStep work)
       throws TransactionLostException, LockWaitException, Interrupted {
@@ -316,9 +352,15 @@ public final class StepRouter {
           step.statements(),
           () -> {
             session.validate();
+            NewStep current = session.translated(step);
+            if (current == null && step.ifFailing()) {
+              return NO_LONGER_FAILS;
+            } else if (current == null) {
+              throw state.lose(locks.conflict());
+            }
             // Choose only now: an interruption or the validation may have made the transaction
             // long.
-            return work.runIn(session.isLong() ? fullReplay : partialReplay);
+            return work.runIn(session.isLong() ? fullReplay : partialReplay, current);
           });
     } catch (TransactionLostException e) {
       if (step.ranges().writes() && e.state() == SqlState.SERIALIZATION_FAILURE) {

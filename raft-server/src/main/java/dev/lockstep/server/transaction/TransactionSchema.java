@@ -40,12 +40,29 @@ public final class TransactionSchema {
   public List<Analysis> analyze(StatementAnalyzer analyzer, List<String> texts)
       throws TransactionLostException, LockWaitException, StatementException, SQLException {
     if (transaction.definesSchema()) {
-      return inside(writer -> analyzer.analyzeBatchWith(writer, texts));
+      return inside(writer -> analyzer.analyzeBatchOn(writer.connection(), texts));
     }
-    List<Analysis> analyses = analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
-    // Further texts follow DDL, whose digest of the schema covers them.
-    dependencies.plan(analyses.get(0));
-    return analyses;
+    return analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
+  }
+
+  /** Begins to plan a request, and returns the version of the committed schema at that time. */
+  public int beginPlan(StatementAnalyzer analyzer) {
+    dependencies.forgetPlanned();
+    return transaction.definesSchema() ? access.schema().version() : analyzer.schemaVersion();
+  }
+
+  /**
+   * Notes how to translate the planned request again, which must have no writes.
+   *
+   * @param version the version of the committed schema for which {@code first} was made
+   */
+  public void planQueries(
+      StatementAnalyzer analyzer,
+      Translation.Translator translator,
+      int version,
+      Translation first) {
+    dependencies.plan(
+        new QuerySource(analyzer, translator, transaction.definesSchema(), version, first));
   }
 
   /**

@@ -345,8 +345,7 @@ final class WriterSession {
     if (!isOpen()) {
       restart();
     }
-    if (!steps.schema.fitWriter()) {
-      // Some statements were translated for another SQL mode, or for other column types.
+    if (steps.schema.hasModeChanged()) {
       throw state.lose(locks.conflict());
     }
     if (isLong) {
@@ -364,6 +363,11 @@ final class WriterSession {
     }
     steps.setValidAt(latest);
     steps.schema.noteValidated();
+  }
+
+  /** Like {@link SchemaDependencies#translated}, for the write connection. */
+  NewStep translated(NewStep step) throws SQLException {
+    return steps.schema.translated(step, writer().connection(), access.schema().version());
   }
 
   private BitSet allSteps() {
@@ -461,6 +465,10 @@ final class WriterSession {
     ScriptRunner runner = access.runner();
     if (writer.isStopRequested()) {
       throw new Interrupted();
+    }
+    if (!steps.translate(step, writer.connection(), access.schema().version())) {
+      access.rollback();
+      throw state.lose(locks.conflict());
     }
     script.setStatementsRun(step.firstStatement);
     script.fuel().fill(Fuel.afterRun(step.fuel));

@@ -5,6 +5,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.PartObserver;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
@@ -141,12 +142,36 @@ abstract class WriterWorkspace implements Workspace {
       connection.releaseSavepoint();
       return run.taken == null ? run.outcome() : add(run, needs, step, true);
     } catch (LockWaitException wait) {
-      if (!connection.rollbackToSavepoint()) {
-        session.invalidate();
-      }
-      session.script().setValues(before);
+      undo(before);
       throw wait;
     }
+  }
+
+  /** Runs a step under the eyes of an observer, and undoes it. */
+  void tryOut(NewStep step, PartObserver observer)
+      throws SQLException, TransactionAbortedException, Interrupted {
+    SessionValues before = session.script().values();
+    context.writer.connection().savepoint();
+    session.script().observeParts(observer);
+    try {
+      rethrowFromHook(execute(step, null, List.of()).result());
+    } finally {
+      session.script().observeParts(null);
+    }
+    if (!undo(before)) {
+      // The earlier steps are gone too, so the work must begin anew.
+      throw new Interrupted();
+    }
+  }
+
+  /** Goes back to the latest savepoint. Returns false if SQLite has rolled back more than that. */
+  private boolean undo(SessionValues before) throws SQLException {
+    boolean isExact = context.writer.connection().rollbackToSavepoint();
+    if (!isExact) {
+      session.invalidate();
+    }
+    session.script().setValues(before);
+    return isExact;
   }
 
   private void lockCall(NewStep step, Run run, CallCapture capture, List<KeyRange> observed)

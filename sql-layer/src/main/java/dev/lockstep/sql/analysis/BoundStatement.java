@@ -1,15 +1,11 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.rewrite.RewrittenStatement;
-import dev.lockstep.sql.translate.rewrite.TypeAssumptions;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -19,10 +15,10 @@ import java.util.UUID;
  *
  * @param sql the text that was bound, in SQLite's dialect
  */
-record BoundStatement(String sql, RewrittenStatement rewritten, TypeAssumptions assumptions) {
+record BoundStatement(String sql, RewrittenStatement rewritten) {
 
   /** Adds the binder's types, conversions and warnings to the facts of the lowered text. */
-  AnalyzedStatement appliedTo(AnalyzedStatement compiled) throws StatementException, SQLException {
+  AnalyzedStatement appliedTo(AnalyzedStatement compiled) {
     List<ColumnInfo> columns = new ArrayList<>(compiled.columns());
     boolean isTyped =
         compiled.kind() != StatementKind.EXPLAIN
@@ -38,9 +34,6 @@ record BoundStatement(String sql, RewrittenStatement rewritten, TypeAssumptions 
             rewritten.checks(),
             rewritten.warnings(),
             List.of(),
-            compiled.kind() == StatementKind.QUERY
-                ? assumptions.of(StatementShape.of(sql), rewritten.tables())
-                : List.of(),
             types),
         columns);
   }

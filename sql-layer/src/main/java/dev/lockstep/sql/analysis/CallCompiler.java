@@ -91,8 +91,12 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
   public AnalyzedStatement translate(String sql) throws StatementException, SQLException {
     AnalyzedStatement translation = compiler.sqlite().bodies().get(sql);
     if (translation == null) {
+      int catalogReads = compiler.mode().catalogReads();
       translation = translateAnew(sql);
-      compiler.sqlite().bodies().put(sql, translation);
+      // Each call must count its reads of the catalog.
+      if (catalogReads == compiler.mode().catalogReads()) {
+        compiler.sqlite().bodies().put(sql, translation);
+      }
     }
     return translation;
   }
@@ -121,10 +125,8 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
       return "system tables, or other values that differ between nodes";
     } else if (statement.usesNamedLocks()) {
       return "named locks";
-    } else if (statement.waitClause() != null
-        || (lock != null
-            && (lock.whenTaken() != RowLock.WhenTaken.WAIT || lock.timeoutMillis() > 0))) {
-      return "WAIT, NOWAIT or SKIP LOCKED";
+    } else if (statement.waitClause() != null || (lock != null && lock.timeoutMillis() > 0)) {
+      return "WAIT";
     }
     Program program = compiler.sqlite().programs().of(statement.sql());
     return program.writesVirtualTable()

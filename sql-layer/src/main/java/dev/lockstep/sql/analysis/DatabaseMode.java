@@ -35,6 +35,12 @@ final class DatabaseMode {
   /** The cached schema digest; 0 until first computed. */
   private int schemaDigest;
 
+  /** The cached catalog digest; 0 until first computed. */
+  private int catalogDigest;
+
+  /** How many translations have taken rows from the views of the catalog. */
+  private int catalogReads;
+
   /** The cached {@link TableDigests}, or null. */
   private Map<String, Integer> tableDigests;
 
@@ -76,14 +82,29 @@ final class DatabaseMode {
    * Returns a checksum of the schema, which keeps statements that were rewritten for one schema
    * from running under another. Returns 0 if none of the statements depends on the schema.
    */
-  int schemaDigest(List<AnalyzedStatement> text) throws SQLException {
-    if (text.stream().noneMatch(this::reliesOnSchema)) {
+  int schemaDigest(List<AnalyzedStatement> text, boolean readsCatalog) throws SQLException {
+    if (!readsCatalog && text.stream().noneMatch(this::reliesOnSchema)) {
       return 0;
     }
     if (schemaDigest == 0) {
       schemaDigest = SqlMode.schemaDigest(connection);
     }
     return schemaDigest;
+  }
+
+  int catalogDigest() throws SQLException {
+    if (catalogDigest == 0) {
+      catalogDigest = SqlMode.catalogDigest(connection);
+    }
+    return catalogDigest;
+  }
+
+  void countCatalogRead() {
+    catalogReads++;
+  }
+
+  int catalogReads() {
+    return catalogReads;
   }
 
   /**
@@ -116,8 +137,15 @@ final class DatabaseMode {
       case DML, DDL -> true;
       // After these, as after DDL, only the digest guards the queries of a transaction.
       case PRAGMA_WRITE, MAINTENANCE, ACCESS -> true;
+      case QUERY -> statement.lock() != null || (statement.writes() && isTranslated(statement));
       default -> false;
     };
+  }
+
+  /** A plain call for a named lock needs no digest, so that it can wait through a migration. */
+  private static boolean isTranslated(AnalyzedStatement query) {
+    return query.callerView() != null
+        || (query.mode().isRewritten() && !query.mode().originalSql().equals(query.sql()));
   }
 
   /**

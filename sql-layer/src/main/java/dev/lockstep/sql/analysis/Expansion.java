@@ -29,6 +29,9 @@ record Expansion(StatementCompiler compiler) implements Translator {
     ParsedStatement statement = written;
     try {
       statement = next(statement, InformationSchema.expand(statement, compiler.connection()));
+      if (!statement.sql().equals(written.sql())) {
+        compiler.mode().countCatalogRead();
+      }
       statement =
           next(statement, UserTypeExpander.expand(statement, compiler.mode().catalog().types()));
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));

@@ -67,8 +67,7 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
 
   /** A short {@code SELECT *} can have hundreds of columns. */
   private static long weighColumns(AnalyzedStatement statement) {
-    return NAME_CHARACTERS * (statement.columns().size() + statement.mode().assumed().size())
-        + weighProgram(statement);
+    return NAME_CHARACTERS * statement.columns().size() + weighProgram(statement);
   }
 
   /** The text of a call says nothing about the size of its program. */

@@ -93,6 +93,6 @@ record Lowering(StatementCompiler compiler) {
         lowered.sql().equals(statement.sql())
             ? sqlite.compile(statement)
             : sqlite.compile(StatementShape.of(lowered.sql()));
-    return new BoundStatement(statement.sql(), lowered, rewriter.assumptions()).appliedTo(compiled);
+    return new BoundStatement(statement.sql(), lowered).appliedTo(compiled);
   }
 }

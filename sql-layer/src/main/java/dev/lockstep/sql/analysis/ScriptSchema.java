@@ -51,6 +51,9 @@ final class ScriptSchema implements Workspace, AutoCloseable {
 
   private int additionsWithTexts;
 
+  /** The reads of the catalog that replaced compilers of the copy have counted. */
+  private int earlierCatalogReads;
+
   ScriptSchema(Connection connection, StatementCompiler present, Cancellation cancellation) {
     this.connection = connection;
     this.present = present;
@@ -60,6 +63,12 @@ final class ScriptSchema implements Workspace, AutoCloseable {
 
   int additions() {
     return additions;
+  }
+
+  /** Returns a number that changes whenever a translation takes rows from the catalog's views. */
+  int catalogReads() {
+    return present.mode().catalogReads()
+        + (copy == null ? 0 : earlierCatalogReads + compiler.mode().catalogReads());
   }
 
   /** Returns the compiler of programs for the present {@link #schema}. */
@@ -194,6 +203,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
       known &= compiler.sqlite().knows(shape);
     }
     if (!known) {
+      earlierCatalogReads += compiler.mode().catalogReads();
       compiler = copy.compiler(compiler.mode().warnings());
     }
   }

@@ -25,6 +25,7 @@ import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.StatementSplitter;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
@@ -332,14 +333,17 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public Analysis analyzeWith(SqliteWriter writer, String sql)
       throws StatementException, SQLException {
-    return analyzeBatchWith(writer, List.of(sql)).get(0);
+    return analyzeBatchOn(writer.connection(), List.of(sql)).get(0);
   }
 
-  /** Combines {@link #analyzeBatch} and {@link #analyzeWith}. */
-  public List<Analysis> analyzeBatchWith(SqliteWriter writer, List<String> texts)
+  /**
+   * Like {@link #analyzeBatch}, but uncached and with the schema that a connection sees. The caller
+   * must have exclusive use of the connection.
+   */
+  public List<Analysis> analyzeBatchOn(Connection connection, List<String> texts)
       throws StatementException, SQLException {
-    StatementCompiler compiler = new StatementCompiler(writer.connection(), pool.warnings);
-    return TextAnalysis.ofBatch(texts, writer.connection(), compiler, Cancellation.ENDLESS);
+    StatementCompiler compiler = new StatementCompiler(connection, pool.warnings);
+    return TextAnalysis.ofBatch(texts, connection, compiler, Cancellation.ENDLESS);
   }
 
   /**

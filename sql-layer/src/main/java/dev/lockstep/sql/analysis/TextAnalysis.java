@@ -146,6 +146,7 @@ public final class TextAnalysis implements AutoCloseable {
     List<AnalyzedStatement> statements = new ArrayList<>(pieces.size());
     Map<String, Integer> tableDigests = new HashMap<>(0);
     Map<Integer, List<String>> textUpdates = new HashMap<>(0);
+    int catalogReads = schema.catalogReads();
     for (int i = 0; i < pieces.size(); i++) {
       String piece = pieces.get(i);
       try {
@@ -172,10 +173,12 @@ public final class TextAnalysis implements AutoCloseable {
         throw e.tracedBack(piece, pieces.get(i)).located(text, i);
       }
     }
+    boolean readsCatalog = schema.catalogReads() != catalogReads;
     return new Analysis(
         statements,
         Analysis.NO_VERSION,
-        present.mode().schemaDigest(statements),
+        present.mode().schemaDigest(statements, readsCatalog),
+        readsCatalog ? present.mode().catalogDigest() : 0,
         tableDigests,
         textUpdates);
   }

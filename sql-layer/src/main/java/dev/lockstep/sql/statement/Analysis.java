@@ -11,8 +11,10 @@ import java.util.Map;
  * @param schemaVersion the version of the committed schema that the analysis used, or {@link
  *     #NO_VERSION}
  * @param schemaDigest a checksum of that schema ({@link SqlMode#schemaDigest}), which keeps the
- *     statements from running under another schema. It is set only for writes in the standard SQL
- *     mode and for the switch to that mode, and is otherwise 0
+ *     statements from running under another schema. It is 0 for most plain queries, and in SQLite's
+ *     mode for all but the switch to the standard mode
+ * @param catalogDigest the {@link SqlMode#catalogDigest} if the translation holds rows of the
+ *     catalog, or else 0
  * @param tableDigests by SQL, the digest of the table that a statement was translated for, if the
  *     translation relies on it
  * @param textUpdates by the index of a statement, the SQL that then brings the written texts of the
@@ -22,6 +24,7 @@ public record Analysis(
     List<AnalyzedStatement> statements,
     int schemaVersion,
     int schemaDigest,
+    int catalogDigest,
     Map<String, Integer> tableDigests,
     Map<Integer, List<String>> textUpdates) {
   /**
@@ -39,11 +42,21 @@ public record Analysis(
       int schemaVersion,
       int schemaDigest,
       Map<String, Integer> tableDigests) {
-    this(statements, schemaVersion, schemaDigest, tableDigests, Map.of());
+    this(statements, schemaVersion, schemaDigest, 0, tableDigests, Map.of());
+  }
+
+  public Analysis(
+      List<AnalyzedStatement> statements,
+      int schemaVersion,
+      int schemaDigest,
+      Map<String, Integer> tableDigests,
+      Map<Integer, List<String>> textUpdates) {
+    this(statements, schemaVersion, schemaDigest, 0, tableDigests, textUpdates);
   }
 
   public Analysis withSchemaVersion(int version) {
-    return new Analysis(statements, version, schemaDigest, tableDigests, textUpdates);
+    return new Analysis(
+        statements, version, schemaDigest, catalogDigest, tableDigests, textUpdates);
   }
 
   public Analysis {

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * @param checks the conditions that bound values must satisfy
  * @param warnings messages for the client, at every execution
  * @param oneTimeWarnings messages that only the first client receives
- * @param assumed the column types on which a rewritten query relies
  * @param resultTypes the binder's type of each result column; empty if they are not known
  */
 public record ModeEffects(
@@ -24,7 +23,6 @@ public record ModeEffects(
     List<ParameterCheck> checks,
     List<String> warnings,
     List<OneTimeWarning> oneTimeWarnings,
-    List<AssumedType> assumed,
     List<ColumnType> resultTypes) {
   static final ModeEffects NONE = ofWarnings(List.of(), List.of());
 
@@ -32,7 +30,6 @@ public record ModeEffects(
     parameters = List.copyOf(parameters);
     checks = List.copyOf(checks);
     resultTypes = List.copyOf(resultTypes);
-    assumed = List.copyOf(assumed);
     warnings = List.copyOf(warnings);
     oneTimeWarnings = List.copyOf(oneTimeWarnings);
   }
@@ -40,15 +37,13 @@ public record ModeEffects(
   /** Returns the effects of SQLite's mode, which only warns. */
   public static ModeEffects ofWarnings(
       List<String> warnings, List<OneTimeWarning> oneTimeWarnings) {
-    return new ModeEffects(
-        null, List.of(), List.of(), warnings, oneTimeWarnings, List.of(), List.of());
+    return new ModeEffects(null, List.of(), List.of(), warnings, oneTimeWarnings, List.of());
   }
 
   /** Returns a copy with further warnings. */
   public ModeEffects withWarnings(List<String> more) {
     List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
-    return new ModeEffects(
-        originalSql, parameters, checks, all, oneTimeWarnings, assumed, resultTypes);
+    return new ModeEffects(originalSql, parameters, checks, all, oneTimeWarnings, resultTypes);
   }
 
   public boolean isRewritten() {

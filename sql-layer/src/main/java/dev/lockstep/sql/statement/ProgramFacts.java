@@ -77,6 +77,33 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
         .orElseThrow();
   }
 
+  /** Returns the row locks of the routines' statements, by the SQL of those statements. */
+  public Map<String, RowLock> routineLocks() {
+    Map<String, RowLock> locks = new HashMap<>(0);
+    for (Part part : parts) {
+      AnalyzedStatement statement = part.statement();
+      if (statement.lock() != null && statement.sql().endsWith(markOf(statement.lock()))) {
+        locks.put(statement.sql(), statement.lock());
+      }
+    }
+    return locks;
+  }
+
+  /**
+   * Returns a routine's statement as it stands in a program. If it locks rows, a comment tells it
+   * from the same statement without a lock, or with another one.
+   */
+  public static AnalyzedStatement marked(AnalyzedStatement statement) {
+    return statement.lock() == null
+        ? statement
+        : statement.withSql(statement.sql() + markOf(statement.lock()));
+  }
+
+  private static String markOf(RowLock lock) {
+    return " /* locks %s: %s */"
+        .formatted(Integer.toHexString(lock.keys().toString().hashCode()), lock.whenTaken().name());
+  }
+
   /** Returns these facts after a RETURNING clause was added to the {@link Op.Answer}. */
   ProgramFacts withReturning(String clause) {
     Set<String> answers = new HashSet<>();

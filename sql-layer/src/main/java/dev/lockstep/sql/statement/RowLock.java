@@ -112,6 +112,11 @@ public record RowLock(
     return countsRows(items + " " + rest) ? null : from(items, "IN", found);
   }
 
+  /** Returns the statement that has this lock, with another form of the locking query in it. */
+  public String statementWith(String query) {
+    return write == null ? query : write.before() + query + write.after();
+  }
+
   /**
    * Whether the SQL has an OFFSET or a window function. Both depend on rows that the query does not
    * return, so restricting the query to the returned rows could change its result.

@@ -16,6 +16,9 @@ public final class SqlMode {
   /** The first log format version that supports the standard SQL mode. */
   public static final int FORMAT = 3;
 
+  /** The first log format in which a statement may carry a {@link #catalogDigest}. */
+  public static final int CATALOG_DIGEST_FORMAT = 5;
+
   public static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";
 
   /**
@@ -87,6 +90,18 @@ public final class SqlMode {
    * <p>Indexes count only outside the standard SQL mode, because the switch to it rewrites them.
    */
   public static int schemaDigest(Connection connection) throws SQLException {
+    return digest(connection, /* withIndexes= */ !isStandard(connection));
+  }
+
+  /**
+   * Like {@link #schemaDigest}, but always covers the indexes. It guards a statement whose
+   * translation holds rows of {@code information_schema} or {@code pg_catalog}.
+   */
+  public static int catalogDigest(Connection connection) throws SQLException {
+    return digest(connection, /* withIndexes= */ true);
+  }
+
+  private static int digest(Connection connection, boolean withIndexes) throws SQLException {
     CRC32C checksum = new CRC32C();
     try (Statement statement = connection.createStatement();
         ResultSet rows =
@@ -95,7 +110,7 @@ public final class SqlMode {
                     + TABLE
                     + "') AND NOT "
                     + IS_FTS_STATISTICS
-                    + (isStandard(connection) ? " AND type <> 'index'" : "")
+                    + (withIndexes ? "" : " AND type <> 'index'")
                     + " ORDER BY type, name")) {
       while (rows.next()) {
         checksum.update(rows.getBytes(1));

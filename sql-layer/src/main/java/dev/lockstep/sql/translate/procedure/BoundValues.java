@@ -63,7 +63,6 @@ final class BoundValues {
         checks,
         List.of(),
         List.of(),
-        List.of(),
         columns.stream().map(column -> column.type().column()).toList());
   }
 }

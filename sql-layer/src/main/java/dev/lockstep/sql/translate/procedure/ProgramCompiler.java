@@ -1,7 +1,9 @@
 package dev.lockstep.sql.translate.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.runtime.routine.Op;
@@ -9,6 +11,7 @@ import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.ProgramFacts;
 import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.statement.RoutineRights;
+import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Builds one program. Its first unit is the client's statement. Every routine that this can reach
@@ -152,6 +156,7 @@ public final class ProgramCompiler {
             entries.stream()
                 .map(entry -> entry.unit().code.finish(entry.name(), catchesOthers))
                 .toList());
+    refuseHandlerOfNowait(code);
     return new ProgramFacts(
         code,
         parts.stream().map(this::withCostOfRepetition).toList(),
@@ -181,6 +186,25 @@ public final class ProgramCompiler {
       String place = entry.name() + (code.line == 0 ? "" : ", line " + code.line);
       throw new StatementException(
           error.sqlState(), error.vendorCode(), error.message() + " (" + place + ")");
+    }
+  }
+
+  /** Only the leader knows the locks, so NOWAIT fails the whole call, and no handler can run. */
+  private void refuseHandlerOfNowait(RoutineProgram code) throws StatementException {
+    boolean hasNowait =
+        parts.stream()
+            .map(part -> part.statement().lock())
+            .anyMatch(lock -> lock != null && lock.whenTaken() == RowLock.WhenTaken.FAIL);
+    if (hasNowait
+        && code.routines().stream()
+            .flatMap(routine -> routine.code().stream())
+            .flatMap(op -> op instanceof Op.Try block ? block.handlers().stream() : Stream.empty())
+            .map(Op.Handler::prefix)
+            .anyMatch(
+                prefix ->
+                    !prefix.isEmpty() && SqlState.LOCK_NOT_AVAILABLE.code().startsWith(prefix))) {
+      throw Refusal.unsupported(
+          "a routine cannot handle lock_not_available after NOWAIT; use SKIP LOCKED and FOUND");
     }
   }
 }

@@ -116,14 +116,15 @@ final class Unit {
     List<Integer> arguments = translated.arguments();
     bound.adopt(statement.mode(), arguments);
     List<String> probes = program.translator.probes(statement);
-    program.addPart(new ProgramFacts.Part(statement, asCaller, probes != null));
+    AnalyzedStatement part = ProgramFacts.marked(statement);
+    program.addPart(new ProgramFacts.Part(part, asCaller, probes != null));
     if (probes != null) {
       code.postpone(() -> charge(probes, arguments));
     }
     boolean changes = StatementShape.of(statement.sql()).kind() == StatementKind.DML;
     return new Op.Sql(
         changes ? Op.Effect.CHANGE : Op.Effect.QUERY,
-        statement.sql(),
+        part.sql(),
         arguments,
         program.reactions(Firing.of(statement, catalog)));
   }

@@ -4,7 +4,6 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A statement after rewriting for the standard SQL mode, ready for SQLite to run. It has the same
@@ -12,12 +11,10 @@ import java.util.Set;
  *
  * @param parameters the conversions of bound values, at most one for each parameter
  * @param resultTypes the type of each result column; empty if the columns are not known
- * @param tables the tables and views whose types the text relies on, in lower case
  */
 public record RewrittenStatement(
     String sql,
     List<ParameterCoercion> parameters,
     List<ParameterCheck> checks,
     List<ColumnType> resultTypes,
-    Set<String> tables,
     List<String> warnings) {}

@@ -61,10 +61,6 @@ public final class StatementRewriter {
     return new StatementRewriter(catalog, true);
   }
 
-  public TypeAssumptions assumptions() {
-    return new TypeAssumptions(schema);
-  }
-
   /**
    * Rewrites a query, a DML statement, or CREATE VIEW, TRIGGER or INDEX. Other statements are
    * returned unchanged, as are queries of SQLite's catalog, which tools write for SQLite's
@@ -78,7 +74,7 @@ public final class StatementRewriter {
       if (tree instanceof StatementTree.Read
           && readsOnlySchema(sourcesOf(tree))
           && !needsLowering(statement)) {
-        return new RewrittenStatement(sql, List.of(), List.of(), List.of(), Set.of(), List.of());
+        return new RewrittenStatement(sql, List.of(), List.of(), List.of(), List.of());
       }
       return rewrite(sql, tree, Set.of());
     } catch (StackOverflowError e) {
@@ -110,7 +106,6 @@ public final class StatementRewriter {
         context.parameterCoercions(),
         context.parameterChecks(),
         result.complete() ? List.copyOf(types) : List.of(),
-        Set.copyOf(context.tables),
         warnings(tree, rewritten));
   }
 

@@ -1,0 +1,81 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.statement.Analysis;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * The client's form of a request without writes, which yields its {@link Translation} for any
+ * schema. Confined to the thread that runs the transaction.
+ */
+final class QuerySource {
+  private final StatementAnalyzer analyzer;
+  private final Translation.Translator translator;
+
+  /** Whether the request sees uncommitted DDL, which only the write connection has. */
+  private final boolean followsDefinition;
+
+  /** The version of the committed schema for which {@link #latest} was made. */
+  private int version;
+
+  private Translation latest;
+
+  QuerySource(
+      StatementAnalyzer analyzer,
+      Translation.Translator translator,
+      boolean followsDefinition,
+      int version,
+      Translation first) {
+    this.analyzer = analyzer;
+    this.translator = translator;
+    this.followsDefinition = followsDefinition;
+    this.version = version;
+    this.latest = first;
+  }
+
+  Translation latest() {
+    return latest;
+  }
+
+  /** Whether the request was last translated under another version of the committed schema. */
+  boolean isOutdated(int schemaVersion) {
+    return version != schemaVersion;
+  }
+
+  /**
+   * Returns the translation for the schema that a connection sees.
+   *
+   * @param schemaVersion the version of the committed schema on that connection
+   */
+  Translation translate(Connection connection, int schemaVersion) throws SQLException {
+    return isOutdated(schemaVersion)
+        ? translator.translate(texts -> analyze(texts, connection, schemaVersion))
+        : latest;
+  }
+
+  /** Makes a translation the {@link #latest}. */
+  void adopt(Translation translation, int schemaVersion) {
+    latest = translation;
+    version = schemaVersion;
+  }
+
+  /** Asks the shared analyzer first, whose cache saves translating the same text for each step. */
+  private List<Analysis> analyze(List<String> texts, Connection connection, int schemaVersion)
+      throws StatementException, SQLException {
+    if (!followsDefinition && analyzer.schemaVersion() == schemaVersion) {
+      try {
+        List<Analysis> shared = analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
+        if (shared.get(0).schemaVersion() == schemaVersion) {
+          return shared;
+        }
+      } catch (StatementException ofUnknownVersion) {
+        // The connection tells whether its own schema has this error.
+      }
+    }
+    return analyzer.analyzeBatchOn(connection, texts);
+  }
+}
