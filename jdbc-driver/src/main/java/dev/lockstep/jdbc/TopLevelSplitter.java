@@ -75,8 +75,8 @@ final class TopLevelSplitter {
     if (part.isEmpty()) {
       throw new IllegalArgumentException("has an empty argument");
     }
-    // The argument may end in a -- comment. Add a newline, so that SQL appended later is not
+    // The argument may end in a line comment. Add a newline, so that SQL appended later is not
     // commented out.
-    return part.contains("--") ? part + "\n" : part;
+    return part.contains("--") || part.contains("//") ? part + "\n" : part;
   }
 }

@@ -51,6 +51,7 @@ final class EscapesTest {
 
   @Test
   void aCommentInAnArgumentHidesNothing() throws SQLException {
+    assertThat(plain("{fn abs(a // it's {x})\n)}")).isEqualTo("abs(a // it's {x})\n)");
     assertThat(plain("{fn abs(a -- {x})\n)}")).isEqualTo("abs(a -- {x})\n)");
     assertThat(plain("SELECT -- {x}\n {d '2026-01-31'}")).isEqualTo("SELECT -- {x}\n '2026-01-31'");
   }

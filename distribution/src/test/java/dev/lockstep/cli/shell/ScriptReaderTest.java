@@ -44,6 +44,14 @@ final class ScriptReaderTest {
   }
 
   @Test
+  void slashesBeginAComment() throws IOException {
+    assertThat(items("// it's; first\nSELECT 1 // it's; one\n+ 4 //* half */ 2;\nSELECT '//';"))
+        .containsExactly(
+            new ScriptReader.Item("SELECT 1 // it's; one\n+ 4 //* half */ 2", 2),
+            new ScriptReader.Item("SELECT '//'", 4));
+  }
+
+  @Test
   void triggerIsOneStatement() throws IOException {
     String trigger =
         "CREATE TRIGGER t AFTER INSERT ON a BEGIN\n  DELETE FROM b;\n  DELETE FROM c;\nEND";

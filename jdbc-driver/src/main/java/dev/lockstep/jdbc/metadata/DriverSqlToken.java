@@ -69,7 +69,9 @@ public record DriverSqlToken(String text, Kind kind, int start, int end) {
     if (Character.isWhitespace(sql.charAt(start)) || sql.charAt(start) == '\ufeff') {
       return start + 1;
     }
-    if (sql.startsWith("--", start)) {
+    // Two slashes before a star are a division and the beginning of a block comment.
+    if (sql.startsWith("--", start)
+        || (sql.startsWith("//", start) && !sql.startsWith("//*", start))) {
       int end = sql.indexOf('\n', start);
       return end < 0 ? sql.length() : end + 1;
     }

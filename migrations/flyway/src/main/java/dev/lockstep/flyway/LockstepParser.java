@@ -43,6 +43,12 @@ final class LockstepParser extends SQLiteParser {
   }
 
   @Override
+  protected boolean isSingleLineComment(String peek, ParserContext context, int column) {
+    return super.isSingleLineComment(peek, context, column)
+        || (peek.startsWith("//") && !peek.startsWith("//*"));
+  }
+
+  @Override
   protected boolean isAlternativeStringLiteral(String peek) {
     return peek.startsWith("$") || peek.startsWith("[") || peek.regionMatches(true, 0, "E'", 0, 2);
   }

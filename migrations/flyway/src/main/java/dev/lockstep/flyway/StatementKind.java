@@ -21,7 +21,7 @@ enum StatementKind {
   OTHER("");
 
   /** Matches any white space and comments. */
-  private static final String GAP = "(?:\\s|--[^\\n]*+|/\\*.*?\\*/)*+";
+  private static final String GAP = "(?:\\s|(?:--|//)[^\\n]*+|/\\*.*?\\*/)*+";
 
   private final Pattern start;
 

@@ -47,6 +47,10 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
     return new NewStep(known, size, ifFailing, large, cost);
   }
 
+  NewStep onlyIfFailing() {
+    return new NewStep(ranges, bytes, true, large, cost);
+  }
+
   /** Returns the text of the first statement. */
   String sql() {
     return statements().get(0).call().sql();

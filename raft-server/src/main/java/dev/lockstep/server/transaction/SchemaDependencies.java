@@ -98,6 +98,11 @@ final class SchemaDependencies {
     return source == null || translation.meansSameAs(plannedOn(connection, schemaVersion));
   }
 
+  /** Whether the schema that was asked about last refuses the planned request. */
+  boolean isPlannedRefused() {
+    return source != null && source.latest().calls().isEmpty();
+  }
+
   /**
    * Returns the planned step, translated for the schema that a connection sees; or null if its
    * columns or its kind would differ there.

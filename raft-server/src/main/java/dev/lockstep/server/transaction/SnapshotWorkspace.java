@@ -128,10 +128,15 @@ final class SnapshotWorkspace implements Workspace {
     } else if (step != null && steps.onlyPlainReads()) {
       steps.limitValidAt(snapshot.index());
       return runOnSnapshot(step, step.ranges().reads());
-    } else if (frozen && !planned.ifFailing()) {
-      throw state.lose(locks.conflict());
+    } else if (!frozen || planned.ifFailing()) {
+      return new NeedsWriter();
     }
-    return new NeedsWriter();
+    // SQLite itself reports a table that is newer than the snapshot.
+    if (steps.schema.isPlannedRefused()
+        && runOnSnapshot(planned.onlyIfFailing(), reads) instanceof Recorded failure) {
+      return failure;
+    }
+    throw state.lose(locks.conflict());
   }
 
   /** Runs a query that is not recorded as a step. The view must be {@linkplain #freeze frozen}. */
@@ -139,10 +144,16 @@ final class SnapshotWorkspace implements Workspace {
       throws TransactionLostException, E, Interrupted {
     return this.<T, E>work(
         () -> {
-          if ((snapshot == null && !move()) || !plannedHolds()) {
+          if ((snapshot == null && !move())
+              || !(plannedHolds() || steps.schema.isPlannedRefused())) {
             throw state.lose(locks.conflict());
           }
-          return query.run(snapshot.connection());
+          T result = query.run(snapshot.connection());
+          if (steps.schema.isPlannedRefused()) {
+            // SQLite has not reported the error, so the query uses a newer function or type.
+            throw state.lose(locks.conflict());
+          }
+          return result;
         });
   }
 

@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.statement.OneTimeWarning;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
@@ -66,6 +67,16 @@ final class SqliteModeCompiler {
       throws StatementException, SQLException {
     if (!compiler.hasSystem() && SystemStatements.isMeantBy(error)) {
       throw new StatementException(error);
+    }
+    String requoted =
+        shape.sql().contains("\\'") ? ClientTokens.withStandardQuotes(shape.sql()) : shape.sql();
+    if (!requoted.equals(shape.sql())) {
+      // SQLite has ended an E'…' string at an escaped quote.
+      try {
+        return compiler.analyze(requoted);
+      } catch (StatementException e) {
+        throw e.tracedBack(requoted, shape.sql());
+      }
     }
     List<AnalyzedStatement> parts = definitions.ifCompound(shape);
     if (parts != null) {

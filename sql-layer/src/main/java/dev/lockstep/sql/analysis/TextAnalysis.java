@@ -9,6 +9,7 @@ import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Respelling;
+import dev.lockstep.sql.syntax.SelectBy;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
@@ -96,7 +97,8 @@ public final class TextAnalysis implements AutoCloseable {
     try (TextAnalysis analysis = new TextAnalysis(connection, present, cancellation)) {
       for (String text : texts) {
         boolean isLast = analyses.size() == texts.size() - 1;
-        analyses.add(analysis.nextText(SqlTokens.withoutVerticalTabs(text), isLast));
+        String plain = SqlTokens.withoutVerticalTabs(ClientTokens.withStandardComments(text));
+        analyses.add(analysis.nextText(plain, isLast));
       }
     } catch (StatementException e) {
       throw e.inEntry(analyses.size());
@@ -249,7 +251,7 @@ public final class TextAnalysis implements AutoCloseable {
   private List<AnalyzedStatement> nextWithHints(String piece, boolean isLast)
       throws StatementException, SQLException {
     if (!schema.isStandard()) {
-      return nextPiece(piece, isLast);
+      return nextOrRespelled(piece, isLast);
     } else if (written.defineRoutine(piece)) {
       RoutineCommand command = RoutineCommandParser.parse(piece);
       if (command instanceof RoutineCommand.Create create) {
@@ -276,7 +278,7 @@ public final class TextAnalysis implements AutoCloseable {
       return nextPiece(piece, isLast);
     } catch (StatementException failure) {
       String respelled =
-          failure.error().sqlState().equals(Refusal.SYNTAX) ? Respelling.of(piece) : piece;
+          failure.error().sqlState().equals(Refusal.SYNTAX) ? respelled(piece) : piece;
       if (respelled.equals(piece)) {
         throw failure;
       }
@@ -286,6 +288,11 @@ public final class TextAnalysis implements AutoCloseable {
         throw e.tracedBack(respelled, piece);
       }
     }
+  }
+
+  private String respelled(String piece) {
+    String plain = SelectBy.spelledOut(piece);
+    return schema.isStandard() ? Respelling.of(plain) : plain;
   }
 
   private List<AnalyzedStatement> nextPiece(String piece, boolean isLast)

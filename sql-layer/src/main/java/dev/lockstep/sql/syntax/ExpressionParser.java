@@ -364,6 +364,8 @@ final class ExpressionParser {
               && !tokens.peek(1).equals(":")
           ? node(Form.NUMBER, start, "-" + tokens.next())
           : node(Form.SIGN, start, word, expression(PREFIX));
+    } else if (tokens.isExtended() && atTableInParentheses()) {
+      return column();
     } else if (tokens.at("(")) {
       Expression group = parenthesized();
       return tokens.isExtended() ? standard.difference(group, aliasMayFollow) : group;
@@ -429,10 +431,24 @@ final class ExpressionParser {
     return tokens.isName(0) && !isBlob && !word.matches("CURRENT_(DATE|TIME|TIMESTAMP)");
   }
 
+  /** Whether a column is written as {@code (t).a}. */
+  private boolean atTableInParentheses() {
+    return tokens.at("(")
+        && tokens.isName(1)
+        && tokens.peek(2).equals(")")
+        && tokens.peek(3).equals(".");
+  }
+
   private Expression column() throws StatementException {
     int start = tokens.start();
     String schema = null;
     String table = null;
+    if (tokens.isExtended() && atTableInParentheses()) {
+      queries.acceptSynonym(" ", "(");
+      table = queries.names.name();
+      queries.acceptSynonym("", ")");
+      tokens.skip(1);
+    }
     while (schema == null && tokens.peek(1).equals(".")) {
       schema = table;
       table = queries.names.name();

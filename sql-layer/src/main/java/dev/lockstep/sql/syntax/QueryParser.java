@@ -137,11 +137,16 @@ final class QueryParser {
   }
 
   private Select row(int start) throws StatementException {
+    boolean isWrapped =
+        tokens.at("(", "ROW", "(")
+            && tokens.afterGroup(2) + 1 == tokens.afterGroup(0)
+            && acceptSynonym("", "(", "ROW");
     acceptSynonym("", "ROW");
     List<Expression> values =
         tokens.isExtended() && !tokens.at("(")
             ? List.of(expressions.expression())
             : expressions.arguments();
+    tokens.require(!isWrapped || acceptSynonym("", ")"));
     return new Select(
         tokens.since(start), true, values.stream().map(Output::new).toList(), List.of());
   }

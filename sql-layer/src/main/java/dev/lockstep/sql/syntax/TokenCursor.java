@@ -70,7 +70,9 @@ final class TokenCursor {
   private void tokenize() throws StatementException {
     String text = SqlTokens.withoutVerticalTabs(masked());
     Supplier<SqlToken> lexer =
-        isStandardMode() ? new ClientTokens(text)::next : new SqlTokens(text)::next;
+        isStandardMode()
+            ? ClientTokens.withoutSlashComments(text)::next
+            : new SqlTokens(text)::next;
     int end = 0;
     for (SqlToken token = lexer.get(); token != null; token = lexer.get()) {
       if (token.start() >= end) {

@@ -8,11 +8,13 @@ import java.util.regex.Pattern;
 
 /**
  * Cuts a client's text into tokens. To the rules of {@link SqlTokens}, it adds PostgreSQL's dollar
- * quotes, the escaped quote in {@code E'it\'s'}, the {@code ::} of casts and the brackets of
- * arrays. Log entries are never read by these rules.
+ * quotes, the escaped quote in {@code E'it\'s'}, the {@code ::} of casts, the brackets of arrays,
+ * and comments that begin with {@code //}. Log entries are never read by these rules.
  */
 public final class ClientTokens {
   private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$(?!\\d)[\\w\\P{ASCII}]*+\\$");
+  private static final Pattern COMMENT =
+      Pattern.compile("(?s)(?:--|//)[^\\n]*+|/\\*.*?(?:\\*/|\\z)");
 
   /** A bracket that touches one of these words quotes a name, as in {@code FROM[order]}. */
   private static final Set<String> BEFORE_NAMES =
@@ -46,9 +48,18 @@ public final class ClientTokens {
    * @param mayContinue whether a dollar quote may be closed after the end of the text
    */
   ClientTokens(String text, boolean mayContinue) {
+    this(text, mayContinue, /* hasSlashComments= */ true);
+  }
+
+  private ClientTokens(String text, boolean mayContinue, boolean hasSlashComments) {
     this.text = text;
-    this.lexer = new SqlTokens(text.replace("::", "~~"));
+    this.lexer = new SqlTokens(text.replace("::", "~~"), hasSlashComments);
     this.mayContinue = mayContinue;
+  }
+
+  /** Reads a text in which {@code //} is no comment, as in the body of a routine. */
+  public static ClientTokens withoutSlashComments(String text) {
+    return new ClientTokens(text, false, /* hasSlashComments= */ false);
   }
 
   public static List<SqlToken> of(String text) {
@@ -75,6 +86,31 @@ public final class ClientTokens {
     }
     Words words = new Words(text, of(text));
     return words.replaceEach(i -> words.is(i, SqlToken.Type.STRING) ? requoted(words, i) : null);
+  }
+
+  /** Returns a text of the same length in which each {@code //} comment begins with two dashes. */
+  public static String withStandardComments(String text) {
+    if (!text.contains("//")) {
+      return text;
+    }
+    StringBuilder standard = new StringBuilder();
+    for (SqlToken token : of(text)) {
+      standard.append(withDashes(text.substring(standard.length(), token.start())));
+      standard.append(text, token.start(), token.end());
+    }
+    return standard.append(withDashes(text.substring(standard.length()))).toString();
+  }
+
+  /** Respells the comments in what stands between two tokens. */
+  private static String withDashes(String gap) {
+    return COMMENT
+        .matcher(gap)
+        .replaceAll(
+            comment ->
+                Matcher.quoteReplacement(
+                    comment.group().startsWith("//")
+                        ? "--" + comment.group().substring(2)
+                        : comment.group()));
   }
 
   /** Puts a blank before each subscript that begins with a word, so that it reads as a name. */

@@ -11,11 +11,20 @@ public final class SqlTokens {
   private static final char VERTICAL_TAB = '\u000b';
 
   private final String text;
+
+  /** Whether {@code //} begins a comment like {@code --}, which SQLite does not know. */
+  private final boolean hasSlashComments;
+
   private int position;
   private String openComment = "";
 
   public SqlTokens(String text) {
+    this(text, /* hasSlashComments= */ false);
+  }
+
+  SqlTokens(String text, boolean hasSlashComments) {
     this.text = text;
+    this.hasSlashComments = hasSlashComments;
   }
 
   public static List<SqlToken> of(String text) {
@@ -133,7 +142,7 @@ public final class SqlTokens {
       char c = text.charAt(position);
       if ((isBlank(c) && c != VERTICAL_TAB) || c == '\ufeff') {
         position++;
-      } else if (c == '-' && peek(1) == '-') {
+      } else if ((c == '-' && peek(1) == '-') || atSlashComment()) {
         int newline = text.indexOf('\n', position);
         position = newline < 0 ? text.length() : newline + 1;
         openComment = newline < 0 ? "--" : "";
@@ -145,6 +154,11 @@ public final class SqlTokens {
         return;
       }
     }
+  }
+
+  /** Two slashes before a star are a division and the beginning of a block comment. */
+  private boolean atSlashComment() {
+    return hasSlashComments && peek(0) == '/' && peek(1) == '/' && peek(2) != '*';
   }
 
   private void scanQuoted(char quote) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * thread-safe.
  */
 final class DumpReader implements StatementSource {
-  private static final Pattern COMMENT = Pattern.compile("(?s)--[^\\r\\n]*|/\\*.*?\\*/");
+  private static final Pattern COMMENT = Pattern.compile("(?s)(?:--|//)[^\\r\\n]*|/\\*.*?\\*/");
 
   private final SourceText in;
   private final StreamedTokens tokens = StreamedTokens.ofSqlite();

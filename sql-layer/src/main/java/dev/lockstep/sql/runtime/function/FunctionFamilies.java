@@ -23,8 +23,6 @@ import org.sqlite.Function;
 
 /** The Java functions that log formats have added from format 4 on, each with its first format. */
 public final class FunctionFamilies {
-  public static final int FORMAT = 4;
-
   private static final List<FunctionFamily> ALL =
       List.of(
           ArrayFamily.FUNCTIONS,

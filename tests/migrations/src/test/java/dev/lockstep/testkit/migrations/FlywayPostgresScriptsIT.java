@@ -26,7 +26,9 @@ final class FlywayPostgresScriptsIT {
         UPDATE note SET [owner's; mark] = CASE WHEN body <> $$; END;$$ THEN 1 END;
       END;
       INSERT INTO public.note (body) VALUES ($$it's; ($$), ($a$ $$; $a$), (e'\\';'), ('\\');
-      DROP TRIGGER marked ON note;
+      // it's; no longer needed
+      DROP TRIGGER marked // it's; this one
+        ON note;
       INSERT INTO note (body) SELECT '];' WHERE '];' = ANY (ARRAY['];']);
       COMMIT;
       """;
