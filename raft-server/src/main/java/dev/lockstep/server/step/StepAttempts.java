@@ -288,6 +288,9 @@ final class StepAttempts {
     NodeValueRule.admit(plan, commands, active);
     active.statements().expect(plan.cost(database.queries()));
     RowLock lock = plan.rowLock();
+    if (lock == null) {
+      active.statements().expectChoice(choice);
+    }
     StepOutcome result;
     if (lock == null) {
       result = keyed == null ? active.statements().step(commands) : active.statements().step(keyed);
