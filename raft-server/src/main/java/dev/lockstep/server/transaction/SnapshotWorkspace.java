@@ -144,13 +144,13 @@ final class SnapshotWorkspace implements Workspace {
       throws TransactionLostException, E, Interrupted {
     return this.<T, E>work(
         () -> {
-          if ((snapshot == null && !move())
-              || !(plannedHolds() || steps.schema.isPlannedRefused())) {
+          if (snapshot == null && !move()) {
             throw state.lose(locks.conflict());
           }
+          boolean holds = plannedHolds();
+          // Run it in any case, so that a table which is newer than the snapshot gives its error.
           T result = query.run(snapshot.connection());
-          if (steps.schema.isPlannedRefused()) {
-            // SQLite has not reported the error, so the query uses a newer function or type.
+          if (!holds) {
             throw state.lose(locks.conflict());
           }
           return result;

@@ -20,13 +20,16 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.system.SystemTable;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.StatementSplitter;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -342,8 +345,27 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public List<Analysis> analyzeBatchOn(Connection connection, List<String> texts)
       throws StatementException, SQLException {
-    StatementCompiler compiler = new StatementCompiler(connection, pool.warnings);
-    return TextAnalysis.ofBatch(texts, connection, compiler, Cancellation.ENDLESS);
+    if (!hasSystemTables(connection)) {
+      StatementCompiler compiler = new StatementCompiler(connection, pool.warnings);
+      return TextAnalysis.ofBatch(texts, connection, compiler, Cancellation.ENDLESS);
+    }
+    // Attached system tables would pass for the user's tables.
+    try (SchemaCopy copy = SchemaCopy.of(connection)) {
+      copy.list();
+      return analyzeBatchOn(copy.connection(), texts);
+    }
+  }
+
+  private static boolean hasSystemTables(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet schemas = statement.executeQuery("PRAGMA database_list")) {
+      while (schemas.next()) {
+        if (schemas.getString("name").equals(SystemTable.SCHEMA)) {
+          return true;
+        }
+      }
+      return false;
+    }
   }
 
   /**

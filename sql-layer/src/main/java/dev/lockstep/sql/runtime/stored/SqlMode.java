@@ -98,7 +98,9 @@ public final class SqlMode {
    * translation holds rows of {@code information_schema} or {@code pg_catalog}.
    */
   public static int catalogDigest(Connection connection) throws SQLException {
-    return digest(connection, /* withIndexes= */ true);
+    // A schema without indexes must not have two equal digests, or a new index would go unnoticed.
+    int digest = ~digest(connection, /* withIndexes= */ true);
+    return digest == 0 ? 1 : digest;
   }
 
   private static int digest(Connection connection, boolean withIndexes) throws SQLException {

@@ -155,6 +155,20 @@ final class TranslationBesideDefinitionIT {
   }
 
   @Test
+  void readerOfSystemTablesSurvivesAnUnrelatedDefinition() throws SQLException {
+    String join = "SELECT gross(net) FROM item, lockstep.databases";
+    Connection reader = clients.begin();
+    run(reader, join);
+
+    clients.autocommit("CREATE TABLE other (a int)");
+
+    assertThat(run(reader, join)).containsExactly("119");
+    assertThat(run(reader, PRICE)).containsExactly("119");
+    assertThat(run(reader, TABLES)).containsExactly("0");
+    reader.commit();
+  }
+
+  @Test
   void migrationThatReadsTheCatalogSurvivesAnUnrelatedIndex() throws SQLException {
     Connection migration = clients.begin();
     run(migration, "CREATE TABLE other (a int)");
