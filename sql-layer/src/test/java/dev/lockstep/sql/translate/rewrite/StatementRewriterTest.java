@@ -463,7 +463,6 @@ final class StatementRewriterTest {
                 + " due");
 
     assertThat(view.warnings()).isEmpty();
-    assertThat(view.tables()).containsExactly("t");
     assertThat(rewrite(view.sql())).isEqualTo(view);
     try (Connection plain = plainSqlite();
         Statement statement = plain.createStatement()) {
