@@ -192,6 +192,7 @@ final class ForeignKeysIT {
 
   @Test
   void aTransactionGoesOnAsItIsWhereTheNodesRefuse() throws SQLException {
+    cluster.speak(3);
     cluster.lay("SELECT 1", List.<Object[]>of(new Object[] {1L, ""}));
     try (Connection connection = connect()) {
       run(connection, "INSERT 0");

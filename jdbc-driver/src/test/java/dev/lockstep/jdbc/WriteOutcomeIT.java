@@ -37,6 +37,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class WriteOutcomeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
+  /** A query to the driver, and a write to the nodes. */
+  private static final String PAYMENT = "WITH a AS (SELECT 5 AS n) SELECT pay(n) FROM a";
+
   private FakeCluster cluster;
   private Connection connection;
 
@@ -197,6 +200,57 @@ final class WriteOutcomeIT {
       assertState(() -> write(sql), "57014");
     }
     assertThat(cluster.received(Outcome.class)).isEmpty();
+  }
+
+  /**
+   * Makes {@link #PAYMENT} a write, whose attempts without the read-only flag get this reaction.
+   */
+  private void paymentsGet(Reaction reaction) {
+    cluster.intercept(
+        message -> {
+          if (!(message instanceof Execute execute)) {
+            return null;
+          }
+          return execute.readOnly() ? Reaction.fail(FailureKind.STATEMENT, "25006") : reaction;
+        });
+  }
+
+  @Test
+  void aQueryThatWritesIsAskedForAfterItsTimeout() throws SQLException {
+    paymentsGet(Reaction.doAndFail(FailureKind.STATEMENT, "57014"));
+    assertThat(write(PAYMENT)).isEqualTo(1);
+    paymentsGet(Reaction.fail(FailureKind.STATEMENT, "57014"));
+    assertState(() -> write(PAYMENT), "57014");
+
+    assertThat(cluster.applied()).containsExactly("INSERT 0", PAYMENT);
+    assertThat(cluster.received(Outcome.class)).hasSize(2);
+    assertThat(cluster.received(Execute.class)).filteredOn(Execute::readOnly).hasSize(1);
+  }
+
+  @Test
+  void aQueryThatWritesIsNotRepeatedInANewSession() {
+    cluster.next(Execute.class, Reaction.fail(FailureKind.STATEMENT, "25006"));
+    cluster.next(Execute.class, Reaction.doAndCut(cluster::forgetSessions));
+    assertState(() -> write(PAYMENT), "08007");
+    assertThat(cluster.applied()).containsExactly("INSERT 0", PAYMENT);
+  }
+
+  @Test
+  void aQueryThatWritesIsInDoubtAfterTheNetworkTimeout() throws SQLException {
+    cluster.next(Execute.class, Reaction.fail(FailureKind.STATEMENT, "25006"));
+    cluster.next(Execute.class, Reaction.fail(FailureKind.STATEMENT, "23505"));
+    assertState(() -> write(PAYMENT), "23505");
+    connection.setNetworkTimeout(Runnable::run, 100);
+    cluster.next(Execute.class, Reaction.hang());
+    assertState(() -> write(PAYMENT), "08007");
+  }
+
+  @Test
+  void aQueryCannotHaveWrittenAfterTheNetworkTimeout() throws SQLException {
+    connection.setNetworkTimeout(Runnable::run, 100);
+    cluster.next(Execute.class, Reaction.hang());
+    assertState(() -> write("SELECT 1"), "08006");
+    await().until(() -> cluster.received(Execute.class).stream().anyMatch(Execute::readOnly));
   }
 
   @Test

@@ -53,7 +53,7 @@ public final class SqlTraits {
     }
   }
 
-  /** Returns whether the SQL is certainly a single query. */
+  /** Returns whether the SQL is a single query, which may still call a function that writes. */
   public boolean isSelect() {
     if (select == null) {
       select = isSingleQuery(sql);
@@ -136,7 +136,6 @@ public final class SqlTraits {
     return false;
   }
 
-  /** Returns whether the SQL is certainly a single query. */
   private static boolean isSingleQuery(String sql) {
     DriverSqlToken first = DriverSqlToken.next(sql, 0);
     boolean isQuery =

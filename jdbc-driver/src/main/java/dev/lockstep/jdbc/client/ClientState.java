@@ -5,7 +5,9 @@ import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.protocol.SessionId;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -14,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ClientState {
   private static final int LARGE_RESULTS_MAX = 64;
+  private static final int WRITING_QUERIES_MAX = 64;
 
   /** The id of this connection's session, or {@code NONE} before the first write. */
   SessionId session = SessionId.NONE;
@@ -48,6 +51,9 @@ final class ClientState {
    * query's transaction went on to write. Used to decide whether to stream the result next time.
    */
   private final Map<String, Boolean> largeResults = new HashMap<>();
+
+  /** The SQL of queries that have turned out to write. Knowing them saves a round trip. */
+  private final Set<String> writingQueries = new HashSet<>();
 
   /** The highest log index seen in any response. */
   private long appliedIndex;
@@ -104,6 +110,17 @@ final class ClientState {
    */
   boolean expectsWriteAfter(ExecutionRequest request) {
     return !largeResults.isEmpty() && largeResults.getOrDefault(request.text(), false);
+  }
+
+  boolean isWritingQuery(ExecutionRequest request) {
+    return !writingQueries.isEmpty() && writingQueries.contains(request.text());
+  }
+
+  void addWritingQuery(ExecutionRequest request) {
+    if (writingQueries.size() >= WRITING_QUERIES_MAX) {
+      writingQueries.clear();
+    }
+    writingQueries.add(request.text());
   }
 
   /** Clears the current transaction if it is the given one. */

@@ -86,8 +86,11 @@ public record ExecutionRequest(
         fitsAnswer);
   }
 
-  /** Returns whether the read-only flag or the SQL proves that this request writes nothing. */
-  boolean onlyReads() {
+  /**
+   * Returns whether this request is read-only, or consists of queries. A query may still write
+   * through a function, so this only says where to try the request first.
+   */
+  boolean looksLikeQuery() {
     if (readOnly) {
       return true;
     }
@@ -101,7 +104,7 @@ public record ExecutionRequest(
   }
 
   boolean hasWaitClause() {
-    return onlyReads() && SqlTraits.of(text()).hasWaitClause();
+    return SqlTraits.of(text()).hasWaitClause();
   }
 
   /**
@@ -134,9 +137,9 @@ public record ExecutionRequest(
     return new ExecutionRequest(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls);
   }
 
-  /** Returns whether a read-only transaction can certainly run this request. */
+  /** Returns whether the text shows nothing that a read-only transaction would refuse. */
   boolean isPlainQuery() {
-    if (!onlyReads()) {
+    if (!looksLikeQuery()) {
       return false;
     }
     for (StatementCall call : calls) {

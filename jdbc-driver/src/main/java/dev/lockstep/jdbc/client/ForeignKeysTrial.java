@@ -46,7 +46,7 @@ final class ForeignKeysTrial {
     if (!transaction.isKept()) {
       throw refusal("the transaction is larger than failoverScriptSizeMax");
     }
-    if (transaction.hasOnlyRead() || transaction.isReadOnly()) {
+    if (transaction.hasOnlyRead()) {
       return;
     }
     transaction.checkNotEnded();

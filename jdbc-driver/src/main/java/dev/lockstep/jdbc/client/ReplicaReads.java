@@ -79,7 +79,7 @@ final class ReplicaReads {
    * sent to a node instead.
    */
   Execution execute(ExecutionRequest request) {
-    if (!request.onlyReads()) {
+    if (!request.looksLikeQuery()) {
       return null;
     }
     try (Snapshot snapshot = replica.snapshot()) {
@@ -102,7 +102,7 @@ final class ReplicaReads {
     }
     ReplicaTransaction transaction = local;
     if (transaction == null) {
-      return request.onlyReads() ? remote(RemoteReason.TRANSACTION) : null;
+      return request.looksLikeQuery() ? remote(RemoteReason.TRANSACTION) : null;
     }
     Execution execution =
         transaction.isFull()

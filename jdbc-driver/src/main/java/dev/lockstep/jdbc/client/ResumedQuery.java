@@ -7,6 +7,7 @@ import dev.lockstep.protocol.RowsSeen;
 
 /**
  * Runs a query again after its cursor was lost, to fetch the rows that have not been received yet.
+ * The request is read-only, because a function that it calls may have been replaced since.
  */
 final class ResumedQuery extends Operation {
   private final ClientState state;
@@ -14,22 +15,15 @@ final class ResumedQuery extends Operation {
   private final ClientOptions options;
   private final RowsSeen seen;
 
-  /**
-   * A new sequence number for this query. If the previous number were reused, the node would treat
-   * the query as a retry of the last write and return that write's result.
-   */
-  private final long sequence;
-
   ResumedQuery(ClientState state, ExecutionRequest request, ClientOptions options, RowsSeen seen) {
     this.state = state;
-    this.request = request;
+    this.request = request.forReading();
     this.options = options;
     this.seen = seen;
-    this.sequence = ++state.lastSequence;
   }
 
   @Override
   ClientMessage message(Link link, int timeoutMillis) {
-    return request.message(state, sequence, timeoutMillis, options, seen);
+    return request.message(state, 0, timeoutMillis, options, seen);
   }
 }

@@ -21,6 +21,9 @@ final class Transaction {
   /** The largest result that a read-write transaction receives in one response. */
   private static final int RESULT_BYTES_MAX = 15 << 20;
 
+  /** The protocol version whose nodes have functions that write, but do not report such a step. */
+  private static final int UNREPORTED_WRITES_VERSION = 4;
+
   /**
    * Whether the node lets the transaction write.
    *
@@ -49,7 +52,7 @@ final class Transaction {
   private Access access = Access.READ_WRITE;
   private boolean foreignKeys;
 
-  /** Whether all requests of this transaction so far are known to have written nothing. */
+  /** Whether all requests so far are known to have written nothing. */
   private boolean onlyRead = true;
 
   /** Whether the answer to the latest request has said that a commit cannot fail. */
@@ -121,8 +124,9 @@ final class Transaction {
     return foreignKeys;
   }
 
+  /** Returns whether the transaction has certainly written nothing. */
   boolean hasOnlyRead() {
-    return onlyRead;
+    return onlyRead || isReadOnly();
   }
 
   /** Returns whether this transaction has executed any SQL with the trait. */
@@ -336,7 +340,7 @@ final class Transaction {
     Receipt receipt = step.receipt();
     clockMillis = receipt.clockMillis();
     seed = receipt.seed();
-    onlyRead = onlyRead && request.onlyReads();
+    onlyRead = onlyRead && isRead(request, step);
     commitCertain = step.commitCertain();
     if (access == Access.STREAMABLE && !(request.isPlainQuery() && isComparable(step))) {
       access = Access.READ_WRITE;
@@ -347,17 +351,27 @@ final class Transaction {
     script.add(request, receipt, cursors);
   }
 
+  private boolean isRead(ExecutionRequest request, Stepped step) {
+    if (!request.looksLikeQuery() || (step.executed() != null && step.executed().wrote())) {
+      return false;
+    }
+    return step.commitCertain() || link.welcome().version() != UNREPORTED_WRITES_VERSION;
+  }
+
   /**
    * Returns whether this response could be verified by replaying its request in a read-only
    * transaction. The driver does such a replay when it makes a transaction read-only to stream a
    * large result.
    *
-   * <p>Errors cannot be verified, and neither can results that the node spooled to a file. The
+   * <p>Writes and errors cannot be verified, and neither can results that the node spooled. The
    * error "result too large" still yields true, because its request is not replayed.
    */
   private static boolean isComparable(Stepped step) {
     if (step.failure() != null) {
       return step.failure().vendorCode() == Limits.RESULT_TOO_LARGE;
+    }
+    if (step.executed().wrote()) {
+      return false;
     }
     for (StatementResult result : step.executed().results()) {
       StatementResult.RowSet rows = result.rows();

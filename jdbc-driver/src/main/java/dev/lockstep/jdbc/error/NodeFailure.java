@@ -44,6 +44,12 @@ public final class NodeFailure extends Exception {
     return failure.kind() == FailureKind.NOT_APPLIED;
   }
 
+  /** Returns whether a read-only request was refused, without effect, because it would write. */
+  public boolean isWriteForbidden() {
+    return failure.kind() == FailureKind.STATEMENT
+        && failure.sqlState().equals(DriverSqlState.READ_ONLY.code());
+  }
+
   public boolean isCancelled() {
     return failure.sqlState().equals(DriverSqlState.CANCELED.code());
   }

@@ -10,6 +10,7 @@ import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.metrics.Measurements.RequestKind;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.error.SqlState;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -45,6 +46,9 @@ final class AnsweredRequests {
     long nanos = System.nanoTime() - request.arrivedNanos();
     ServerMessage answer = request.given();
     Failure failure = failure(answer);
+    if (failure != null && isResentAsWrite(request.message(), failure)) {
+      return;
+    }
     if (failure == null) {
       RequestKind kind = kind(request.message(), answer);
       measurements.answered(kind, nanos);
@@ -63,6 +67,14 @@ final class AnsweredRequests {
     if (request.message() instanceof Execute execute) {
       statistics.executed(execute, answer, nanos);
     }
+  }
+
+  /** Whether the client has only tried a write as a query, so that the refusal is no error. */
+  private static boolean isResentAsWrite(ClientMessage message, Failure failure) {
+    return message instanceof Execute execute
+        && execute.transaction() == 0
+        && execute.sequence() == 0
+        && failure.sqlState().equals(SqlState.READ_ONLY_TRANSACTION.code());
   }
 
   /** Whether an error is about a value or a constraint, and so shows that the statement ran. */

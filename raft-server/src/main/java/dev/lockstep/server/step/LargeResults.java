@@ -123,7 +123,8 @@ final class LargeResults {
       StatementResult result = new StatementResult(executed.results().get(0).updateCounts(), rows);
       return new Stepped(
           step.receipt(),
-          new Executed(executed.appliedIndex(), false, List.of(result), executed.warning()),
+          new Executed(
+              executed.appliedIndex(), executed.wrote(), List.of(result), executed.warning()),
           null);
     } finally {
       fitsAnswer = false;

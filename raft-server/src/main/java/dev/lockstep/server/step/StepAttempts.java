@@ -151,7 +151,8 @@ final class StepAttempts {
     return result.result() instanceof CommandResult.Executed executed
         ? new ServerMessage.Stepped(
             receipt,
-            new ServerMessage.Executed(index, false, executed.results(), executed.warning()),
+            new ServerMessage.Executed(
+                index, plan.writes(), executed.results(), executed.warning()),
             null,
             transaction.isCommitCertain())
         : new ServerMessage.Stepped(
