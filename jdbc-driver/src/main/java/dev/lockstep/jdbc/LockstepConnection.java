@@ -52,7 +52,6 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   private final ClientInfo clientInfo;
   private volatile boolean autoCommit = true;
   private volatile boolean readOnly;
-  private volatile LockstepStatement active;
   private SQLWarning warnings;
 
   LockstepConnection(ConnectionSettings settings, ClusterClient client) {
@@ -145,7 +144,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   // ---- statements
 
   /** Runs a statement's request in the current transaction, or in autocommit mode. */
-  Execution execute(LockstepStatement statement, ExecutionRequest request) throws SQLException {
+  Execution execute(ExecutionRequest request) throws SQLException {
     checkOpen();
     TransactionControl control =
         request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
@@ -154,13 +153,11 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     }
     explicit.checkNotLost();
     return request.calls().size() == 1
-        ? ForeignKeysPragma.execute(client, request, part -> executeNow(statement, part))
-        : executeNow(statement, request);
+        ? ForeignKeysPragma.execute(client, request, this::executeNow)
+        : executeNow(request);
   }
 
-  private Execution executeNow(LockstepStatement statement, ExecutionRequest request)
-      throws SQLException {
-    active = statement;
+  private Execution executeNow(ExecutionRequest request) throws SQLException {
     boolean follower = readOnly && readsFollowers;
     try {
       for (int attempt = 1; ; attempt++) {
@@ -175,7 +172,6 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
         }
       }
     } finally {
-      active = null;
       explicit.executed();
     }
   }
@@ -216,21 +212,6 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       savepoints.transactionEnded();
     }
     explicit.control(control, !autoCommit);
-  }
-
-  boolean isExecuting(LockstepStatement statement) {
-    return active == statement;
-  }
-
-  /**
-   * Cancels the connection's running request on behalf of {@code statement}. Does nothing if a
-   * different statement is executing.
-   */
-  void cancel(LockstepStatement statement) throws SQLException {
-    LockstepStatement working = active;
-    if (working == null || working == statement) {
-      client.cancel();
-    }
   }
 
   @Override

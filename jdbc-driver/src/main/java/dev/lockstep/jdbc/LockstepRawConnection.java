@@ -49,9 +49,7 @@ final class LockstepRawConnection implements RawConnection {
       last =
           new RawResult(
               result,
-              rows == null
-                  ? null
-                  : new RowStream(rows, execution.cursorOf(rows), connection.client()),
+              rows == null ? null : new RowStream(rows, execution.cursorOf(rows), statement),
               execution.warning());
     }
     return last;

@@ -178,7 +178,7 @@ class LockstepStatement implements Statement, SelfWrapper {
             (int) TimeUnit.SECONDS.toMillis(queryTimeoutSeconds),
             calls);
     try {
-      Execution execution = connection.execute(this, request);
+      Execution execution = connection.client().runFor(this, () -> connection.execute(request));
       if (!execution.warning().isEmpty()) {
         List<Notice> notices = Notice.split(execution.warning());
         // Each warning is put in front of the chain.
@@ -224,7 +224,7 @@ class LockstepStatement implements Statement, SelfWrapper {
   public void cancel() throws SQLException {
     checkOpen();
     cancelled = true;
-    connection.cancel(this);
+    connection.client().cancel(this);
   }
 
   // ---- batches
@@ -265,7 +265,7 @@ class LockstepStatement implements Statement, SelfWrapper {
     BatchRun run =
         new BatchRun(connection, part -> send(part, Expectation.COUNT, keys), () -> cancelled);
     try {
-      return run.execute(calls, keys);
+      return connection.client().runFor(this, () -> run.execute(calls, keys));
     } finally {
       results = new Results(this, run.executions());
     }
@@ -323,7 +323,7 @@ class LockstepStatement implements Statement, SelfWrapper {
         new RowStream(
             rows,
             execution == null ? null : execution.cursorOf(rows),
-            connection.client(),
+            this,
             () -> cancelled && !rows.generatedKeys());
     boolean edits = updatable && executed != null && !rows.generatedKeys();
     RowEditor editor = edits ? new RowEditor(connection, executed, rows.columns()) : null;
@@ -362,10 +362,10 @@ class LockstepStatement implements Statement, SelfWrapper {
 
   /** Cancels an execution on another thread, which could block the connection for a long time. */
   private void cancelExecution() {
-    if (connection.isExecuting(this) && !connection.isClosed()) {
+    if (connection.client().isWorkingFor(this) && !connection.isClosed()) {
       cancelled = true;
       try {
-        connection.cancel(this);
+        connection.client().cancel(this);
       } catch (SQLException e) {
         DriverLog.LOGGER.log(Level.FINE, "a closed statement was not cancelled", e);
       }

@@ -150,8 +150,7 @@ final class Results {
     List<Object[]> rows = new ArrayList<>();
     for (int i = 0; i < sets.size(); i++) {
       RowSet set = sets.get(i);
-      RowStream stream =
-          new RowStream(set, from.get(i).cursorOf(set), statement.lockstepConnection().client());
+      RowStream stream = new RowStream(set, from.get(i).cursorOf(set), statement);
       while (stream.next(fetchSize)) {
         RowReader row = stream.row();
         Object[] values = new Object[columns.size()];

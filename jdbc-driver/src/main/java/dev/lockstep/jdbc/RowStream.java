@@ -22,31 +22,31 @@ final class RowStream {
   private final RowBatch first;
   private RowBatch batch;
   private int batchNumber;
-  private final ClusterClient client;
+  private final LockstepStatement statement;
   private final BooleanSupplier cancelled;
   private RowReader current;
   private RowBatch ahead;
   private Cursor cursor;
 
-  /** Creates a stream that is not affected by {@code Statement.cancel()}. */
-  RowStream(RowSet rows, Cursor cursor, ClusterClient client) {
-    this(rows, cursor, client, () -> false);
+  /** Creates a stream on which {@code Statement.cancel()} ends only a fetch that is under way. */
+  RowStream(RowSet rows, Cursor cursor, LockstepStatement statement) {
+    this(rows, cursor, statement, () -> false);
   }
 
   /**
    * Creates a stream that starts with the given rows.
    *
    * @param cursor the cursor for the remaining rows, or null if there are none
-   * @param client fetches the remaining rows; may be null if there are none
+   * @param statement the statement that ran the query; may be null if no rows remain
    * @param cancelled tells whether the statement was cancelled; checked before each fetch
    */
-  RowStream(RowSet rows, Cursor cursor, ClusterClient client, BooleanSupplier cancelled) {
+  RowStream(RowSet rows, Cursor cursor, LockstepStatement statement, BooleanSupplier cancelled) {
     this.columns = rows.columns();
     this.first = rows.batch();
     this.batch = first;
     this.current = new RowReader(rows.batch(), columns.size());
     this.cursor = cursor;
-    this.client = client;
+    this.statement = statement;
     this.cancelled = cancelled;
   }
 
@@ -86,16 +86,20 @@ final class RowStream {
       if (cancelled.getAsBoolean()) {
         // Close the cursor on the node, but do not set the field to null. With a null cursor, later
         // calls would report the end of the rows instead of failing.
-        client.closeCursor(cursor);
+        client().closeCursor(cursor);
         throw DriverSqlState.CANCELED.exception("the statement was cancelled");
       }
-      Rows rows = client.fetch(cursor, fetchSize);
+      Rows rows = client().runFor(statement, () -> client().fetch(cursor, fetchSize));
       ahead = rows.batch();
       if (rows.last()) {
         cursor = null;
       }
     }
     return true;
+  }
+
+  private ClusterClient client() {
+    return statement.lockstepConnection().client();
   }
 
   /** Returns the current row. */
@@ -118,7 +122,7 @@ final class RowStream {
     Cursor rest = cursor;
     cursor = null;
     if (rest != null) {
-      client.closeCursor(rest);
+      client().closeCursor(rest);
     }
   }
 }

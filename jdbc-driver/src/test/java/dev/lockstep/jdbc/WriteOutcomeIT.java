@@ -1,14 +1,17 @@
 package dev.lockstep.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.jdbc.fake.Reaction;
+import dev.lockstep.protocol.ClientMessage.Cancel;
 import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.ClientMessage.Outcome;
 import dev.lockstep.protocol.ClientMessage.Rollback;
 import dev.lockstep.protocol.FailureKind;
@@ -285,13 +288,49 @@ final class WriteOutcomeIT {
   }
 
   @Test
+  void cancellingAFinishedStatementLeavesTheCommitAlone() throws SQLException {
+    connection.setAutoCommit(false);
+    try (Statement finished = connection.createStatement()) {
+      finished.executeUpdate("INSERT 1");
+      cluster.next(
+          Commit.class,
+          (client, requestId, normal) -> {
+            assertThatCode(finished::cancel).doesNotThrowAnyException();
+            return normal.carryOut();
+          });
+      connection.commit();
+    }
+    assertThat(cluster.received(Cancel.class)).isEmpty();
+    assertThat(cluster.applied()).containsExactly("INSERT 0", "INSERT 1");
+  }
+
+  @Test
+  void onlyItsOwnStatementCancelsAFetch() throws Exception {
+    cluster.lay("SELECT 1", List.of(new Object[] {1L, ""}, new Object[] {2L, ""}));
+    try (Statement idle = connection.createStatement();
+        Statement reading = connection.createStatement()) {
+      reading.setFetchSize(1);
+      ResultSet rows = reading.executeQuery("SELECT 1");
+      assertThat(rows.next()).isTrue();
+      cluster.next(Fetch.class, Reaction.hang());
+      CompletableFuture<SQLException> failure =
+          CompletableFuture.supplyAsync(() -> failureOf(rows::next));
+      await().atMost(PATIENCE).until(() -> !cluster.received(Fetch.class).isEmpty());
+      idle.cancel();
+      assertThat(cluster.received(Cancel.class)).isEmpty();
+      reading.cancel();
+      assertThat(failure.get().getSQLState()).isEqualTo("57014");
+    }
+  }
+
+  @Test
   void aCancelledCommitIsRolledBackAtItsNode() throws Exception {
     connection.setAutoCommit(false);
     try (Statement statement = connection.createStatement()) {
       statement.executeUpdate("INSERT 1");
       cluster.next(Commit.class, Reaction.hang());
       CompletableFuture<SQLException> failure =
-          CompletableFuture.supplyAsync(() -> failureOf(connection::commit));
+          CompletableFuture.supplyAsync(() -> failureOf(() -> statement.execute("COMMIT")));
       await().atMost(PATIENCE).until(() -> !cluster.received(Commit.class).isEmpty());
       statement.cancel();
       assertThat(failure.get().getSQLState()).isEqualTo("57014");

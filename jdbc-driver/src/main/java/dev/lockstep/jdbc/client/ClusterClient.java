@@ -19,6 +19,7 @@ import dev.lockstep.protocol.SessionId;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,6 +45,7 @@ public final class ClusterClient implements AutoCloseable {
   private final RequestSender sender;
   private final TransactionRunner transactions;
   private final CursorFetcher cursors;
+  private final CancelScope scope = new CancelScope();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicBoolean released = new AtomicBoolean();
 
@@ -138,6 +140,16 @@ public final class ClusterClient implements AutoCloseable {
    */
   void onFeedMoved(Consumer<ServerMessage.FeedMoved> listener) {
     links.onFeedMoved(listener);
+  }
+
+  /** Runs work for a statement, so that {@link #cancel} of that statement ends its requests. */
+  public <T> T runFor(Statement statement, CancelScope.Work<T> work) throws SQLException {
+    lock.lock();
+    try {
+      return scope.run(statement, work);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /**
@@ -520,10 +532,22 @@ public final class ClusterClient implements AutoCloseable {
     links.setSocketTimeoutMillis(millis);
   }
 
-  /** Cancels the request in progress, if any. The request then fails with SQLSTATE 57014. */
-  public void cancel() throws SQLException {
-    transactions.cancelUpgrade();
-    sender.cancel();
+  /** Returns whether {@link #runFor} is running for the statement. */
+  public boolean isWorkingFor(Statement statement) {
+    return scope.belongsTo(statement);
+  }
+
+  /**
+   * Cancels the request in progress if it is the statement's. The request then fails with SQLSTATE
+   * 57014.
+   */
+  public void cancel(Statement statement) throws SQLException {
+    scope.cancel(
+        statement,
+        () -> {
+          transactions.cancelUpgrade();
+          sender.cancel();
+        });
   }
 
   /**
