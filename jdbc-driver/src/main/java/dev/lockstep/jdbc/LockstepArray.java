@@ -17,6 +17,7 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,17 @@ final class LockstepArray implements Array {
     this.columns =
         List.of(new Column("INDEX", "", "INTEGER"), new Column("VALUE", "", elementTypeName));
     this.literal = literal;
+  }
+
+  /** Returns an array of the given elements. Instants in an array of dates become their days. */
+  static LockstepArray of(LockstepConnection connection, String elementTypeName, Object[] elements)
+      throws SQLException {
+    Object[] converted =
+        StandardTypes.of(elementTypeName).jdbcType() == Types.DATE
+            ? Arrays.stream(elements).map(Instants::asDay).toArray()
+            : elements;
+    return new LockstepArray(
+        connection, elementTypeName, ArrayLiteral.format(converted, connection.moments()));
   }
 
   /** Converts an array's text to a Java array, where the column's type is not known. */

@@ -5,15 +5,17 @@ import java.math.BigInteger;
 
 /**
  * Encodes and decodes the parameters of statements. A parameter is one of SQLite's {@link Values},
- * or a <em>typed value</em>: a {@link Boolean}, {@link BigDecimal}, {@link Float} or {@link
- * DoublePrecision}. Drivers send typed values only in the standard SQL mode. A node converts them
- * to SQLite's values when it plans the request, so the log never holds one.
+ * or a <em>typed value</em>: a {@link Boolean}, {@link BigDecimal}, {@link Float}, {@link
+ * DoublePrecision} or {@link BoundInstant}. Drivers send typed values only in the standard SQL
+ * mode. A node converts them to SQLite's values when it plans the request, so the log never holds
+ * one.
  */
 public final class ParameterCodec {
   private static final int BOOLEAN = 5;
   private static final int DECIMAL = 6;
   private static final int FLOAT = 7;
   private static final int DOUBLE = 8;
+  private static final int INSTANT = 9;
 
   /** The limit of a decimal's scale, positive or negative. */
   public static final int SCALE_MAX = 1000;
@@ -42,7 +44,8 @@ public final class ParameterCodec {
     return value instanceof BigDecimal
         || value instanceof Boolean
         || value instanceof Float
-        || value instanceof DoublePrecision;
+        || value instanceof DoublePrecision
+        || value instanceof BoundInstant;
   }
 
   /** Returns an upper bound for the encoded size of a value. */
@@ -52,6 +55,8 @@ public final class ParameterCodec {
       return PREFIX_BYTES_MAX + 3L * text.length();
     } else if (value instanceof byte[] blob) {
       return PREFIX_BYTES_MAX + (long) blob.length;
+    } else if (value instanceof BoundInstant instant) {
+      return sizeBound(instant.text()) + BoundInstant.LOCAL_BYTES_MAX;
     }
     return value instanceof BigDecimal ? DECIMAL_BYTES_MAX : NUMBER_BYTES_MAX;
   }
@@ -72,6 +77,9 @@ public final class ParameterCodec {
       } else if (value instanceof DoublePrecision real) {
         out.writeByte(DOUBLE);
         out.writeDouble(real.doubleValue());
+      } else if (value instanceof BoundInstant instant) {
+        out.writeByte(INSTANT);
+        instant.encode(out);
       } else {
         Values.write(out, value);
       }
@@ -106,6 +114,7 @@ public final class ParameterCodec {
       case DECIMAL -> readDecimal(in);
       case FLOAT -> Float.intBitsToFloat(in.readInt());
       case DOUBLE -> new DoublePrecision(in.readDouble());
+      case INSTANT -> BoundInstant.decode(in);
       default -> Values.read(in, tag);
     };
   }

@@ -143,12 +143,13 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     }
     out.writeVarInt(parameterCount());
     out.writeVarInt(parameterRows.size());
-    if (parameterRows instanceof EncodedRows encoded) {
+    boolean instantsAsTexts = out.version() < BoundInstant.VERSION && hasTypedValues();
+    if (parameterRows instanceof EncodedRows encoded && !instantsAsTexts) {
       encoded.encode(out);
       return;
     }
     for (Object[] row : parameterRows) {
-      ParameterCodec.writeRow(out, row);
+      ParameterCodec.writeRow(out, instantsAsTexts ? BoundInstant.asTexts(row) : row);
     }
   }
 

@@ -20,6 +20,9 @@ public final class WireWriter {
   private boolean counts;
   private int countedBytes;
 
+  /** The protocol version of the peer that will read the output. */
+  private int version = Frame.VERSION;
+
   /** A callback that is notified before a writer allocates memory. */
   public interface Growth {
     /**
@@ -44,6 +47,15 @@ public final class WireWriter {
     this.buffer = new byte[bytes];
     this.bytesMax = bytesMax;
     this.growth = growth;
+  }
+
+  /** Writes for a peer of this protocol version from now on. */
+  void speak(int peerVersion) {
+    version = peerVersion;
+  }
+
+  int version() {
+    return version;
   }
 
   /**

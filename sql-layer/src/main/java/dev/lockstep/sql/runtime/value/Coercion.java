@@ -352,7 +352,7 @@ public final class Coercion {
    * Formats a timestamp for comparison with dates. Midnight becomes a plain date; any other time is
    * kept, so that the string sorts between two dates.
    */
-  private static String comparableDate(LocalDateTime moment) throws InvalidValueException {
+  static String comparableDate(LocalDateTime moment) throws InvalidValueException {
     return moment.toLocalTime().equals(LocalTime.MIDNIGHT)
         ? Timestamps.text(moment.toLocalDate())
         : Timestamps.text(moment);

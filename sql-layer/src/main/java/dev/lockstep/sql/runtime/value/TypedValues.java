@@ -5,6 +5,8 @@ import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.LocalDateTime;
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +14,7 @@ import java.util.List;
  * Converts bound values to SQLite's values. Besides those, a client can bind <em>typed values</em>,
  * which follow PostgreSQL's rules for their types: a Boolean, a BigDecimal, or a floating-point
  * number. Any Number other than a Long, Double or BigDecimal is a floating-point number. A plain
- * Double is a number of unknown type, and counts as a decimal.
+ * Double is a number of unknown type, and counts as a decimal. An instant is a TemporalAccessor.
  */
 public final class TypedValues {
   /** PostgreSQL keeps six digits when it converts a number of 32 bits to a decimal. */
@@ -24,17 +26,39 @@ public final class TypedValues {
   public static Object[] convertRow(
       Object[] row, List<ParameterCheck> checks, List<ParameterCoercion> coercions)
       throws InvalidValueException {
+    Object[] converted = withInstantsAsTexts(row, coercions);
     for (ParameterCheck check : checks) {
-      check.check(row);
+      check.check(converted);
     }
-    Object[] converted = row.clone();
     for (ParameterCoercion coercion : coercions) {
-      converted[coercion.number() - 1] = coercion.convert(row[coercion.number() - 1]);
+      converted[coercion.number() - 1] = coercion.convert(converted[coercion.number() - 1]);
     }
     for (int i = 0; i < converted.length; i++) {
       converted[i] = plain(converted[i]);
     }
     return converted;
+  }
+
+  /**
+   * Returns a copy of a row in which each instant has become a text. In the place of a DATE, that
+   * is the client's local time, which the instant's fields give. Elsewhere it is the instant's own
+   * text.
+   */
+  private static Object[] withInstantsAsTexts(Object[] row, List<ParameterCoercion> coercions)
+      throws InvalidValueException {
+    Object[] texts = row.clone();
+    for (ParameterCoercion coercion : coercions) {
+      if (coercion.type().kind() == ColumnType.Kind.DATE
+          && row[coercion.number() - 1] instanceof TemporalAccessor instant) {
+        texts[coercion.number() - 1] = Coercion.comparableDate(LocalDateTime.from(instant));
+      }
+    }
+    for (int i = 0; i < texts.length; i++) {
+      if (texts[i] instanceof TemporalAccessor instant) {
+        texts[i] = instant.toString();
+      }
+    }
+    return texts;
   }
 
   static boolean isLongDecimal(Object value) {

@@ -1,0 +1,70 @@
+package dev.lockstep.protocol;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalField;
+
+/**
+ * A parameter that the application has bound as an instant, such as a {@code Timestamp}. Only the
+ * client knows on which day the instant falls, and only the node knows whether the statement needs
+ * a day. So the parameter has both forms: its temporal fields are those of {@code local}, and
+ * {@link #toString} gives {@code text}.
+ *
+ * @param text the value for every type but DATE
+ * @param local the value for a DATE, in the application's time zone
+ */
+public record BoundInstant(String text, LocalDateTime local) implements TemporalAccessor {
+  /** The first version of the protocol with such parameters. Older nodes get only the text. */
+  public static final int VERSION = 5;
+
+  /** The largest encoded size of {@code local}. */
+  static final int LOCAL_BYTES_MAX = 14;
+
+  private static final int TEXT_BYTES_MAX = 64;
+
+  void encode(WireWriter out) {
+    out.writeString(text);
+    out.writeSignedVarLong(local.toLocalDate().toEpochDay());
+    out.writeVarLong(local.toLocalTime().toNanoOfDay());
+  }
+
+  static BoundInstant decode(WireReader in) {
+    String text = in.readString(TEXT_BYTES_MAX, "bytes of an instant");
+    long day = in.readSignedVarLong();
+    long nanos = in.readVarLong();
+    try {
+      return new BoundInstant(text, LocalDate.ofEpochDay(day).atTime(LocalTime.ofNanoOfDay(nanos)));
+    } catch (DateTimeException e) {
+      throw new ProtocolException("an instant at nanosecond " + nanos + " of day " + day);
+    }
+  }
+
+  /** Returns a row of parameters as the versions before {@link #VERSION} know it. */
+  static Object[] asTexts(Object[] row) {
+    Object[] plain = row.clone();
+    for (int i = 0; i < plain.length; i++) {
+      if (plain[i] instanceof BoundInstant instant) {
+        plain[i] = instant.text;
+      }
+    }
+    return plain;
+  }
+
+  @Override
+  public boolean isSupported(TemporalField field) {
+    return local.isSupported(field);
+  }
+
+  @Override
+  public long getLong(TemporalField field) {
+    return local.getLong(field);
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}
