@@ -49,6 +49,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   private final boolean readsFollowers;
   private final ExplicitTransaction explicit;
   private final Savepoints savepoints = new Savepoints(this);
+  private final LazySideConnection side = new LazySideConnection(this);
   private final ClientInfo clientInfo;
   private volatile boolean autoCommit = true;
   private volatile boolean readOnly;
@@ -429,6 +430,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public void close() {
     client.close();
+    side.close();
   }
 
   @Override
@@ -451,6 +453,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     }
     // Aborting does not block, so the executor is not needed.
     client.abort();
+    side.abort();
   }
 
   @Override
@@ -529,9 +532,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       throw DriverSqlState.INVALID_ARGUMENT.exception(
           "an array needs the name of its elements' type");
     }
-    return elements == null
-        ? null
-        : new LockstepArray(this, typeName, ArrayLiteral.format(elements, moments));
+    return elements == null ? null : LockstepArray.of(this, typeName, elements);
   }
 
   @Override
@@ -605,6 +606,8 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   public <T> T unwrap(Class<T> type) throws SQLException {
     if (isReplica(type)) {
       return type.cast(client.replica());
+    } else if (type == SideConnection.class) {
+      return type.cast(side);
     }
     return type == RawConnection.class
         ? type.cast(new LockstepRawConnection(this))
@@ -613,7 +616,10 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   @Override
   public boolean isWrapperFor(Class<?> type) {
-    return type == RawConnection.class || isReplica(type) || SelfWrapper.super.isWrapperFor(type);
+    return type == RawConnection.class
+        || type == SideConnection.class
+        || isReplica(type)
+        || SelfWrapper.super.isWrapperFor(type);
   }
 
   private boolean isReplica(Class<?> type) {
