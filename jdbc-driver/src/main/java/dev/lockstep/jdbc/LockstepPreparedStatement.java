@@ -33,6 +33,7 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Calendar;
 import java.util.List;
 
@@ -70,6 +71,9 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
    */
   private boolean dependent;
 
+  /** The indexes of the parameters that a {@link CalendarShift calendar has shifted}. */
+  private final BitSet shifted = new BitSet(0);
+
   LockstepPreparedStatement(LockstepConnection connection, String sql, GeneratedKeys keys)
       throws SQLException {
     super(connection);
@@ -102,13 +106,13 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public ResultSet executeQuery() throws SQLException {
-    execute(call(), Expectation.ROWS, GeneratedKeys.NONE);
+    warningOfShift(() -> execute(call(), Expectation.ROWS, GeneratedKeys.NONE));
     return requiredResultSet();
   }
 
   @Override
   public boolean execute() throws SQLException {
-    return execute(call(), Expectation.ANY, keys);
+    return warningOfShift(() -> execute(call(), Expectation.ANY, keys));
   }
 
   @Override
@@ -118,7 +122,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public long executeLargeUpdate() throws SQLException {
-    return update(call(), keys);
+    return warningOfShift(() -> update(call(), keys));
   }
 
   @Override
@@ -143,7 +147,30 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     if (values.length == 0) {
       return executeBatch(rows.stream().map(row -> new StatementCall(sql)).toList(), keys);
     }
-    return executeBatch(List.of(new StatementCall(sql, sent(rows))), keys);
+    return warningOfShift(() -> executeBatch(List.of(new StatementCall(sql, sent(rows))), keys));
+  }
+
+  private interface Run<T> {
+    T run() throws SQLException;
+  }
+
+  /**
+   * Executes the statement, and warns if a calendar has shifted a TIMESTAMPTZ. The types are asked
+   * for first, so that nothing is left to wait for once a write is applied.
+   */
+  private <T> T warningOfShift(Run<T> execution) throws SQLException {
+    if (shifted.isEmpty()) {
+      return execution.run();
+    }
+    checkOpen();
+    BitSet zoned = CalendarShift.zonedMarkers(lockstepConnection(), sql);
+    T result = execution.run();
+    zoned.stream()
+        .map(marker -> selection == null ? marker + 1 : selection[marker])
+        .filter(shifted::get)
+        .findFirst()
+        .ifPresent(index -> warn(CalendarShift.warning("parameter " + index)));
+    return result;
   }
 
   private List<Object[]> sent(List<Object[]> rows) throws SQLException {
@@ -336,6 +363,9 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     }
     dependent |= value instanceof DependentValue;
     values[index - 1] = value;
+    if (batch.isEmpty()) {
+      shifted.clear(index);
+    }
   }
 
   private MomentFormat moments() {
@@ -439,12 +469,25 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setTimestamp(int index, Timestamp value) throws SQLException {
-    set(index, Parameters.of(value, moments()));
+    setObject(index, value);
   }
 
   @Override
   public void setTimestamp(int index, Timestamp value, Calendar calendar) throws SQLException {
-    set(index, Parameters.of(value, moments().in(calendar)));
+    if (value == null || calendar == null) {
+      setTimestamp(index, value);
+      return;
+    }
+    MomentFormat there = moments().in(calendar);
+    Object converted = Parameters.of(value, there);
+    if (!lockstepConnection().isStandardMode()) {
+      set(index, converted);
+      return;
+    }
+    set(index, Instants.withDay(value, converted, there.zone()));
+    if (CalendarShift.shifts(calendar, value)) {
+      shifted.set(index);
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
+import dev.lockstep.protocol.BoundInstant;
 import dev.lockstep.protocol.RowReader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.Map;
 
@@ -41,6 +43,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   private final ColumnFacts facts;
   private final FieldSize fieldSize;
   private LockstepResultSetMetaData metaData;
+  private SQLWarning warning;
   private boolean wasNull;
   private volatile boolean closed;
 
@@ -194,12 +197,41 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
 
   @Override
   public Timestamp getTimestamp(int column) throws SQLException {
-    return Conversions.toTimestamp(cell(column), moments);
+    Cell value = cell(column);
+    return Conversions.toTimestamp(value, momentsOf(value));
   }
 
   @Override
   public Timestamp getTimestamp(int column, Calendar calendar) throws SQLException {
-    return Conversions.toTimestamp(cell(column), moments.in(calendar));
+    if (calendar == null) {
+      return getTimestamp(column);
+    }
+    Cell value = cell(column);
+    Timestamp timestamp = Conversions.toTimestamp(value, moments.in(calendar));
+    if (warning == null
+        && timestamp != null
+        && value.type().jdbcType() == Types.TIMESTAMP_WITH_TIMEZONE
+        && isStandardMode()
+        && CalendarShift.shifts(calendar, timestamp)) {
+      warning = CalendarShift.warning("column " + value.name());
+    }
+    return timestamp;
+  }
+
+  /**
+   * Returns the format for reading a value as an instant. A DATE begins at midnight of the JVM's
+   * time zone where {@link Instants} applies, so that the instant can be bound as the same day.
+   */
+  private MomentFormat momentsOf(Cell value) {
+    boolean isLocalDay =
+        value.type().jdbcType() == Types.DATE
+            && isStandardMode()
+            && statement.lockstepConnection().client().welcome().version() >= BoundInstant.VERSION;
+    return isLocalDay ? moments.in(ZoneId.systemDefault()) : moments;
+  }
+
+  private boolean isStandardMode() {
+    return statement != null && statement.lockstepConnection().isStandardMode();
   }
 
   @Override
@@ -238,7 +270,8 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
       LockstepArray array = array(column);
       return array == null ? null : array.as(type);
     }
-    return fieldSize.fit(Conversions.toClass(cell(column), type, moments), cell.type());
+    Cell value = cell(column);
+    return fieldSize.fit(Conversions.toClass(value, type, momentsOf(value)), value.type());
   }
 
   /**
@@ -517,12 +550,13 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   @Override
   public SQLWarning getWarnings() throws SQLException {
     checkOpen();
-    return null;
+    return warning;
   }
 
   @Override
   public void clearWarnings() throws SQLException {
     checkOpen();
+    warning = null;
   }
 
   @Override

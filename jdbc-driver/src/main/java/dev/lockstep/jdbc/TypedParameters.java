@@ -6,11 +6,13 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.Instant;
 
 /**
  * Converts parameters for the standard SQL mode. Unlike {@link Parameters}, it keeps the types of
  * booleans, decimals and floating-point numbers, because results depend on them: the decimal 1.50
- * becomes the text "1.50", and the double 1.50 becomes "1.5".
+ * becomes the text "1.50", and the double 1.50 becomes "1.5". An instant keeps its {@linkplain
+ * Instants local day}.
  */
 final class TypedParameters {
   private TypedParameters() {}
@@ -28,7 +30,7 @@ final class TypedParameters {
             || value instanceof Float
             || value instanceof DoublePrecision
             || (value instanceof BigDecimal decimal && ParameterCodec.canEncode(decimal));
-    return typed ? value : Parameters.of(value, moments);
+    return typed ? value : Instants.withDay(value, Parameters.of(value, moments));
   }
 
   /**
@@ -53,7 +55,11 @@ final class TypedParameters {
               ? of(value instanceof Float && jdbcType == Types.REAL ? value : plain, moments)
               : plain;
       case Types.OTHER, Types.JAVA_OBJECT ->
-          value instanceof Number || value instanceof Boolean ? of(value, moments) : plain;
+          value instanceof Number || value instanceof Boolean
+              ? of(value, moments)
+              : Instants.withDay(value, plain);
+      case Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> Instants.withDay(value, plain);
+      case Types.DATE -> value instanceof Instant ? of(Instants.asDay(value), moments) : plain;
       default -> plain;
     };
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.ValueInfo;
@@ -81,7 +82,8 @@ abstract class UpdatableResultSet extends NavigableResultSet {
     }
   }
 
-  private void change(int column, Object value, int jdbcType, int scale) throws SQLException {
+  private void change(int column, Object given, int jdbcType, int scale) throws SQLException {
+    Object value = isStandardDate(column) ? Instants.asDay(given) : given;
     Object plain =
         ArrayLiteral.isArray(value) && editor().isStandardMode()
             ? ArrayLiteral.format(value, moments())
@@ -93,6 +95,13 @@ abstract class UpdatableResultSet extends NavigableResultSet {
         edits.setParameter(column - 1, typed);
       }
     }
+  }
+
+  private boolean isStandardDate(int column) throws SQLException {
+    return editor().isStandardMode()
+        && column >= 1
+        && column <= rows.columns().size()
+        && StandardTypes.of(rows.columns().get(column - 1).declaredType()).jdbcType() == Types.DATE;
   }
 
   private Object storedIn(int column, Object value) throws SQLException {
@@ -326,7 +335,7 @@ abstract class UpdatableResultSet extends NavigableResultSet {
 
   @Override
   public void updateTimestamp(int column, Timestamp value) throws SQLException {
-    change(column, Parameters.of(value, moments()));
+    updateObject(column, value);
   }
 
   @Override

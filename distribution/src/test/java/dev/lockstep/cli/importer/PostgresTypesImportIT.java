@@ -66,6 +66,29 @@ high {low,"it's from hell"} Ann@example.org {"n": 1.50, "kind": "bug"} {"a" :1} 
   }
 
   @Test
+  void instantsKeepTheirType() throws Exception {
+    succeeded(
+        load(
+            "a.sql",
+            """
+            -- PostgreSQL database dump
+            CREATE DOMAIN public.due AS timestamp with time zone;
+            CREATE TABLE public.visit (seen timestamp(3) with time zone DEFAULT now(), ends public.due,
+                CHECK (seen > '2020-01-01 00:00:00+02'::timestamp with time zone));
+            COPY public.visit (seen, ends) FROM stdin;
+            2026-07-01 14:00:00+02\t2026-07-01 12:00:00+00
+            \\.
+            """));
+    cluster.execute("INSERT INTO visit VALUES ('2026-07-01 13:00+01', '2026-07-01 13:00+01')");
+
+    assertThat(
+            cluster.query(
+                "SELECT to_char(seen AT TIME ZONE 'America/New_York', 'HH24:MI')"
+                    + " || to_char(ends AT TIME ZONE 'Asia/Tokyo', ' HH24:MI') FROM visit"))
+        .isEqualTo("08:00 21:00|08:00 21:00");
+  }
+
+  @Test
   void valuesThatATypeLacksMakeTheirColumnAText() throws Exception {
     String report =
         succeeded(

@@ -71,6 +71,7 @@ public class LockstepDialect extends BaseDialect {
     standardMode = false;
     sqliteMode = false;
     connectionZone = ZoneOffset.UTC;
+    HibernateVersion.check(false);
   }
 
   /** Creates the dialect from the driver's database metadata. */
@@ -80,6 +81,7 @@ public class LockstepDialect extends BaseDialect {
     standardMode = mode.equals("standard");
     sqliteMode = mode.equals("sqlite");
     connectionZone = ZoneId.of(clientInfo(info, "timeZone", "UTC"));
+    HibernateVersion.check(standardMode);
   }
 
   boolean hasSeenDatabase() {

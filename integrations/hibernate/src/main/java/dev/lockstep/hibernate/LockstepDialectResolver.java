@@ -13,6 +13,17 @@ public final class LockstepDialectResolver implements DialectResolver {
   @Override
   public Dialect resolveDialect(DialectResolutionInfo info) {
     String driver = info.getDriverName();
-    return driver != null && driver.startsWith(DRIVER) ? new LockstepDialect(info) : null;
+    if (driver == null || !driver.startsWith(DRIVER)) {
+      return null;
+    }
+    HibernateVersion.requireLoadable();
+    return Dialects.of(info);
+  }
+
+  /** A class of its own, because verifying the resolver would otherwise load the dialect. */
+  private static final class Dialects {
+    static Dialect of(DialectResolutionInfo info) {
+      return new LockstepDialect(info);
+    }
   }
 }

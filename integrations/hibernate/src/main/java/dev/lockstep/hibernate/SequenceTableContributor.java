@@ -16,8 +16,9 @@ import org.hibernate.mapping.SimpleValue;
 import org.hibernate.mapping.Value;
 
 /**
- * Replaces Hibernate's table-backed sequence generators with {@link SequenceTableGenerator} when
- * the dialect is Lockstep's. Hibernate discovers this class automatically.
+ * Replaces Hibernate's generators that count in a table with {@link SequenceTableGenerator} and
+ * {@link SideTableGenerator} when the dialect is Lockstep's. Hibernate discovers this class
+ * automatically.
  */
 public final class SequenceTableContributor implements AdditionalMappingContributor {
   @Override

@@ -18,6 +18,7 @@ import org.hibernate.id.enhanced.AccessCallback;
 import org.hibernate.id.enhanced.DatabaseStructure;
 import org.hibernate.id.enhanced.Optimizer;
 import org.hibernate.id.enhanced.SequenceStyleGenerator;
+import org.hibernate.id.enhanced.TableGenerator;
 import org.hibernate.jdbc.AbstractReturningWork;
 import org.hibernate.mapping.Column;
 import org.hibernate.mapping.Table;
@@ -47,8 +48,11 @@ final class SequenceTableGenerator
     this.hibernates = hibernates;
   }
 
-  /** Wraps Hibernate's table-backed sequence generator. Returns other generators unchanged. */
+  /** Wraps Hibernate's generators that count in a table. Returns other generators unchanged. */
   static Generator inPlaceOf(Generator generator) {
+    if (generator.getClass() == TableGenerator.class) {
+      return new SideTableGenerator((TableGenerator) generator);
+    }
     return generator.getClass() == SequenceStyleGenerator.class
             && !structure(generator).isPhysicalSequence()
         ? new SequenceTableGenerator((SequenceStyleGenerator) generator)
@@ -106,9 +110,12 @@ final class SequenceTableGenerator
 
   @Override
   public Object generate(SharedSessionContractImplementor session, Object entity) {
-    return column == null
-        ? hibernates.generate(session, entity)
-        : getOptimizer().generate(new Blocks(session));
+    return SideSession.generate(
+        session,
+        side ->
+            column == null
+                ? hibernates.generate(side, entity)
+                : getOptimizer().generate(new Blocks(side)));
   }
 
   /**
@@ -160,7 +167,10 @@ final class SequenceTableGenerator
     }
   }
 
-  /** Reserves id blocks for a session on a separate connection. */
+  /**
+   * Reserves id blocks for a session on a separate connection, normally that of a {@link
+   * SideSession}.
+   */
   private final class Blocks extends AbstractReturningWork<IntegralDataTypeHolder>
       implements AccessCallback {
     private final SharedSessionContractImplementor session;

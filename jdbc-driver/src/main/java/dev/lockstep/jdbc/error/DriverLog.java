@@ -3,7 +3,7 @@ package dev.lockstep.jdbc.error;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The driver's debug log. All messages have the level FINE. */
+/** The driver's log. Debug messages have the level FINE. */
 public final class DriverLog {
   /** The driver's logger, which {@code Driver.getParentLogger} returns. */
   public static final Logger LOGGER = Logger.getLogger("dev.lockstep.jdbc");

@@ -3,6 +3,8 @@ package dev.lockstep.flyway;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.regex.Pattern;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /**
@@ -10,6 +12,12 @@ import org.flywaydb.core.internal.jdbc.JdbcTemplate;
  * on again after it. Only such migrations pay for the scans that find orphans.
  */
 final class ForeignKeyGuard {
+  /**
+   * The placeholder that switches the search for orphans off. Unlike a plug-in's own setting, a
+   * placeholder can also be given in Spring Boot's properties.
+   */
+  private static final String CHECK_ORPHANS = "lockstep_check_orphans";
+
   /** Finds the PRAGMA anywhere in a text of several statements. A false match only costs a scan. */
   private static final Pattern MAY_SWITCH_OFF =
       Pattern.compile("(?i)\\bforeign_keys\\b(?!\\s*=\\s*ON\\b)");
@@ -18,6 +26,7 @@ final class ForeignKeyGuard {
   private static final String HISTORY_COLUMN = "\"installed_rank\"";
 
   private final JdbcTemplate jdbc;
+  private final boolean checksOrphans;
   private final boolean onInitially;
   private boolean onBeforeMigration;
   private boolean migrating;
@@ -36,9 +45,20 @@ final class ForeignKeyGuard {
   /** Whether a DELETE has run since the last check that should have had foreign keys. */
   private boolean mayHaveMissedCascade;
 
-  ForeignKeyGuard(JdbcTemplate jdbc) throws SQLException {
+  ForeignKeyGuard(JdbcTemplate jdbc, boolean checksOrphans) throws SQLException {
     this.jdbc = jdbc;
+    this.checksOrphans = checksOrphans;
     this.onInitially = areOn();
+  }
+
+  /** Reads the switch for the search for orphans, which is on by default. */
+  static boolean checksOrphans(Configuration configuration) {
+    String value = configuration.getPlaceholders().getOrDefault(CHECK_ORPHANS, "true");
+    if (!"true".equalsIgnoreCase(value) && !"false".equalsIgnoreCase(value)) {
+      throw new FlywayException(
+          "The placeholder " + CHECK_ORPHANS + " must be true or false, not '" + value + "'");
+    }
+    return Boolean.parseBoolean(value);
   }
 
   boolean isOnPending() {
@@ -51,7 +71,7 @@ final class ForeignKeyGuard {
     if (on) {
       baseline = null;
     } else if (baseline == null) {
-      baseline = Orphans.find(jdbc);
+      baseline = findOrphans();
     }
     migrating = true;
   }
@@ -71,7 +91,7 @@ final class ForeignKeyGuard {
     if (MAY_SWITCH_OFF.matcher(sql).find()) {
       mayBeOff = true;
       if (migrating && baseline == null) {
-        baseline = Orphans.find(jdbc);
+        baseline = findOrphans();
       }
     }
     if (mayHaveMissedCascade && kind == StatementKind.INSERT) {
@@ -100,7 +120,7 @@ final class ForeignKeyGuard {
 
   /** Throws 23503 if there are new orphans. */
   void check() throws SQLException {
-    if (baseline != null && executedSinceCheck) {
+    if (checksOrphans && baseline != null && executedSinceCheck) {
       Orphans.Group added = baseline.findAdded(jdbc).orElse(null);
       if (added != null) {
         throw new SQLIntegrityConstraintViolationException(message(added), "23503");
@@ -108,6 +128,10 @@ final class ForeignKeyGuard {
     }
     executedSinceCheck = false;
     mayHaveMissedCascade = false;
+  }
+
+  private Orphans findOrphans() throws SQLException {
+    return checksOrphans ? Orphans.find(jdbc) : Orphans.none();
   }
 
   private String message(Orphans.Group orphans) {
@@ -120,11 +144,12 @@ final class ForeignKeyGuard {
             + " missing from "
             + orphans.parent()
             + ".";
-    return onPending
-        ? message
-            + " Foreign keys stay off until the transaction ends. If a later statement must"
-            + " cascade, set mixed=true, or run it in a migration of its own without group=true."
-        : message;
+    if (onPending) {
+      message +=
+          " Foreign keys stay off until the transaction ends. If a later statement must"
+              + " cascade, set mixed=true, or run it in a migration of its own without group=true.";
+    }
+    return message + " To allow such rows, set flyway.placeholders." + CHECK_ORPHANS + "=false.";
   }
 
   /** Undoes a callback's OFF before the connection returns to its pool. */

@@ -69,6 +69,7 @@ public final class LockstepDatabaseType extends BaseDatabaseType {
       Configuration configuration,
       JdbcConnectionFactory connectionFactory,
       StatementInterceptor interceptor) {
+    FlywayVersion.check();
     return new LockstepFlywayDatabase(configuration, connectionFactory, interceptor);
   }
 

@@ -24,11 +24,14 @@ final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
   protected LockstepFlywayConnection doGetConnection(Connection connection) {
     try {
       MigrationSession session =
-          new MigrationSession(new JdbcTemplate(connection, databaseType), configuration.isMixed());
+          new MigrationSession(new JdbcTemplate(connection, databaseType), configuration);
       return new LockstepFlywayConnection(this, connection, session);
     } catch (SQLException e) {
       JdbcUtils.closeConnection(connection);
       throw new FlywaySqlException("Unable to read PRAGMA foreign_keys", e);
+    } catch (RuntimeException e) {
+      JdbcUtils.closeConnection(connection);
+      throw e;
     }
   }
 

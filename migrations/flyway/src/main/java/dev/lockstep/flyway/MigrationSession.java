@@ -3,6 +3,7 @@ package dev.lockstep.flyway;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.api.logging.LogFactory;
 import org.flywaydb.core.internal.database.DatabaseExecutionStrategy;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
@@ -38,11 +39,11 @@ final class MigrationSession implements DatabaseExecutionStrategy {
   /** Whether the running migration has created a table, as every rebuild does before its drop. */
   private boolean mayRebuild;
 
-  MigrationSession(JdbcTemplate jdbc, boolean mixed) throws SQLException {
+  MigrationSession(JdbcTemplate jdbc, Configuration configuration) throws SQLException {
     this.jdbc = jdbc;
     this.connection = jdbc.getConnection();
-    this.foreignKeys = new ForeignKeyGuard(jdbc);
-    this.mixed = mixed;
+    this.foreignKeys = new ForeignKeyGuard(jdbc, ForeignKeyGuard.checksOrphans(configuration));
+    this.mixed = configuration.isMixed();
   }
 
   /** Runs one SQL or Java migration. */

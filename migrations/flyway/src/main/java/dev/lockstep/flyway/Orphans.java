@@ -49,6 +49,10 @@ final class Orphans {
     this.rowsMax = rowsMax;
   }
 
+  static Orphans none() {
+    return new Orphans(0);
+  }
+
   /** Scans all tables that have foreign keys. */
   static Orphans find(JdbcTemplate jdbc) throws SQLException {
     return find(jdbc, Long.MAX_VALUE);

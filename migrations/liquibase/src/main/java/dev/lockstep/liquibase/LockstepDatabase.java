@@ -105,6 +105,14 @@ public final class LockstepDatabase extends SQLiteDatabase {
   }
 
   @Override
+  public void setConnection(DatabaseConnection connection) {
+    if (connection != null && isLockstep(connection.getURL())) {
+      LiquibaseVersion.check();
+    }
+    super.setConnection(connection);
+  }
+
+  @Override
   public String getDefaultDriver(String url) {
     return isLockstep(url) ? "dev.lockstep.jdbc.Driver" : super.getDefaultDriver(url);
   }

@@ -66,7 +66,9 @@ final class DumpTypes {
                     Objects.requireNonNullElse(declared.schema(), defaultSchema), declared.name()));
     boolean isCustom = context.keepsTypes() && CUSTOM.containsKey(type);
     DumpType builtIn =
-        isCustom ? DumpType.of(SqlNames.upper(type), CUSTOM.get(type)) : postgres(type, size);
+        isCustom
+            ? DumpType.of(SqlNames.upper(type), CUSTOM.get(type))
+            : postgres(type, size, context.keepsTypes());
     if (declared.dimensions() > 0) {
       DumpType element = userType == null ? builtIn : userType.type;
       boolean isKept =
@@ -93,14 +95,10 @@ final class DumpTypes {
   }
 
   private static DumpType arrayOf(DumpType element) {
-    DumpType kept =
-        element.notation() == Notation.INSTANT
-            ? DumpType.of(element.declaration().replace("TIMESTAMP", "TIMESTAMPTZ"))
-            : element;
-    return DumpType.of(kept.declaration() + "[]", ArrayType.of(kept.standardType()));
+    return DumpType.of(element.declaration() + "[]", ArrayType.of(element.standardType()));
   }
 
-  private static DumpType postgres(String type, String size) {
+  private static DumpType postgres(String type, String size, boolean keepsTypes) {
     return switch (type) {
       case "smallint", "int2", "smallserial", "serial2" -> DumpType.of("SMALLINT");
       case "integer", "int", "int4", "serial", "serial4" -> DumpType.of("INTEGER");
@@ -111,7 +109,8 @@ final class DumpTypes {
       case "double", "float8", "float" -> DumpType.of("DOUBLE");
       case "boolean", "bool" -> DumpType.of("BOOLEAN");
       case "date", "time", "timestamp", "uuid" -> DumpType.of(SqlNames.upper(type) + size);
-      case "timestamptz" -> DumpType.of("TIMESTAMP" + size).written(Notation.INSTANT);
+      case "timestamptz" ->
+          DumpType.of((keepsTypes ? "TIMESTAMPTZ" : "TIMESTAMP") + size).written(Notation.INSTANT);
       case "character varying", "char varying", "varchar" -> DumpType.of("VARCHAR" + size);
       case "character", "char" -> DumpType.of("CHAR" + size);
       case "text", "citext", "name", "bpchar" -> DumpType.TEXT;

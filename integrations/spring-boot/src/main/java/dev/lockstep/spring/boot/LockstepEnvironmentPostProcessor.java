@@ -2,7 +2,9 @@ package dev.lockstep.spring.boot;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
@@ -91,6 +93,8 @@ public final class LockstepEnvironmentPostProcessor
     if (url == null) {
       return;
     }
+    BootVersion.warning(SpringBootVersion.getVersion())
+        .ifPresent(LogFactory.getLog(BootVersion.class)::warn);
     Map<String, Object> defaults = new LinkedHashMap<>();
     defaults.put(DRIVER_CLASS, "dev.lockstep.jdbc.Driver");
     if (ClassUtils.isPresent(HIBERNATES_DIALECT, application.getClassLoader())) {

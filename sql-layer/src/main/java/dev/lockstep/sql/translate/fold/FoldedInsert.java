@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.fold;
 
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
@@ -11,6 +12,7 @@ import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.query.DefaultValues;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +50,9 @@ final class FoldedInsert {
   /** The generated key if a trigger reads it, or null. SQLite would choose it too late. */
   private final String neededKey;
 
+  /** The key that must not be NULL after the triggers, or null. */
+  private final ReferringKey referringKey;
+
   FoldedInsert(StatementTree.Insert insert, RowTransform transform, EditedText text) {
     this.insert = insert;
     this.transform = transform;
@@ -65,12 +70,14 @@ final class FoldedInsert {
             .filter(name -> counts && table.column(name).rowid() && transform.readsGiven(name))
             .findFirst()
             .orElse(null);
+    referringKey = ReferringKey.of(table);
     columns =
         Stream.of(
                 written.stream(),
                 all.stream().filter(transform::readsGiven),
                 transform.assignedColumns().stream(),
-                Stream.of(carrier))
+                Stream.of(carrier),
+                Stream.ofNullable(referringKey).map(ReferringKey::column))
             .flatMap(names -> names)
             .distinct()
             .toList();
@@ -109,7 +116,7 @@ final class FoldedInsert {
       Bindings bound = bind(row, neededKey == null ? null : greatestKey() + " + 1");
       Set<String> computed = new HashSet<>();
       StringJoiner values = new StringJoiner(", ", "(", ")");
-      for (String result : transform.results(bound, columns, carrier)) {
+      for (String result : results(bound)) {
         for (String name : bound.neededBy(List.of(result))) {
           // Two values cannot share one random number.
           if (!computed.add(name) && transform.mayVary(bound.sql(name))) {
@@ -138,7 +145,7 @@ final class FoldedInsert {
     }
     Bindings bound = bind(names, newKey);
     bound.replace(bound.row(), names.get(0));
-    LetExpression let = new LetExpression(bound, transform.results(bound, columns, carrier), false);
+    LetExpression let = new LetExpression(bound, results(bound), false);
     // WHERE keeps SQLite from taking a following ON CONFLICT for a join's condition.
     return "WITH %s (%s) AS (%s) %s WHERE 1"
         .formatted(
@@ -146,6 +153,17 @@ final class FoldedInsert {
             String.join(", ", names),
             insert.rows() == null ? "SELECT 1" : text.original(insert.source()),
             let.select("(SELECT " + list + " FROM " + SOURCE + LetExpression.FENCE + ")"));
+  }
+
+  /** Returns the values of the columns after the triggers. */
+  private List<String> results(Bindings bound) throws StatementException {
+    List<String> results = new ArrayList<>(transform.results(bound, columns, carrier));
+    for (int i = 0; i < results.size(); i++) {
+      if (referringKey != null && referringKey.isNamed(columns.get(i))) {
+        results.set(i, referringKey.required(results.get(i)));
+      }
+    }
+    return results;
   }
 
   private Bindings bind(List<String> row, String newKey) {

@@ -2,9 +2,11 @@ package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.FullRows;
+import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Definition.Event;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -13,10 +15,13 @@ import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.rewrite.RewriteContext.Destination;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Rewrites one INSERT, UPDATE or DELETE for the standard SQL mode, converting each assigned value
@@ -52,25 +57,59 @@ final class ChangeRewriter {
             ? table.insertable().stream().map(CatalogTable.Column::name).toList()
             : insert.columns();
     QueryTree rows = insert.rows();
+    ReferringKey key = referringKey();
     if (rows != null && rows.hasIndependentResults()) {
       // Convert each value to its column's type right where it appears in the VALUES or SELECT
       // list, rather than in a query wrapped around that list. This way a value is rounded only
       // once, and a parameter needs no conversion function in the SQL.
       NameScope scope = queries.with(rows.with(), outer);
       for (QueryTree.Select row : rows.selects()) {
-        assign(names, RowOperand.of(queries.values(row, scope)));
+        assign(names, RowOperand.of(queries.values(row, scope)), key);
       }
       expressions.rewriteAll(rows.limits(), scope);
     } else if (rows != null) {
-      assign(names, RowOperand.ofQuery(rows, queries.query(rows, outer)));
+      assign(names, RowOperand.ofQuery(rows, queries.query(rows, outer)), key);
     }
     if (rows != null && insert.columns().isEmpty() && FullRows.mayBeCopiedRaw(rows)) {
       context.text.replace(rows.span(), context.text.current(rows.span()) + " LIMIT -1");
+    }
+    if (key != null && (rows == null || names.stream().noneMatch(key::isNamed))) {
+      addOmitted(key, insert);
     }
     for (StatementTree.Upsert upsert : insert.upserts()) {
       upsert(upsert);
     }
     return queries.returning(insert.returning(), scopeOfTable(target.table()));
+  }
+
+  /**
+   * Returns the key that must not get NULL, or null. A BEFORE trigger may still supply the key, so
+   * the check is then left to the folding of triggers.
+   */
+  private ReferringKey referringKey() throws SQLException {
+    ReferringKey key = ReferringKey.of(table);
+    return key == null
+            || schema.catalog.routines().triggersOf(table.name()).stream()
+                .anyMatch(trigger -> trigger.isBefore() && trigger.events().contains(Event.INSERT))
+        ? null
+        : key;
+  }
+
+  /** Adds the key to an INSERT that omits it, with a value that fails at the first row. */
+  private void addOmitted(ReferringKey key, StatementTree.Insert insert) {
+    Span head = insert.target().span();
+    String names =
+        Stream.concat(insert.columns().stream(), Stream.of(key.column()))
+            .map(Words::name)
+            .collect(Collectors.joining(", "));
+    // WHERE keeps SQLite from taking a following ON CONFLICT for a join's condition.
+    String rows =
+        insert.rows() == null
+            ? "VALUES (" + key.failure() + ")"
+            : "SELECT *, %s FROM (%s) WHERE 1"
+                .formatted(key.failure(), context.text.current(insert.rows().span()));
+    context.text.replace(
+        head.through(insert.source()), context.text.current(head) + " (" + names + ") " + rows);
   }
 
   private void upsert(StatementTree.Upsert upsert) throws StatementException, SQLException {
@@ -141,7 +180,7 @@ final class ChangeRewriter {
               ? RowOperand.of(List.of(expressions.rewrite(assignment.value(), scope)))
               : expressions.row(assignment.value(), scope);
       scope.computesResults = false;
-      assign(assignment.columns(), values);
+      assign(assignment.columns(), values, null);
     }
   }
 
@@ -187,11 +226,24 @@ final class ChangeRewriter {
     return !target.orIgnore() && context.destination != Destination.TRIGGER && table.view() == null;
   }
 
-  private void assign(List<String> names, RowOperand row) throws StatementException, SQLException {
+  /**
+   * Converts a row's values to the types of their columns.
+   *
+   * @param key the key that must not get NULL, or null
+   */
+  private void assign(List<String> names, RowOperand row, ReferringKey key)
+      throws StatementException, SQLException {
     for (int i = 0; i < Math.min(names.size(), row.width()); i++) {
       ColumnType type = schema.targetType(table, names.get(i));
       String label = table.name() + "." + names.get(i);
-      row.set(i, expressions.casts.assign(row.get(i), type, label, checksReject()));
+      Operand value = expressions.casts.assign(row.get(i), type, label, checksReject());
+      if (key != null && key.isNamed(names.get(i))) {
+        // A parameter is repeated, and so needs its number.
+        boolean isBare = value.is(Form.PARAMETER) && value.sql().equals("?");
+        String sql = isBare ? "?" + value.node().ungrouped().name() : value.sql();
+        value = value.with(key.required(sql), value.type());
+      }
+      row.set(i, value);
     }
     row.write(context);
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.translate.rewrite;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
@@ -177,6 +178,10 @@ final class ComparisonRules {
       boolean mayHaveTime = common.is(Kind.DATE) && isOpen(operand) && !operand.is(Form.STRING);
       if (mayHaveTime && operand.is(Kind.ANY) && !operand.adapts()) {
         context.checkParameters(operand, Rule.NO_TIMESTAMP);
+      }
+      if (mayHaveTime && operand.is(Form.PARAMETER)) {
+        // A bound instant stands for its day here.
+        context.convertParameter(operand.node().ungrouped(), ColumnType.DATE, Use.COMPARE, null);
       }
       Operand converted =
           context.put(

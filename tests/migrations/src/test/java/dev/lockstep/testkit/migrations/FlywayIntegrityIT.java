@@ -13,6 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationVersion;
@@ -175,6 +176,20 @@ final class FlywayIntegrityIT {
       })
   void migrationThatLeavesOrphansIsRolledBack(String script) throws Exception {
     assertRolledBack(flyway(script), ORPHANS);
+  }
+
+  @Test
+  void placeholderThatTheErrorNamesAllowsOrphans() throws Exception {
+    FluentConfiguration flyway = flyway(OFF + DELETE);
+    assertRolledBack(flyway, "flyway.placeholders.lockstep_check_orphans=false");
+    assertRolledBack(flyway.placeholders(Map.of("lockstep_check_orphans", "no")), "true or false");
+
+    flyway(OFF + DELETE, "DELETE FROM customer WHERE id = 2")
+        .configuration(Map.of("flyway.placeholders.lockstep_check_orphans", "false"))
+        .load()
+        .migrate();
+
+    assertThat(purchases()).containsExactly("1");
   }
 
   @Test

@@ -1,0 +1,54 @@
+package dev.lockstep.sql.catalog;
+
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.Set;
+
+/**
+ * An INTEGER PRIMARY KEY that is part of a foreign key, and not serial. SQLite replaces NULL in
+ * such a key by the next rowid before it checks any constraint, which would attach the row to an
+ * arbitrary parent. So in the standard mode, the INSERT itself refuses NULL.
+ */
+public record ReferringKey(CatalogTable table, String column) {
+  private static final Set<String> ROWID_NAMES = Set.of("rowid", "_rowid_", "oid");
+
+  /** Returns the table's key, or null if it is of another kind. */
+  public static ReferringKey of(CatalogTable table) {
+    if (table.createTable() == null
+        || !SqlNames.lower(table.createTable()).contains("references")) {
+      return null;
+    }
+    TableModel model = TableModel.of(table.createTable());
+    String key = model.hasAutoincrement() ? null : model.rowidAlias();
+    return key != null
+            && model.clauses(TableModel.Kind.FOREIGN_KEY).stream()
+                .anyMatch(foreignKey -> foreignKey.covers(key))
+        ? new ReferringKey(table, key)
+        : null;
+  }
+
+  public boolean isNamed(String name) {
+    return SqlNames.same(name, column)
+        || (table.column(name) == null && ROWID_NAMES.contains(SqlNames.lower(name)));
+  }
+
+  /** Returns SQL that gives the value of an expression, and fails if that is NULL. */
+  public String required(String value) {
+    if (value.matches("-?\\d+") || value.contains(failure())) {
+      return value;
+    }
+    // The lock manager narrows the locks to one key only if every branch gives the parameter.
+    String otherwise =
+        value.matches("\\?\\d+") ? "iif(%s, %2$s, %2$s)".formatted(failure(), value) : failure();
+    return "coalesce(" + value + ", " + otherwise + ")";
+  }
+
+  /** Returns SQL that fails as NULL in the key should. */
+  public String failure() {
+    return new InvalidValueException(
+            SqlState.NOT_NULL_VIOLATION.code(),
+            "NOT NULL constraint failed: " + table.name() + "." + column)
+        .raisingSql();
+  }
+}
