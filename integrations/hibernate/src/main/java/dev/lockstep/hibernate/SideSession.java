@@ -16,12 +16,14 @@ import org.hibernate.resource.transaction.spi.TransactionCoordinator;
 
 /**
  * Lets id generators work outside of a session's transaction, without a second connection from the
- * pool. Their statements run in autocommit mode on the driver's side connection. So they conflict
- * with no transaction, and no rollback undoes them.
+ * pool. They use the driver's side connection, so the session's rollback returns no ids. A draw
+ * that conflicts with another one is repeated here.
  */
 final class SideSession implements IsolationDelegate {
   /** The driver's interface, or null if the driver is too old to have it. */
   private static final Class<?> SIDE_CONNECTION = findInterface();
+
+  private static final int ATTEMPTS_MAX = 100;
 
   private final SharedSessionContractImplementor session;
   private final Object sideConnection;
@@ -90,25 +92,37 @@ final class SideSession implements IsolationDelegate {
             }));
   }
 
-  /**
-   * Runs the work without a transaction, even if it asks for one. Hibernate's generators need none:
-   * they update a counter only if it still has the value that they have read, and otherwise repeat.
-   */
   @Override
   public <T> T delegateWork(WorkExecutorVisitable<T> work, boolean transacted) {
-    try {
-      Connection connection = connection();
+    for (int attempt = 1; ; attempt++) {
       try {
-        return work.accept(new WorkExecutor<>(), connection);
+        return transacted
+            ? inTransaction(work, connection())
+            : work.accept(new WorkExecutor<>(), connection());
       } catch (SQLException e) {
-        if (!"23505".equals(e.getSQLState())) {
-          throw e;
+        // Another application has changed the counter, or has just inserted it.
+        boolean lostRace = "40001".equals(e.getSQLState()) || "23505".equals(e.getSQLState());
+        if (!lostRace || attempt == ATTEMPTS_MAX) {
+          throw session.getJdbcServices().getSqlExceptionHelper().convert(e, "Unable to draw ids");
         }
-        // Another application has just inserted the missing counter, so it can be read now.
-        return work.accept(new WorkExecutor<>(), connection);
       }
-    } catch (SQLException e) {
-      throw session.getJdbcServices().getSqlExceptionHelper().convert(e, "Unable to draw ids");
+    }
+  }
+
+  private static <T> T inTransaction(WorkExecutorVisitable<T> work, Connection connection)
+      throws SQLException {
+    connection.setAutoCommit(false);
+    try {
+      T result = work.accept(new WorkExecutor<>(), connection);
+      connection.commit();
+      return result;
+    } catch (SQLException | RuntimeException e) {
+      try {
+        connection.rollback();
+      } catch (SQLException cleanup) {
+        e.addSuppressed(cleanup);
+      }
+      throw e;
     }
   }
 

@@ -9,8 +9,10 @@ import dev.lockstep.sql.translate.rewrite.StatementRewriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +64,21 @@ final class RewrittenRangesTest {
             .map(KeyRange::toString)
             .hasSameElementsAs(reads(database, sql.formatted(key + " IN (1, 7)")));
       }
+    }
+  }
+
+  @Test
+  void checkOfAReferringKeyWidensNoRange(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("db");
+    String sql = "INSERT INTO payout VALUES (?, ?)";
+    List<String> schema = new ArrayList<>(SCHEMA);
+    schema.add("CREATE TABLE payout (id INTEGER PRIMARY KEY REFERENCES account, n INT)");
+    try (Database database = new Database(file, schema);
+        Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+      String rewritten = new StatementRewriter(new Catalog(catalog)).rewrite(sql).sql();
+
+      assertThat(rewritten).isNotEqualTo(sql);
+      assertThat(reads(database, rewritten)).hasSameElementsAs(reads(database, sql));
     }
   }
 
