@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Shared by the scripts that start a program of this repository: finds a JDK and builds a module if its sources have
 # changed since the last time. Sets $java. To be sourced in the repository's root directory.
 
@@ -24,7 +25,7 @@ esac
 # macOS has no flock.
 with_build_lock() (
   lock=target/.build-lock announced="" self=$(exec sh -c 'echo $PPID')
-  mkdir -p target && [ -w target ] || fail "Cannot build: $PWD/target is not writable."
+  { mkdir -p target && [ -w target ]; } || fail "Cannot build: $PWD/target is not writable."
   until ln -s "$self" "$lock" 2>/dev/null; do
     if ! holder=$(readlink "$lock"); then
       # The lock has just been released, or the file system has no links.

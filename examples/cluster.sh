@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Processes of a script, among them a cluster, that end with it. To be sourced in the repository's root directory, after
 # build.sh; examples/shop must be built.
 
@@ -54,7 +55,7 @@ start_cluster() {
   node=0
   for port in $client_ports; do
     node=$((node + 1))
-    start "$1/n$node.log" "$java" -Xmx256m -Xss16m -cp 'examples/shop/target/lib/*' dev.lockstep.server.cli.Main start \
+    start "$1/n$node.log" "${java:?}" -Xmx256m -Xss16m -cp 'examples/shop/target/lib/*' dev.lockstep.server.cli.Main start \
       --cluster example --node "n$node" --members "$members" --data "$1/n$node" --database shop --sql-mode standard
   done
   await_ports

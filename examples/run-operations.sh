@@ -67,6 +67,7 @@ await_voters() {
   done
 }
 
+declare r1 c1 r2 c2 r3 c3 r4 c4
 for variable in r1 c1 r2 c2 r3 c3 r4 c4; do
   find_port
   declare "$variable=$port"
@@ -130,7 +131,9 @@ run n1/bin/lockstep member remove "127.0.0.1:$c1" n3 "${login[@]}"
 say "Rolling restart: one node after the other, the load goes on"
 for name in n1 n2 n4; do
   end TERM "$name"
-  node "$name" --data "data/$name" "${tls[@]}" $([ "$name" = n4 ] || echo --archive archive)
+  options=(--data "data/$name" "${tls[@]}")
+  [ "$name" = n4 ] || options+=(--archive archive)
+  node "$name" "${options[@]}"
   port=c${name#n}
   await_health "127.0.0.1:${!port}"
 done

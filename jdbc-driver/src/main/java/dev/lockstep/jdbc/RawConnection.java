@@ -56,8 +56,15 @@ public interface RawConnection {
    */
   boolean enforcesForeignKeys();
 
-  /** Returns whether the last statement ran in the standard SQL mode. Asks no node. */
-  boolean isStandardMode();
+  /**
+   * Returns whether the last statement ran in the standard SQL mode. Asks no node.
+   *
+   * @throws UnsupportedOperationException if an application's own implementation, such as a
+   *     wrapper, does not override this method
+   */
+  default boolean isStandardMode() {
+    throw new UnsupportedOperationException(getClass().getName() + " does not know the SQL mode");
+  }
 
   /** Stops the running statement, if there is one. */
   void cancel() throws SQLException;

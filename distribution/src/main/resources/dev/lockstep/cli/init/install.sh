@@ -23,7 +23,7 @@ check_machine() {
   command -v systemctl >/dev/null || fail "this machine has no systemd; docs/INSTALL.md says what to do"
   if [ -e "$etc/node.key" ] || [ -e "$etc/lockstep.properties" ]; then
     cmp -s "$here/node.key" "$etc/node.key" || fail "$etc belongs to another node; nothing was changed"
-  elif [ -d "$root/var/lib/lockstep" ] && ls "$root/var/lib/lockstep" | grep -qvx lost+found; then
+  elif [ -d "$root/var/lib/lockstep" ] && find "$root/var/lib/lockstep/" -mindepth 1 -maxdepth 1 ! -name '.*' ! -name lost+found | grep -q .; then
     fail "$root/var/lib/lockstep has the data of another node; nothing was changed"
   fi
 }

@@ -25,7 +25,7 @@ final class NoMemoryIT {
     assumeTrue(
         Files.isExecutable(Path.of("/usr/bin/prlimit"))
             && Files.isReadable(Path.of("/proc/self/status")),
-        "prlimit is needed");
+        "prlimit is not installed");
   }
 
   @ParameterizedTest

@@ -138,7 +138,7 @@ final class FailedFsyncIT {
     Path library = directory.resolve("failing-fsync.so");
     Optional<Integer> exit =
         run("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl");
-    assumeTrue(exit.isPresent(), "a C compiler (cc) is needed");
+    assumeTrue(exit.isPresent(), "cc is not installed");
     assertThat(exit).as("exit code of the compiler").contains(0);
     return library;
   }

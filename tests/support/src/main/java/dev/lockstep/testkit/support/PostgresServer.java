@@ -42,7 +42,8 @@ public final class PostgresServer implements AutoCloseable {
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
       Process version = server.launch("postgres", "--version");
       String answer = output(version);
-      assumeTrue(version.exitValue() == 0, "the user nobody cannot run PostgreSQL: " + answer);
+      assumeTrue(
+          version.exitValue() == 0, "postgres is not installed for the user nobody: " + answer);
     }
     // Texts sort by code point, as in SQLite, and all letters have a case.
     String letters = System.getProperty("os.name").startsWith("Mac") ? "en_US.UTF-8" : "C.UTF-8";
