@@ -44,6 +44,8 @@ final class MigrationCostIT {
               .replace("#", "" + i));
     }
     sql.run(
+        // Its scan of the table would be counted as the first migration's.
+        "ALTER DATABASE SET auto_analyze = off",
         "CREATE TABLE p (id INT PRIMARY KEY); INSERT INTO p VALUES (1)",
         "CREATE TYPE mood AS ENUM ('low')",
         "CREATE TABLE t (id SERIAL PRIMARY KEY, m mood DEFAULT 'low', filler TEXT" + columns + ")",
