@@ -18,6 +18,7 @@
     <flyway10.version>10.22.0</flyway10.version>
     <flyway11.version>11.20.3</flyway11.version>
     <flyway12.version>12.11.0</flyway12.version>
+    <flyway.smokeTests>**/FlywayIT.java, **/FlywayPostgresScriptsIT.java</flyway.smokeTests>
     <!-- For tests only: Liquibase 5 is not under an open-source licence. -->
     <liquibase5.version>5.0.4</liquibase5.version>
   </properties>
@@ -82,7 +83,10 @@
   </build>
 
   <profiles>
-    <!-- The tests of Flyway once more: the plug-in is one jar for four lines of it. Flyway 12 runs in the standard mode. -->
+    <!--
+      The plug-in is one jar for four lines of Flyway, and has no code for a particular one. So Flyway 10 and 11 get smoke tests.
+      Flyway 12 gets all tests, because it is their run in the standard mode.
+    -->
     <profile>
       <id>all</id>
       <build>
@@ -99,6 +103,9 @@
                 </goals>
                 <configuration>
                   <groups>flyway</groups>
+                  <includes>
+                    <include>${flyway.smokeTests}</include>
+                  </includes>
                   <reportsDirectory>${project.build.directory}/failsafe-reports-flyway-10</reportsDirectory>
                   <summaryFile>${project.build.directory}/failsafe-reports-flyway-10/failsafe-summary.xml</summaryFile>
                   <systemPropertyVariables>
@@ -124,6 +131,9 @@
                 </goals>
                 <configuration>
                   <groups>flyway</groups>
+                  <includes>
+                    <include>${flyway.smokeTests}</include>
+                  </includes>
                   <reportsDirectory>${project.build.directory}/failsafe-reports-flyway-11</reportsDirectory>
                   <summaryFile>${project.build.directory}/failsafe-reports-flyway-11/failsafe-summary.xml</summaryFile>
                   <systemPropertyVariables>

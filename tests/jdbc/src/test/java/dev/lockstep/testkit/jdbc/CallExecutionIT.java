@@ -71,7 +71,8 @@ final class CallExecutionIT {
     cluster.awaitLeader(TIMEOUT);
     try (Connection connection =
         DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard")) {
-      // New statistics change the schema's version, and a call that is planned by then gets a trial.
+      // New statistics change the schema's version, and a call that is planned by then gets a
+      // trial.
       run(connection, "ALTER DATABASE SET auto_analyze = off");
       run(connection, SCHEMA);
     }

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("liquibase")
 @Tag("slow")
+@Tag("default-version-only")
 final class LiquibaseComparisonIT {
   private static final TimeZone ORIGINAL_ZONE = TimeZone.getDefault();
 
