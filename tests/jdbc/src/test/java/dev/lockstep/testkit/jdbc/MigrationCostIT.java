@@ -1,12 +1,15 @@
 package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.sql.translate.ddl.MigrationCost;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -103,9 +106,23 @@ final class MigrationCostIT {
       return;
     }
     for (int i = 1; i < ATTEMPTS && pages >= FEW_PAGES; i++) {
+      awaitQuietNode();
       pages = pagesOf(migration.replace("#", "" + i));
     }
     assertThat(pages).isLessThan(FEW_PAGES);
+  }
+
+  /** Without this wait, one checkpoint in the background could spoil all attempts. */
+  private static void awaitQuietNode() throws IOException {
+    AtomicLong last = new AtomicLong(bytesTransferred());
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .pollInterval(Duration.ofMillis(500))
+        .until(
+            () -> {
+              long now = bytesTransferred();
+              return now - last.getAndSet(now) < FEW_PAGES * PAGE_BYTES / 4;
+            });
   }
 
   private static long pagesOf(String migration) throws Exception {
