@@ -6,12 +6,13 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Two further databases that swap their nodes. The {@link Nemesis#SURVIVOR} always has one of them,
- * so its resources stay level unless a move leaks.
+ * Two further databases in the standard mode that swap their nodes. The {@link Nemesis#SURVIVOR}
+ * always has one of them, so its resources stay level unless a move leaks.
  */
 final class MovingDatabases {
   static final List<String> NAMES = List.of("billing", "stock");
@@ -39,8 +40,28 @@ final class MovingDatabases {
     for (String name : NAMES) {
       execute(firstUrl, "CREATE DATABASE " + name + " ON NODES " + nodeList(name));
       execute(url(name) + "&sqlMode=standard", RoutineClient.SCHEMA);
-      execute(url(name), "CREATE TABLE trap (x text)");
+      executeIn(name, "CREATE TABLE trap (x text)");
     }
+  }
+
+  void executeIn(String name, String sql) throws SQLException {
+    execute(url(name), sql);
+  }
+
+  /** Returns the nodes that lead one of these databases now. */
+  List<String> leaders() throws SQLException {
+    List<String> leaders = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection(firstUrl);
+        Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT leader FROM lockstep.all_databases"
+                    + " WHERE NOT is_first AND leader IS NOT NULL ORDER BY name")) {
+      while (rows.next()) {
+        leaders.add(rows.getString(1));
+      }
+    }
+    return leaders;
   }
 
   void beginSwap() throws SQLException {

@@ -9,6 +9,7 @@ import dev.lockstep.testkit.FreePorts;
 import dev.lockstep.testkit.ProcessCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +31,10 @@ final class Nemesis implements AutoCloseable {
   /** The node that only {@link Fault#KILL_ALL} ends, because a restart would hide its leaks. */
   static final String SURVIVOR = "n1";
 
+  /** Nodes listen at this loopback address, so that the relay can take their advertised ports. */
+  private static final String BIND_HOST = "127.0.0.2";
+
+  /** A fault of nodes. {@link #inject} and {@link #heal} say what it does. */
   enum Fault {
     KILL,
     RESTART,
@@ -38,10 +43,30 @@ final class Nemesis implements AutoCloseable {
     CUT_INCOMING,
     CUT_OUTGOING,
     FATAL_ENTRY,
-    KILL_ALL
+    KILL_ALL;
+
+    /** Returns whether the other nodes must take writes while the fault lasts. */
+    boolean removesOneNode() {
+      return EnumSet.of(KILL, RESTART, PAUSE, CUT).contains(this);
+    }
   }
 
-  private final PeerNetwork network = new PeerNetwork();
+  /** The node that a fault is aimed at. */
+  enum Victim {
+    /** Any other node if the survivor leads, and the fault would end it. */
+    LEADER_OF_FIRST_DATABASE,
+    LEADER_OF_MOVING_DATABASE,
+    ANY_NODE
+  }
+
+  /** Returns when a fault has lasted long enough. */
+  interface Outage {
+    void await() throws InterruptedException;
+  }
+
+  private final Relay relay = new Relay();
+  private final PeerNetwork network = new PeerNetwork(relay);
+  private final ClientNetwork clientNetwork = new ClientNetwork(relay);
   private final Map<String, Integer> raftPorts = new HashMap<>();
   private final List<URI> webPorts = new ArrayList<>();
   private final List<Fault> upcoming = new ArrayList<>();
@@ -63,13 +88,16 @@ final class Nemesis implements AutoCloseable {
 
   private List<String> prepareNode(Member member) {
     try {
-      List<Integer> ports = FreePorts.find(2);
-      network.forward(member.raftPort(), ports.get(0));
+      int webPort = FreePorts.find(1).get(0);
+      network.forward(member.raftPort(), new InetSocketAddress(BIND_HOST, member.raftPort()));
+      clientNetwork.forward(
+          member.clientPort(), new InetSocketAddress(BIND_HOST, member.clientPort()));
       raftPorts.put(member.id(), member.raftPort());
-      webPorts.add(URI.create("http://127.0.0.1:" + ports.get(1)));
+      webPorts.add(URI.create("http://127.0.0.1:" + webPort));
       List<String> flags = new ArrayList<>(options.nodeOptions);
-      flags.add("--node-bind=127.0.0.1:" + ports.get(0));
-      flags.add("--web-port=" + ports.get(1));
+      flags.add("--bind=" + BIND_HOST);
+      flags.add("--node-bind=" + BIND_HOST);
+      flags.add("--web-port=" + webPort);
       flags.add("--snapshot-entries=1000");
       return flags;
     } catch (IOException e) {
@@ -84,6 +112,10 @@ final class Nemesis implements AutoCloseable {
 
   MovingDatabases databases() {
     return databases;
+  }
+
+  ClientNetwork clientNetwork() {
+    return clientNetwork;
   }
 
   List<URI> webPorts() {
@@ -103,38 +135,55 @@ final class Nemesis implements AutoCloseable {
     return upcoming.remove(0);
   }
 
-  /**
-   * Injects a fault while databases move, mostly at the leader. Undoes it after its time, and
-   * describes it.
-   */
-  String injectAndHeal(Fault fault) throws IOException, InterruptedException, SQLException {
+  Victim nextVictim() {
+    return Victim.values()[random.nextInt(Victim.values().length)];
+  }
+
+  /** Injects a fault while databases move, undoes it after the outage, and describes it. */
+  String injectAndHeal(Fault fault, Victim victim, Outage outage)
+      throws IOException, InterruptedException, SQLException {
     if (fault == Fault.FATAL_ENTRY) {
       return surviveFatalEntry();
     }
     databases.beginSwap();
+    // Lets the fault hit the moves in different phases.
     TimeUnit.MILLISECONDS.sleep(random.nextInt(1_000));
-    String leader = cluster.awaitLeader(Soak.PATIENCE);
-    List<String> candidates = new ArrayList<>(cluster.nodes());
-    if (fault == Fault.KILL || fault == Fault.RESTART) {
-      candidates.remove(SURVIVOR);
+    List<String> ids = cluster.nodes();
+    String kind = SoakReport.words(fault);
+    if (fault != Fault.KILL_ALL) {
+      List<String> candidates = new ArrayList<>(ids);
+      if (fault == Fault.KILL || fault == Fault.RESTART) {
+        candidates.remove(SURVIVOR);
+      }
+      Collections.shuffle(candidates, random);
+      ids = List.of(choose(victim, candidates));
+      kind += ", " + SoakReport.words(victim);
     }
-    String any = candidates.get(random.nextInt(candidates.size()));
-    String victim = random.nextInt(3) > 0 && candidates.contains(leader) ? leader : any;
-    List<String> victims = fault == Fault.KILL_ALL ? candidates : List.of(victim);
     requireRunningNodes();
-    for (String id : victims) {
+    for (String id : ids) {
       inject(fault, id);
     }
-    TimeUnit.SECONDS.sleep(options.faultSeconds);
-    for (String id : victims) {
+    outage.await();
+    for (String id : ids) {
       heal(fault, id);
     }
-    String kind = SoakReport.words(fault);
-    if (victims.size() == 1) {
-      kind += victim.equals(leader) ? ", leader" : ", follower";
-    }
     report.count("Injected", kind);
-    return kind + " " + victims;
+    return kind + " " + ids;
+  }
+
+  /** The wait ends, since one of the moving databases is always on its way off the survivor. */
+  private String choose(Victim victim, List<String> candidates) {
+    return switch (victim) {
+      case ANY_NODE -> candidates.get(0);
+      case LEADER_OF_FIRST_DATABASE -> {
+        String leader = cluster.awaitLeader(Soak.PATIENCE);
+        yield candidates.contains(leader) ? leader : candidates.get(0);
+      }
+      case LEADER_OF_MOVING_DATABASE ->
+          Soak.awaitValue(
+              "a leader of a moving database",
+              () -> candidates.stream().filter(databases.leaders()::contains).findFirst());
+    };
   }
 
   /** Restarts the nodes that a fatal entry kills, as a supervisor would, until they void it. */
@@ -258,6 +307,6 @@ final class Nemesis implements AutoCloseable {
   @Override
   public void close() throws IOException {
     cluster.close();
-    network.close();
+    relay.close();
   }
 }

@@ -4,24 +4,33 @@ import com.google.common.base.Throwables;
 import dev.lockstep.testkit.history.JepsenHistory;
 import dev.lockstep.testkit.history.ListAppendChecker;
 import dev.lockstep.testkit.history.ListTransaction;
+import dev.lockstep.testkit.soak.Nemesis.Fault;
+import dev.lockstep.testkit.soak.Nemesis.Victim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Runs the soak test in rounds. Each round injects one fault, waits for the recovery, and checks
- * what the clients saw. The last round kills all nodes at once.
+ * Runs the soak test in rounds. Each round injects one fault of nodes, waits for the recovery, and
+ * checks what the clients saw. The last round kills all nodes at once. All the while, the {@link
+ * TokenWorkload} injects faults between clients and nodes.
  */
 public final class Soak {
   /** How long a recovery may take, even on an overloaded machine. */
   static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  private interface Step {
+    void run() throws Exception;
+  }
 
   private final SoakOptions options;
   private final SoakReport report;
@@ -47,20 +56,19 @@ public final class Soak {
         CommandLine.usage(options, System.out);
         return;
       }
-      System.exit(run(options) ? 0 : 1);
+      System.exit(run(options).passed() ? 0 : 1);
     } catch (ParameterException e) {
       System.err.println(e.getMessage());
       System.exit(2);
     }
   }
 
-  private static boolean run(SoakOptions options) throws IOException {
+  static SoakReport run(SoakOptions options) throws IOException {
     Files.createDirectories(options.directory);
-    System.out.printf(
-        "%s minutes with seed %s in %s%n", options.minutes, options.seed, options.directory);
+    System.out.printf("Seed %s in %s%n", options.seed, options.directory);
     SoakReport report = new SoakReport();
     try (Nemesis nemesis = new Nemesis(options, report);
-        SoakApplication application = new SoakApplication(options, nemesis.url(), report)) {
+        SoakApplication application = new SoakApplication(options, nemesis, report)) {
       nemesis.awaitRecovery();
       nemesis.databases().create();
       application.start(nemesis.webPorts(), nemesis.databases());
@@ -70,34 +78,40 @@ public final class Soak {
     }
     System.out.print(report.text());
     Files.writeString(options.directory.resolve("report.txt"), report.text());
-    return report.passed();
+    return report;
   }
 
   private void runRounds() throws Exception {
-    while (report.passed() && elapsed().toMinutes() < options.minutes) {
-      withTimeout(
-          () -> {
-            runRound(nemesis.nextFault());
-            resources.sample(
-                Nemesis.SURVIVOR, nemesis.survivor(), options.directory.resolve(Nemesis.SURVIVOR));
-            resources.sample(
-                "application", ProcessHandle.current(), application.replicaDirectory());
-            return null;
-          });
+    for (Fault fault : options.faults) {
+      runRoundUnlessFailed(fault, Victim.LEADER_OF_MOVING_DATABASE);
+    }
+    while (options.faults.isEmpty() && report.passed() && elapsed().toMinutes() < options.minutes) {
+      runRoundUnlessFailed(nemesis.nextFault(), nemesis.nextVictim());
+      withTimeout(this::sampleResources);
     }
     resources.judge(report);
+    runRoundUnlessFailed(Fault.KILL_ALL, Victim.ANY_NODE);
     withTimeout(
         () -> {
-          if (report.passed()) {
-            runRound(Nemesis.Fault.KILL_ALL);
-          }
+          application.tokens().awaitEveryFault();
           application.finish();
           nemesis.stopAndCompare();
-          return null;
         });
   }
 
-  private void runRound(Nemesis.Fault fault) throws Exception {
+  private void sampleResources() throws IOException {
+    resources.sample(
+        Nemesis.SURVIVOR, nemesis.survivor(), options.directory.resolve(Nemesis.SURVIVOR));
+    resources.sample("application", ProcessHandle.current(), application.replicaDirectory());
+  }
+
+  private void runRoundUnlessFailed(Fault fault, Victim victim) throws Exception {
+    if (report.passed()) {
+      withTimeout(() -> runRound(fault, victim));
+    }
+  }
+
+  private void runRound(Fault fault, Victim victim) throws Exception {
     round++;
     application.beginRound(round);
     TimeUnit.SECONDS.sleep(options.calmSeconds);
@@ -106,7 +120,7 @@ public final class Soak {
       application.corrupt();
     }
     application.beginMigration();
-    String injected = nemesis.injectAndHeal(fault);
+    String injected = nemesis.injectAndHeal(fault, victim, () -> endure(fault));
     nemesis.awaitRecovery();
     nemesis.databases().awaitPlaces();
     application.awaitProgress();
@@ -133,13 +147,25 @@ public final class Soak {
         report.passed() ? "ok" : "FAILED");
   }
 
+  private void endure(Fault fault) throws InterruptedException {
+    TimeUnit.SECONDS.sleep(options.faultSeconds);
+    if (fault.removesOneNode()) {
+      application.tokens().awaitProgress();
+    }
+  }
+
   private Duration elapsed() {
     return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
   /** Makes a call that hangs fail the run. */
-  private void withTimeout(Callable<Void> step) throws Exception {
-    FutureTask<Void> task = new FutureTask<>(step);
+  private void withTimeout(Step step) throws Exception {
+    FutureTask<Void> task =
+        new FutureTask<>(
+            () -> {
+              step.run();
+              return null;
+            });
     new Thread(task, "soak-round").start();
     try {
       task.get(
@@ -150,11 +176,18 @@ public final class Soak {
   }
 
   static void await(String what, Callable<Boolean> condition) {
-    Awaitility.await(what)
+    polling(what).until(condition);
+  }
+
+  static <T> T awaitValue(String what, Callable<Optional<T>> value) {
+    return polling(what).until(value, Optional::isPresent).orElseThrow();
+  }
+
+  private static ConditionFactory polling(String what) {
+    return Awaitility.await(what)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(500))
-        .atMost(PATIENCE)
-        .until(condition);
+        .pollInterval(Duration.ofMillis(200))
+        .atMost(PATIENCE);
   }
 }

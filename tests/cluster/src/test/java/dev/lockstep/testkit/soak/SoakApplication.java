@@ -53,16 +53,18 @@ final class SoakApplication implements AutoCloseable {
   private final Random random;
   private final BankClient.Bank bank;
   private final Migrator migrator;
+  private final TokenWorkload tokens;
   private Clients listClients = new Clients();
   private ListClient.Lists lists;
 
-  SoakApplication(SoakOptions options, String url, SoakReport report) {
+  SoakApplication(SoakOptions options, Nemesis nemesis, SoakReport report) {
     this.options = options;
-    this.url = url;
+    this.url = nemesis.url();
     this.report = report;
     random = new Random(options.seed);
     bank = new BankClient.Bank(url, ACCOUNTS, bankClients);
     migrator = new Migrator(url, options.directory.resolve("migrations"), report);
+    tokens = new TokenWorkload(nemesis.databases(), nemesis.clientNetwork(), report);
   }
 
   Path replicaDirectory() {
@@ -75,6 +77,8 @@ final class SoakApplication implements AutoCloseable {
       CounterChecker counter = new CounterChecker(name, report);
       start(otherClients, name, () -> new RoutineClient(databases.url(database), counter));
     }
+    tokens.start(random, options.rate);
+    start(otherClients, "tokens over HTTP", () -> tokens.webClient(webPorts));
     bank.open();
     new ListClient.Lists(url, 0, LISTS, listClients).createTables();
     execute(SCHEMA);
@@ -110,6 +114,10 @@ final class SoakApplication implements AutoCloseable {
     return checker;
   }
 
+  TokenWorkload tokens() {
+    return tokens;
+  }
+
   void beginRound(int round) throws SQLException {
     deleteLists();
     listClients = new Clients();
@@ -128,6 +136,7 @@ final class SoakApplication implements AutoCloseable {
   void awaitProgress() {
     Map<String, Long> before = new HashMap<>();
     running.forEach((name, client) -> before.put(name, client.completed()));
+    tokens.awaitProgress();
     running.forEach(
         (name, client) ->
             Soak.await(
@@ -139,6 +148,7 @@ final class SoakApplication implements AutoCloseable {
   void corrupt() throws SQLException {
     deleteLists();
     execute("UPDATE counter SET n = 0; UPDATE account SET balance = balance + 1 WHERE id = 1");
+    tokens.corrupt();
     report.count("Injected", "planted corruption");
   }
 
@@ -149,10 +159,11 @@ final class SoakApplication implements AutoCloseable {
     listClients.close();
     listClients.exceptions().forEach(report::exception);
     reportWrongTotals();
+    tokens.check();
     return lists.finish();
   }
 
-  /** Ends all clients, and compares the replayed feeds with the table. */
+  /** Ends all clients, and compares the replayed feeds and the tokens with the tables. */
   void finish() throws SQLException, InterruptedException {
     bankClients.finish();
     bankClients.exceptions().forEach(report::exception);
@@ -162,12 +173,11 @@ final class SoakApplication implements AutoCloseable {
       Soak.await("the end of the feed", () -> feed.position() >= end);
       feed.compareWith(balances());
     }
-    for (ReplicaStatus replica : ReplicaStatus.all()) {
-      if (replica.localReads() == 0) {
-        report.violation("the replica of " + replica.feed(), "answered no read: " + replica);
-      }
-    }
+    Soak.await(
+        "a local read from each replica",
+        () -> !report.passed() || ReplicaStatus.all().stream().allMatch(r -> r.localReads() > 0));
     otherClients.finish();
+    tokens.finish();
     reportWrongTotals();
   }
 
@@ -209,5 +219,6 @@ final class SoakApplication implements AutoCloseable {
     listClients.close();
     bankClients.close();
     otherClients.close();
+    tokens.close();
   }
 }

@@ -19,6 +19,14 @@ final class SoakOptions {
   @Option(names = "--minutes", description = "Duration. 0 runs only the last round.")
   int minutes = 60;
 
+  @Option(
+      names = "--faults",
+      split = ",",
+      description =
+          "In place of a duration: a round for each of these faults, at the leader of a moving"
+              + " database. Any of ${COMPLETION-CANDIDATES}.")
+  List<Nemesis.Fault> faults = new ArrayList<>();
+
   @Option(names = "--seed", description = "Chooses faults and operations, but not their timing.")
   long seed = System.currentTimeMillis();
 
@@ -28,7 +36,7 @@ final class SoakOptions {
   @Option(names = "--calm-seconds", description = "Time between a recovery and the next fault.")
   int calmSeconds = 20;
 
-  @Option(names = "--fault-seconds", description = "How long a fault lasts.")
+  @Option(names = "--fault-seconds", description = "How long a fault of a node lasts, at least.")
   int faultSeconds = 8;
 
   @Option(

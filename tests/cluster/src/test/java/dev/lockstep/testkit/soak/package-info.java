@@ -1,2 +1,2 @@
-/** The soak test of {@code .ci/soak}: all kinds of clients at once, under an hour of faults. */
+/** The soak test of {@code .ci/soak}: all kinds of clients at once, under faults. */
 package dev.lockstep.testkit.soak;

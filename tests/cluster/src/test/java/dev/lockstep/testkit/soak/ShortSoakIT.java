@@ -1,0 +1,40 @@
+package dev.lockstep.testkit.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The soak test with all its clients and checks, in three rounds. Events end each round, not times,
+ * so a slow machine only takes longer. {@code -Dlockstep.soak.seed=N} repeats a seed.
+ */
+@Tag("slow")
+@EnabledOnOs(OS.LINUX)
+final class ShortSoakIT {
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path directory;
+
+  @Test
+  void everyAnswerIsTrueUnderFaultsOfNodesAndClients() throws IOException {
+    long seed = Long.getLong("lockstep.soak.seed", System.currentTimeMillis());
+
+    SoakReport report =
+        Soak.run(
+            SoakOptions.parse(
+                "--seed=" + seed,
+                "--faults=KILL,CUT",
+                "--calm-seconds=0",
+                "--fault-seconds=0",
+                "--rate=2",
+                "--directory=" + directory.resolve("soak")));
+
+    assertThat(report.passed()).as("seed %s in %s:%n%s", seed, directory, report.text()).isTrue();
+  }
+}

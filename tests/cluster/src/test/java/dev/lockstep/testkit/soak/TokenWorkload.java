@@ -1,0 +1,112 @@
+package dev.lockstep.testkit.soak;
+
+import dev.lockstep.testkit.history.Clients;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/** A {@link TokenClient} for each form of write, spread over the moving databases. */
+final class TokenWorkload implements AutoCloseable {
+  private final Clients threads = new Clients();
+  private final List<TokenClient> clients = new ArrayList<>();
+  private final Map<String, TokenChecker> checkers = new HashMap<>();
+  private final MovingDatabases databases;
+  private final ClientNetwork network;
+  private final SoakReport report;
+
+  TokenWorkload(MovingDatabases databases, ClientNetwork network, SoakReport report) {
+    this.databases = databases;
+    this.network = network;
+    this.report = report;
+    MovingDatabases.NAMES.forEach(name -> checkers.put(name, new TokenChecker(name, report)));
+  }
+
+  void start(Random random, int rate) throws SQLException {
+    for (String database : MovingDatabases.NAMES) {
+      databases.executeIn(database, WriteForm.SCHEMA);
+    }
+    List<WriteForm> forms = new ArrayList<>(List.of(WriteForm.values()));
+    Collections.shuffle(forms, random);
+    for (WriteForm form : forms) {
+      String database = MovingDatabases.NAMES.get(clients.size() % MovingDatabases.NAMES.size());
+      Random own = new Random(random.nextLong());
+      TokenClient client =
+          new TokenClient(
+              form, databases.url(database), checkers.get(database), network, report, own);
+      clients.add(client);
+      threads.start(() -> new PacedClient(() -> client, rate, report));
+    }
+  }
+
+  /** Returns a client that writes tokens through the web ports. */
+  Clients.Client webClient(List<URI> ports) {
+    String database = MovingDatabases.NAMES.get(0);
+    return WebPortClient.tokenWriter(ports, database, checkers.get(database));
+  }
+
+  /** Waits until a write of each form has begun and succeeded, unless the run has failed. */
+  void awaitProgress() {
+    Map<TokenClient, Long> before = new HashMap<>();
+    clients.forEach(client -> before.put(client, client.begun()));
+    for (TokenClient client : clients) {
+      Soak.await(
+          "an acknowledged " + client.name(),
+          () -> client.lastAcknowledged() > before.get(client) || !report.passed());
+    }
+  }
+
+  /** Waits until each client fault has hit each form of write, unless the run has failed. */
+  void awaitEveryFault() {
+    for (TokenClient client : clients) {
+      Soak.await(
+          "every client fault at " + client.name(),
+          () -> client.hasMetEveryFault() || !report.passed());
+    }
+  }
+
+  /** Imitates a database that loses half of each write. */
+  void corrupt() throws SQLException {
+    databases.executeIn(MovingDatabases.NAMES.get(0), "DELETE FROM entry WHERE part = 2");
+  }
+
+  void check() throws SQLException {
+    for (String database : MovingDatabases.NAMES) {
+      checkers.get(database).check(() -> storedParts(database));
+    }
+  }
+
+  /** Ends the clients, and checks their writes once no late request can change the rows. */
+  void finish() throws SQLException, InterruptedException {
+    threads.finish();
+    Soak.await("the answers to late requests", network::isQuiet);
+    check();
+  }
+
+  private Map<String, List<Integer>> storedParts(String database) throws SQLException {
+    Map<String, List<Integer>> parts = new HashMap<>();
+    try (Connection connection = DriverManager.getConnection(databases.url(database));
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(WriteForm.STORED)) {
+      while (rows.next()) {
+        parts
+            .computeIfAbsent(rows.getString(1), token -> new ArrayList<>())
+            .addAll(Collections.nCopies(rows.getInt(3), rows.getInt(2)));
+      }
+    }
+    return parts;
+  }
+
+  @Override
+  public void close() {
+    threads.close();
+  }
+}
