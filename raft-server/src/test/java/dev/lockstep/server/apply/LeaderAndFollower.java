@@ -16,6 +16,7 @@ import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -165,8 +166,12 @@ public final class LeaderAndFollower implements AutoCloseable {
   }
 
   public AnalyzedStatement analyze(String sql) {
+    return analysis(sql).statements().get(0);
+  }
+
+  public Analysis analysis(String sql) {
     try {
-      return leader.parts.analyzer.analyze(sql).statements().get(0);
+      return leader.parts.analyzer.analyze(sql);
     } catch (SQLException | StatementException e) {
       throw new AssertionError(sql, e);
     }

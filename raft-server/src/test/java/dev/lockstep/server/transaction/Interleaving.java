@@ -9,10 +9,16 @@ import dev.lockstep.server.apply.LeaderAndFollower;
 import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestReplica.Waiter;
 import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.statement.Analysis;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -25,13 +31,14 @@ import java.util.Random;
 
 /**
  * Clients with transactions and single commands, in an order drawn from a seed, on a leader and a
- * follower; and the judge, a plain SQLite that runs what was committed one after another.
+ * follower; and the judge, a plain SQLite that runs what was committed one after another. Every
+ * third seed is in the standard mode: the replicas get translated SQL, and the judge the original.
  */
 final class Interleaving implements AutoCloseable {
   private static final List<String> SCHEMA =
       List.of(
           "CREATE TABLE kv(k INTEGER PRIMARY KEY, v INTEGER CHECK (v < 100))",
-          "CREATE TABLE log(id INTEGER PRIMARY KEY AUTOINCREMENT, note)",
+          "CREATE TABLE log(id INTEGER PRIMARY KEY AUTOINCREMENT, note INTEGER)",
           "CREATE TABLE token(id INTEGER PRIMARY KEY, code DEFAULT (random()))",
           "INSERT INTO kv VALUES (1, 10), (2, 20), (3, 30)");
   private static final int CLIENTS = 4;
@@ -44,6 +51,7 @@ final class Interleaving implements AutoCloseable {
   /** Whether they touch single rows only. */
   private final boolean keyed;
 
+  private final boolean standard;
   private final LeaderAndFollower cluster;
   private final List<Client> clients = new ArrayList<>();
 
@@ -82,13 +90,37 @@ final class Interleaving implements AutoCloseable {
   Interleaving(Path directory, long seed) {
     random = new Random(seed);
     keyed = seed % 4 == 0;
+    standard = seed % 3 == 0;
     cluster = new LeaderAndFollower(directory);
     for (int i = 0; i < CLIENTS; i++) {
       clients.add(new Client(cluster.openSession(i + 1)));
     }
-    for (String sql : SCHEMA) {
-      cluster.execute(clients.get(0).session, sql);
+    if (standard) {
+      RandomKey key = new RandomKey(new byte[RandomKey.BYTES]);
+      cluster.apply(new RaiseFormat(TestReplica.DATABASE, Command.FORMAT_VERSION, key));
+      execute(SqlMode.CREATION.stream().map(TestReplica::statement).toList());
     }
+    SCHEMA.forEach(sql -> execute(translated(sql)));
+  }
+
+  private void execute(List<StatementCommand> statements) {
+    assertThat(cluster.apply(command(clients.get(0), statements))).isInstanceOf(Executed.class);
+  }
+
+  private Command command(Client client, List<StatementCommand> statements) {
+    return TestReplica.execute(client.session, cluster.nextSequence(client.session), statements);
+  }
+
+  /** Returns the statements that a node would make of a statement. */
+  private List<StatementCommand> translated(String sql) {
+    if (!standard) {
+      return List.of(TestReplica.statement(sql));
+    }
+    Analysis analysis = cluster.analysis(sql);
+    List<StatementCommand> statements = new ArrayList<>();
+    analysis.statements().forEach(each -> statements.add(TestReplica.statement(each.sql())));
+    statements.set(0, statements.get(0).withSchemaDigest(analysis.schemaDigest()));
+    return statements;
   }
 
   long counter(String name) {
@@ -144,7 +176,7 @@ final class Interleaving implements AutoCloseable {
       if (!isAnswered(
           several
               ? transaction.sendSeveral("SELECT 1", FAILING, "SELECT 2")
-              : transaction.send(sql))) {
+              : transaction.send(() -> transaction.take(translated(sql))))) {
         return;
       }
       String seen = text(transaction.answer());
@@ -207,10 +239,7 @@ final class Interleaving implements AutoCloseable {
     }
     Work work = new Work();
     work.statements.add(statement(false));
-    work.end =
-        cluster.propose(
-            TestReplica.execute(
-                client.session, cluster.nextSequence(client.session), work.statements.get(0)));
+    work.end = cluster.propose(command(client, translated(work.statements.get(0))));
     log.add(work);
   }
 

@@ -16,7 +16,8 @@ import net.jqwik.api.lifecycle.AfterContainer;
 /**
  * Whatever the order of steps, commits, single commands and batches of the log: all replicas are
  * equal, and what was committed is what plain SQLite makes of it, one transaction after another.
- * The system property {@code lockstep.test.interleavings} says how many are tried.
+ * That holds in both SQL modes. The system property {@code lockstep.test.interleavings} says how
+ * many are tried.
  */
 final class TransactionPropertyTest {
   private static final int INTERLEAVINGS = Integer.getInteger("lockstep.test.interleavings", 8);

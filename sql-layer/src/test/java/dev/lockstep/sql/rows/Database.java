@@ -1,16 +1,23 @@
 package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.ChangeCapture.Effects;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.TypedValues;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** A database with its writer and its analyzer, inside a transaction that is never committed. */
 final class Database implements AutoCloseable {
@@ -45,6 +52,55 @@ final class Database implements AutoCloseable {
     writer.execute("COMMIT");
     analyzer = StatementAnalyzer.open(file);
     writer.execute("BEGIN");
+  }
+
+  /** Opens a database in the standard mode, without the definitions that this mode refuses. */
+  static Database inStandardMode(Path file, List<String> definitions) throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.offerAllFunctions();
+      SqlMode.markStandard(writer.connection());
+      try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
+        // This mode wants a trigger's tables to exist.
+        List<String> ordered = new ArrayList<>(definitions);
+        ordered.sort(Comparator.comparing(sql -> sql.startsWith("CREATE TRIGGER")));
+        for (String definition : ordered) {
+          for (AnalyzedStatement statement : translate(definition, analyzer)) {
+            writer.execute(statement.sql());
+          }
+          analyzer.schemaChanged(writer.schemaVersion());
+        }
+      }
+    }
+    Database database = new Database(file, List.of());
+    database.writer.offerAllFunctions();
+    return database;
+  }
+
+  /** Returns a call as the standard mode runs it, or nothing if the mode refuses SQL or values. */
+  Optional<Call> translate(Call call) throws SQLException {
+    List<AnalyzedStatement> statements = translate(call.sql(), analyzer);
+    if (statements.isEmpty()) {
+      return Optional.empty();
+    }
+    AnalyzedStatement only = statements.get(0);
+    List<Object[]> rows = new ArrayList<>();
+    for (Object[] row : call.rows()) {
+      try {
+        rows.add(TypedValues.convertRow(row, only.mode().checks(), only.mode().parameters()));
+      } catch (InvalidValueException refused) {
+        // A batch keeps its other rows, since a long one would hardly ever pass.
+      }
+    }
+    return rows.isEmpty() ? Optional.empty() : Optional.of(new Call(only.sql(), rows));
+  }
+
+  private static List<AnalyzedStatement> translate(String sql, StatementAnalyzer analyzer)
+      throws SQLException {
+    try {
+      return analyzer.analyze(sql).statements();
+    } catch (StatementException refused) {
+      return List.of();
+    }
   }
 
   StatementRanges ranges(Call call) throws SQLException {

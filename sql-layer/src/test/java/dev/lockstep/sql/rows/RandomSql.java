@@ -107,9 +107,12 @@ final class RandomSql {
   };
 
   private final Random random;
+  private final String[] types;
 
-  RandomSql(Random random) {
+  /** {@code types} are the declared types from which the columns draw. */
+  RandomSql(Random random, String... types) {
     this.random = random;
+    this.types = types.clone();
   }
 
   List<String> schema() {
@@ -246,7 +249,7 @@ final class RandomSql {
       case "not" -> pick("", "NOT");
       case "direction" -> pick("", "", "DESC");
       case "nulls" -> pick("NULLS FIRST", "NULLS LAST", "");
-      case "type" -> pick("INT", "INT", "TEXT", "REAL", "NUMERIC", "");
+      case "type" -> pick(types);
       case "collate" -> rarely(() -> pick("COLLATE NOCASE", "COLLATE RTRIM"), "");
       case "generated" ->
           rarely(

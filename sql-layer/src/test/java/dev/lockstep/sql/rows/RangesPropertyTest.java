@@ -11,20 +11,28 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares ranges with what SQLite does, on generated schemas. It is the check of the analysis when
- * SQLite is upgraded: run it then with {@code -Dlockstep.generator.schemas=2000}.
+ * Compares ranges with what SQLite does, on generated schemas in both SQL modes. It is the check of
+ * the analysis when SQLite is upgraded: run it then with {@code -Dlockstep.generator.schemas=2000}.
  */
 class RangesPropertyTest {
   private static final long SEED = Long.getLong("lockstep.generator.seed", 1);
   private static final int SCHEMAS = Integer.getInteger("lockstep.generator.schemas", 12);
+  private static final int DRAWS_MAX = 200;
+
+  /** The standard mode refuses mixed types, so each of its schemas draws from one of these rows. */
+  private static final String[][] STANDARD_TYPES = {
+    {"INT", "INT", "BIGINT", "DECIMAL(6,1)", "REAL"}, {"TEXT", "VARCHAR(4)", "CHAR(2)", "CITEXT"}
+  };
 
   /** A statement with its result, and with each form of its reads. */
   private record Observed(Call call, String result, List<List<KeyRange>> reads) {}
@@ -37,6 +45,7 @@ class RangesPropertyTest {
   private Random random;
   private RandomSql sql;
   private Database database;
+  private boolean standard;
   private String context;
   private int affected;
   private int spared;
@@ -44,26 +53,53 @@ class RangesPropertyTest {
   @Test
   void statementDependsOnlyOnWritesThatOverlapItsReads() throws SQLException {
     for (long seed = SEED; seed < SEED + SCHEMAS; seed++) {
-      random = new Random(seed);
-      sql = new RandomSql(random);
-      List<String> schema = sql.schema();
-      context = "seed " + seed + "\n" + String.join(";\n", schema);
-      try (Database opened = new Database(directory.resolve(seed + ".db"), schema)) {
-        database = opened;
-        for (int i = 0; i < 45; i++) {
-          database.run(sql.call("INSERT INTO t" + i / 15 + " (k, a, b, v) VALUES (?, ?, ?, ?)", 1));
-        }
-        compareAllPairs();
-        compareTransaction();
-      }
+      compareSchema(seed, "INT", "INT", "TEXT", "REAL", "NUMERIC", "");
     }
     assertThat(affected).isPositive().isLessThan(spared);
+  }
+
+  @Test
+  void translatedStatementDependsOnlyOnWritesThatOverlapItsReads() throws SQLException {
+    standard = true;
+    for (long seed = SEED; seed < SEED + (SCHEMAS + 2) / 3; seed++) {
+      compareSchema(seed, STANDARD_TYPES[Math.floorMod(seed, STANDARD_TYPES.length)]);
+    }
+    assertThat(affected).isPositive().isLessThan(spared);
+  }
+
+  private void compareSchema(long seed, String... types) throws SQLException {
+    random = new Random(seed);
+    sql = new RandomSql(random, types);
+    List<String> schema = sql.schema();
+    context = "seed " + seed + "\n" + String.join(";\n", schema);
+    Path file = directory.resolve(seed + ".db");
+    try (Database opened =
+        standard ? Database.inStandardMode(file, schema) : new Database(file, schema)) {
+      database = opened;
+      for (int i = 0; i < 45; i++) {
+        String insert = "INSERT INTO t" + i / 15 + " (k, a, b, v) VALUES (?, ?, ?, ?)";
+        database.run(accepted(() -> sql.call(insert, 1)));
+      }
+      compareAllPairs();
+      compareTransaction();
+    }
+  }
+
+  /** Draws calls until the SQL mode accepts one, and returns it as that mode runs it. */
+  private Call accepted(Supplier<Call> draw) throws SQLException {
+    for (int i = 0; i < DRAWS_MAX; i++) {
+      Optional<Call> call = standard ? database.translate(draw.get()) : Optional.of(draw.get());
+      if (call.isPresent()) {
+        return call.get();
+      }
+    }
+    throw new AssertionError(context + "\nrefuses all calls like " + draw.get());
   }
 
   private void compareAllPairs() throws SQLException {
     List<Observed> observed = new ArrayList<>();
     for (int i = 0; i < 70; i++) {
-      observed.add(observe(i < 50 ? sql.call(sql.query(), 1) : write()));
+      observed.add(observe(i < 50 ? query() : write()));
     }
     for (int i = 0; i < 40; i++) {
       Call write = write();
@@ -78,7 +114,7 @@ class RangesPropertyTest {
   private void compareTransaction() throws SQLException {
     List<Step> writes = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
-      Call call = random.nextInt(3) == 0 ? sql.call(sql.query(), 1) : sql.call(sql.write(), 1);
+      Call call = random.nextInt(3) == 0 ? query() : accepted(() -> sql.call(sql.write(), 1));
       SortedSet<Integer> needed = needed(call, writes);
       database.mark();
       for (int earlier : needed) {
@@ -116,8 +152,13 @@ class RangesPropertyTest {
     return needed;
   }
 
-  private Call write() {
-    return sql.call(sql.write(), random.nextInt(8) > 0 ? 1 : random.nextInt(10) > 0 ? 2 : 130);
+  private Call query() throws SQLException {
+    return accepted(() -> sql.call(sql.query(), 1));
+  }
+
+  private Call write() throws SQLException {
+    return accepted(
+        () -> sql.call(sql.write(), random.nextInt(8) > 0 ? 1 : random.nextInt(10) > 0 ? 2 : 130));
   }
 
   private Observed observe(Call call) throws SQLException {

@@ -10,6 +10,7 @@ import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.ProcessCluster;
 import dev.lockstep.testkit.ReferenceReplica;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * What clients see of a cluster while its leaders are killed, paused and cut off: is it strictly
  * serializable, does anything but 40001 reach them, and does a reference replica come to the same
- * state? {@code -Dlockstep.history.rounds=N} makes it longer.
+ * state? The first test is in the standard mode, and the second in SQLite's mode. {@code
+ * -Dlockstep.history.rounds=N} makes it longer.
  */
 @Tag("slow")
 final class HistoryIT {
@@ -58,6 +60,7 @@ final class HistoryIT {
                 config.withArchive(
                     ArchiveOptions.of(archive().toString(), Duration.ofDays(1).toMillis(), 7)))) {
       cluster.awaitLeader(PATIENCE);
+      DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard").close();
       check(
           cluster.jdbcUrl(),
           () -> {

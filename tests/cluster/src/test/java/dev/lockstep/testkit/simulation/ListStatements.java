@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -45,6 +46,10 @@ final class ListStatements {
    * @param micros one append, or a read without values for each list that it reads
    */
   record Operation(StatementCommand statement, List<Micro> micros) {
+    Operation translated(UnaryOperator<StatementCommand> translation) {
+      return new Operation(translation.apply(statement), micros);
+    }
+
     /** The same operation as the call of a routine. */
     Operation asCall() {
       StatementCall call = statement.call();

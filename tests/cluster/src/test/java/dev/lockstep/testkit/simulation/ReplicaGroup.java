@@ -51,6 +51,7 @@ final class ReplicaGroup implements Host {
   private final Map<Long, CommandResult> answers = new HashMap<>();
 
   private final Chance chance;
+  private final double upgradeChance;
   private final Path directory;
   private final Map<String, Path> homes = new HashMap<>();
   private final Map<String, Long> clockErrorMillis = new HashMap<>();
@@ -61,6 +62,17 @@ final class ReplicaGroup implements Host {
   private final Map<String, Integer> reads = new HashMap<>();
 
   ReplicaGroup(Simulation simulation, Conditions conditions, List<String> members, Path directory) {
+    this(simulation, conditions, members, directory, 0.7);
+  }
+
+  /** {@code upgradeChance} is the chance that a member starts as the newest version. */
+  ReplicaGroup(
+      Simulation simulation,
+      Conditions conditions,
+      List<String> members,
+      Path directory,
+      double upgradeChance) {
+    this.upgradeChance = upgradeChance;
     this.simulation = simulation;
     this.directory = directory;
     this.chance = simulation.chance().split();
@@ -195,7 +207,9 @@ final class ReplicaGroup implements Host {
                 DATABASE,
                 SnapshotRules.DEFAULT_BYTES_PER_SECOND,
                 reads.merge(
-                    member, chance.with(0.7) ? Command.FORMAT_VERSION : FIRST_FORMAT, Math::max)),
+                    member,
+                    chance.with(upgradeChance) ? Command.FORMAT_VERSION : FIRST_FORMAT,
+                    Math::max)),
             () -> simulation.nowMicros() * 1_000,
             (nanos, task) -> simulation.after(nanos / 1_000, member + " looks at locks", task),
             () -> meanwhile(member));

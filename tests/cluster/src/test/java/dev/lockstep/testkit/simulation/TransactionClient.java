@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,10 @@ final class TransactionClient {
   int waited;
 
   private final ReplicaGroup group;
+
+  /** What the SQL mode makes of a statement. */
+  private final UnaryOperator<StatementCommand> translation;
+
   private final Chance chance;
   private final int number;
   private final long thinkMicros;
@@ -66,7 +71,8 @@ final class TransactionClient {
   private boolean stopped;
   private Run current;
 
-  TransactionClient(ReplicaGroup group, int number) {
+  TransactionClient(ReplicaGroup group, int number, UnaryOperator<StatementCommand> translation) {
+    this.translation = translation;
     this.group = group;
     this.number = number;
     this.chance = group.simulation.chance().split();
@@ -107,6 +113,7 @@ final class TransactionClient {
         plan.add(chance.with(0.3) ? ListStatements.readRange(key) : ListStatements.read(key));
       }
     }
+    plan.replaceAll(operation -> operation.translated(translation));
     if (group.replicas.values().stream().anyMatch(each -> each.format() >= RoutineProgram.FORMAT)) {
       plan.replaceAll(operation -> chance.with(0.4) ? operation.asCall() : operation);
     }
@@ -117,7 +124,7 @@ final class TransactionClient {
   void readAll() {
     List<Operation> plan = new ArrayList<>();
     for (int key = 0; key < ListStatements.KEYS; key++) {
-      plan.add(ListStatements.read(key));
+      plan.add(ListStatements.read(key).translated(translation));
     }
     begin(plan, false, -1);
   }
@@ -144,7 +151,8 @@ final class TransactionClient {
     private final int giveUpAfter;
     private final TransactionMode mode =
         chance.with(0.5) ? TransactionMode.QUEUED : TransactionMode.OPTIMISTIC;
-    private final List<StatementCommand> sideWrites = SideRequest.writes(chance);
+    private final List<StatementCommand> sideWrites =
+        SideRequest.writes(chance).stream().map(translation).toList();
     private int done;
     private long clockMillis;
     private long writeSequence;
@@ -292,7 +300,7 @@ final class TransactionClient {
     }
 
     private void sideRequest(SideRequest request) {
-      List<StatementCommand> query = List.of(request.query());
+      List<StatementCommand> query = List.of(translation.apply(request.query()));
       request(
           () -> {
             if (request.isStep()) {
@@ -340,7 +348,8 @@ final class TransactionClient {
       } else {
         afterReadIndex(
             () -> {
-              provisional.refresh(List.of(SideRequest.FIRST_OPEN_JOB.query()), () -> true);
+              provisional.refresh(
+                  List.of(translation.apply(SideRequest.FIRST_OPEN_JOB.query())), () -> true);
               replay();
             });
       }

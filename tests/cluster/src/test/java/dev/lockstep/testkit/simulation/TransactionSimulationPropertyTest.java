@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.SimulatedReplica;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.history.ListAppendChecker;
 import dev.lockstep.testkit.history.ListTransaction;
@@ -16,7 +19,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Real replicas run, propose and certify transactions on a simulated log, while leaders are lost,
  * members crash and snapshots are installed; clients carry their scripts over to the next leader.
- * What they were told must be strictly serializable.
+ * What they were told must be strictly serializable. Every fourth seed runs in the standard mode.
  *
  * <p>{@code -Dlockstep.transactions.seed=N} runs one seed, {@code
  * -Dlockstep.transactions.seeds=COUNT} that many, beginning with {@code
@@ -124,10 +129,20 @@ final class TransactionSimulationPropertyTest {
     Path place = Files.createTempDirectory(directory, "s" + seed + "-");
     Simulation simulation = new Simulation(seed);
     Conditions conditions = Conditions.drawn(simulation.chance());
-    ReplicaGroup group = new ReplicaGroup(simulation, conditions, List.of("a", "b", "c"), place);
+    boolean standard = seed % 4 == 2;
+    List<String> members = List.of("a", "b", "c");
+    ReplicaGroup group =
+        standard
+            ? new ReplicaGroup(simulation, conditions, members, place, 1)
+            : new ReplicaGroup(simulation, conditions, members, place);
     try {
       setUp.accept(group);
-      run(group);
+      if (standard) {
+        runInStandardMode(group, place);
+      } else {
+        define(group, UnaryOperator.identity());
+        run(group, UnaryOperator.identity());
+      }
       if (seed % referenceEvery == 0) {
         group.compareWithReference();
       }
@@ -143,16 +158,36 @@ final class TransactionSimulationPropertyTest {
     delete(place);
   }
 
-  private void run(ReplicaGroup group) throws SQLException {
+  private void runInStandardMode(ReplicaGroup group, Path place) throws SQLException {
+    BooleanSupplier upgraded =
+        () -> group.replicas.values().stream().allMatch(r -> r.format() == Command.FORMAT_VERSION);
+    assertThat(group.simulation.runUntil(upgraded, EVENTS_MAX)).as("the format is raised").isTrue();
+    try (StandardMode mode = new StandardMode(place.resolve("schema.db"))) {
+      define(group, mode::define);
+      run(group, mode::translate);
+    }
+  }
+
+  private static void define(
+      ReplicaGroup group, UnaryOperator<List<StatementCommand>> translation) {
     Simulation simulation = group.simulation;
     ReplicaClient definer = new ReplicaClient(group, 1);
     definer.define();
     assertThat(simulation.runUntil(definer::idle, EVENTS_MAX)).as("a session is opened").isTrue();
-    definer.begin(definer.listDefinition());
+    ClientOperation written = definer.listDefinition();
+    ClientOperation translated = definer.write(written.type);
+    translation.apply(written.statements).forEach(translated::add);
+    definer.begin(translated);
     assertThat(simulation.runUntil(definer::idle, EVENTS_MAX)).as("a table is made").isTrue();
+    assertThat(translated.result).isInstanceOf(CommandResult.Executed.class);
+  }
+
+  private void run(ReplicaGroup group, UnaryOperator<StatementCommand> translation)
+      throws SQLException {
+    Simulation simulation = group.simulation;
     List<TransactionClient> clients = new ArrayList<>();
     for (int i = 0; i < simulation.chance().between(2, 5); i++) {
-      clients.add(new TransactionClient(group, i + 1));
+      clients.add(new TransactionClient(group, i + 1, translation));
     }
     Turbulence turbulence =
         new Turbulence(group.cluster, simulation.chance().between(50_000, 1_000_000));

@@ -11,30 +11,66 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The programs of the manual compile, and the first one prints what it should. */
 final class ManualProgramsIT {
-  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes();
 
   private static final String DOCUMENTED_URL = "jdbc:lockstep://127.0.0.1:7400/shop";
 
   @TempDir private Path directory;
 
+  /** Kills the leader inside the migration's transaction, and again before the program's write. */
+  public static final class LeaderKiller extends BaseCallback {
+    private static final List<String> KILLED = new ArrayList<>();
+
+    @Override
+    public boolean supports(Event event, Context context) {
+      return event == Event.AFTER_EACH_MIGRATE_STATEMENT || event == Event.AFTER_MIGRATE_APPLIED;
+    }
+
+    @Override
+    public void handle(Event event, Context context) {
+      KILLED.forEach(LOCKSTEP::start);
+      KILLED.add(LOCKSTEP.killLeader());
+    }
+  }
+
   @Test
   void firstProgramMigratesAndCounts() throws Exception {
-    String program = block("../../docs/FLYWAY.md", "java");
-    assertThat(program).contains(DOCUMENTED_URL);
-    compile("Shop", program.replace(DOCUMENTED_URL, LOCKSTEP.jdbcUrl()));
-    Path migrations = Files.createDirectories(directory.resolve("db/migration"));
-    Files.writeString(migrations.resolve("V1__product.sql"), block("../../docs/FLYWAY.md", "sql"));
+    compileFirstProgram(UnaryOperator.identity());
 
     assertThat(run("Shop")).contains("1 products");
+  }
+
+  @Test
+  void firstProgramRunsThroughKilledLeaders() throws Exception {
+    String callback = ".callbacks(\"" + LeaderKiller.class.getName() + "\")";
+    compileFirstProgram(program -> program.replace(".load()", callback + ".load()"));
+
+    assertThat(run("Shop")).contains("1 products");
+    assertThat(LeaderKiller.KILLED).hasSize(2);
+    assertThat(run("Shop")).contains("2 products");
+  }
+
+  private void compileFirstProgram(UnaryOperator<String> change) throws IOException {
+    String program = block("../../docs/FLYWAY.md", "java");
+    assertThat(program).contains(DOCUMENTED_URL);
+    compile("Shop", change.apply(program.replace(DOCUMENTED_URL, LOCKSTEP.jdbcUrl())));
+    Path migrations = Files.createDirectories(directory.resolve("db/migration"));
+    Files.writeString(migrations.resolve("V1__product.sql"), block("../../docs/FLYWAY.md", "sql"));
   }
 
   @Test
