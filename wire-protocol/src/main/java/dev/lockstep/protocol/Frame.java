@@ -13,7 +13,7 @@ public record Frame(int requestId, Message message) {
   public static final int HEADER_BYTES = 5;
 
   /** The newest version of the protocol that this code speaks. */
-  public static final int VERSION = 4;
+  public static final int VERSION = 5;
 
   /** The oldest protocol version that this code supports. */
   public static final int OLDEST_VERSION = 1;
@@ -58,6 +58,8 @@ public record Frame(int requestId, Message message) {
   private static Message inVersion(Message message, int version) {
     if (message instanceof ServerMessage.Stepped step) {
       return step.inVersion(version);
+    } else if (message instanceof ServerMessage.Members members) {
+      return members.inVersion(version);
     } else if (version >= LockedRows.VERSION) {
       return message;
     } else if (message instanceof ServerMessage.Executed executed) {

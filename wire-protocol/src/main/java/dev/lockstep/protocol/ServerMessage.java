@@ -76,6 +76,7 @@ public sealed interface ServerMessage extends Message {
    * @param cancelKey the secret that {@code Cancel} must present
    * @param proof the server signature for {@link ScramClient}; empty without a login
    * @param standardMode whether the database is in the standard SQL mode; false before version 3
+   * @param history the database's history; null before version 5, or if the node names none
    */
   record Welcome(
       int version,
@@ -87,8 +88,39 @@ public sealed interface ServerMessage extends Message {
       long cancelKey,
       Topology topology,
       String proof,
-      boolean standardMode)
+      boolean standardMode,
+      History history)
       implements ServerMessage {
+    public Welcome {
+      history = version >= History.VERSION ? history : null;
+    }
+
+    /** Creates a response that names no history. */
+    public Welcome(
+        int version,
+        String nodeId,
+        String clusterId,
+        String productVersion,
+        String sqliteVersion,
+        long connection,
+        long cancelKey,
+        Topology topology,
+        String proof,
+        boolean standardMode) {
+      this(
+          version,
+          nodeId,
+          clusterId,
+          productVersion,
+          sqliteVersion,
+          connection,
+          cancelKey,
+          topology,
+          proof,
+          standardMode,
+          null);
+    }
+
     /** Creates the response for a client that does not have to log in. */
     public Welcome(
         int version,
@@ -128,14 +160,18 @@ public sealed interface ServerMessage extends Message {
       out.writeLong(cancelKey);
       topology.encode(out);
       out.writeString(proof);
-      if (standardMode) {
-        out.writeBoolean(true);
+      if (standardMode || history != null) {
+        out.writeBoolean(standardMode);
+      }
+      if (history != null) {
+        history.encode(out);
       }
     }
 
     static Welcome decode(WireReader in) {
+      int version = in.readNonNegativeInt(Frame.VERSION_MAX, "protocol version");
       return new Welcome(
-          in.readNonNegativeInt(Frame.VERSION_MAX, "protocol version"),
+          version,
           in.readString(Limits.NAME_BYTES_MAX, "bytes of a node id"),
           in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster id"),
           in.readString(Limits.NAME_BYTES_MAX, "bytes of a version"),
@@ -144,19 +180,23 @@ public sealed interface ServerMessage extends Message {
           in.readLong(),
           Topology.decode(in),
           in.readString(Limits.NAME_BYTES_MAX, "bytes of a proof"),
-          decodeStandardMode(in));
+          decodeStandardMode(in),
+          version >= History.VERSION && in.remaining() > 0 ? History.decode(in) : null);
     }
 
     /**
-     * Reads the flag that says whether the database is in the standard SQL mode. The flag is the
-     * message's last field, and is omitted if it is false.
+     * Reads the flag that says whether the database is in the standard SQL mode. The flag is
+     * omitted if it is false and no history follows.
      */
     private static boolean decodeStandardMode(WireReader in) {
-      boolean present = in.remaining() > 0;
-      if (present && !in.readBoolean()) {
+      if (in.remaining() == 0) {
+        return false;
+      }
+      boolean standardMode = in.readBoolean();
+      if (!standardMode && in.remaining() == 0) {
         throw new ProtocolException("the flag of the standard mode must be true or absent");
       }
-      return present;
+      return standardMode;
     }
   }
 
@@ -745,6 +785,7 @@ public sealed interface ServerMessage extends Message {
    * @param leader the leader's id, or empty if the responding node knows no leader
    * @param settled whether all agreed changes have taken effect; always false unless the leader
    *     responds
+   * @param history the database's history; before version 5, what the cluster id says about it
    */
   record Members(
       String cluster,
@@ -753,10 +794,29 @@ public sealed interface ServerMessage extends Message {
       long version,
       String leader,
       boolean settled,
-      List<ClusterMember> members)
+      List<ClusterMember> members,
+      History history)
       implements ServerMessage {
     public Members {
       members = List.copyOf(members);
+    }
+
+    /** Creates the message as a node sends it that knows no histories. */
+    public Members(
+        String cluster,
+        String clusterId,
+        String database,
+        long version,
+        String leader,
+        boolean settled,
+        List<ClusterMember> members) {
+      this(cluster, clusterId, database, version, leader, settled, members, History.of(clusterId));
+    }
+
+    Members inVersion(int protocolVersion) {
+      return protocolVersion >= History.VERSION
+          ? this
+          : new Members(cluster, clusterId, database, version, leader, settled, members);
     }
 
     @Override
@@ -773,17 +833,23 @@ public sealed interface ServerMessage extends Message {
       out.writeString(leader);
       out.writeBoolean(settled);
       ClusterMember.encodeAll(out, members);
+      if (!history.equals(History.of(clusterId))) {
+        history.encode(out);
+      }
     }
 
     static Members decode(WireReader in) {
+      String cluster = in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster's name");
+      String clusterId = in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster's id");
       return new Members(
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster's name"),
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster's id"),
+          cluster,
+          clusterId,
           in.readString(Limits.NAME_BYTES_MAX, "bytes of a database name"),
           in.readNonNegativeLong("version of the members"),
           in.readString(Limits.NAME_BYTES_MAX, "bytes of a node id"),
           in.readBoolean(),
-          ClusterMember.decodeAll(in));
+          ClusterMember.decodeAll(in),
+          in.remaining() > 0 ? History.decode(in) : History.of(clusterId));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.RecordHistory;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.execute.BudgetExceeded;
@@ -334,7 +335,11 @@ final class BatchApplier {
         lastChangeIndex = command.index();
       }
     }
-    if (commands.stream().anyMatch(command -> command.command() instanceof SetMembers)) {
+    if (commands.stream()
+        .anyMatch(
+            command ->
+                command.command() instanceof SetMembers
+                    || command.command() instanceof RecordHistory)) {
       members = connection.cluster().readMembers();
     }
     if (commands.size() == 1 && commands.get(0).containsDefinition()) {

@@ -15,6 +15,7 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.RecordHistory;
 import dev.lockstep.server.command.RenewSession;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.command.StatementCommand;
@@ -194,6 +195,10 @@ final class CommandApplier {
         connection
             .cluster()
             .writeMembers(new MemberList(set.clusterId(), pending.index(), set.members()));
+        yield Done.INSTANCE;
+      }
+      case RECORD_HISTORY -> {
+        connection.recordHistory(((RecordHistory) command).history());
         yield Done.INSTANCE;
       }
       case RAISE_FORMAT -> {

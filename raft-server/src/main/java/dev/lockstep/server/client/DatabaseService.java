@@ -225,7 +225,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             cancelKey,
             database.topology(),
             proof,
-            mode.welcomedAsStandard()),
+            mode.welcomedAsStandard(),
+            database.membership().history()),
         conversation,
         null,
         null);

@@ -22,7 +22,8 @@ public sealed interface Command
         SetClock,
         TrimFeed,
         RestartFeeds,
-        VoidedWrite {
+        VoidedWrite,
+        RecordHistory {
 
   /**
    * The newest log format that this code can read. The cluster switches to a format once all
@@ -152,6 +153,7 @@ public sealed interface Command
           case TRIM_FEED -> TrimFeed.decode(database, in);
           case RESTART_FEEDS -> RestartFeeds.decode(database, in);
           case VOIDED_WRITE -> VoidedWrite.decode(database, in);
+          case RECORD_HISTORY -> RecordHistory.decode(database, in);
         };
     in.expectEnd();
     return command;

@@ -19,7 +19,8 @@ public enum CommandType {
   SET_CLOCK(10),
   TRIM_FEED(11),
   RESTART_FEEDS(12),
-  VOIDED_WRITE(13);
+  VOIDED_WRITE(13),
+  RECORD_HISTORY(14);
 
   private static final CommandType[] VALUES = values();
 

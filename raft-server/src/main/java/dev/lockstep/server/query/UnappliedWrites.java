@@ -228,7 +228,14 @@ final class UnappliedWrites {
           ((TransactionCommand) command)
               .steps().stream().flatMap(step -> step.statements().stream()).toList();
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, CHECKPOINT, FIX_CONTENT -> List.of();
-      case SET_MEMBERS, RAISE_FORMAT, SET_CLOCK, TRIM_FEED, RESTART_FEEDS, VOIDED_WRITE -> null;
+      case SET_MEMBERS,
+          RECORD_HISTORY,
+          RAISE_FORMAT,
+          SET_CLOCK,
+          TRIM_FEED,
+          RESTART_FEEDS,
+          VOIDED_WRITE ->
+          null;
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.server.request;
 
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import java.util.List;
@@ -9,6 +10,9 @@ import java.util.List;
 public interface Membership {
   /** Returns a number that increases with each change of the member list. */
   long version();
+
+  /** Returns the database's history, as far as this node knows it. */
+  History history();
 
   /** The nodes with their addresses for clients. */
   List<Topology.Member> members();

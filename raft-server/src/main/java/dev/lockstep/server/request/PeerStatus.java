@@ -1,5 +1,6 @@
 package dev.lockstep.server.request;
 
+import dev.lockstep.protocol.History;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -60,6 +61,12 @@ public record PeerStatus(
   private static OptionalLong number(Map<String, String> values, String key) {
     String text = values.getOrDefault(key, "");
     return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
+  }
+
+  /** Returns the node's history. For an older version, that is what its cluster id says. */
+  public History history() {
+    String text = values.get("cluster.history");
+    return text == null ? History.of(clusterId) : History.parse(text);
   }
 
   /** Whether the node belongs to the cluster with this id. */

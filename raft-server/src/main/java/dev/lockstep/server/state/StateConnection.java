@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyDigests;
@@ -475,6 +476,12 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
       defining();
       writer.storeRandomKey(key);
     }
+  }
+
+  /** Stores the database's history. Needs the format {@link History#FORMAT}. */
+  public void recordHistory(History history) throws SQLException {
+    defining();
+    StoredHistory.write(writer, history);
   }
 
   @Override

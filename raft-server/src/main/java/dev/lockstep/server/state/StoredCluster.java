@@ -43,7 +43,15 @@ public final class StoredCluster {
       }
       try (ResultSet row =
           statement.executeQuery("SELECT cluster_id, members_index FROM sqlite_lockstep_state")) {
-        return row.next() ? new MemberList(row.getString(1), row.getLong(2), members) : null;
+        if (!row.next()) {
+          return null;
+        }
+        String clusterId = row.getString(1);
+        return new MemberList(
+            clusterId,
+            row.getLong(2),
+            members,
+            StoredHistory.recorded(writer.connection(), clusterId));
       }
     }
   }

@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +40,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Files allowed in an unused directory. Every new ext4 volume has a lost+found. */
   private static final Set<String> IN_EMPTY_ONES =
-      Set.of(LOCK_FILE, LIBRARIES, NEW_IDENTITY_FILE, "lost+found");
+      Set.of(LOCK_FILE, LIBRARIES, NEW_IDENTITY_FILE, "node.aside", "lost+found");
 
   private final Path path;
   private final FileChannel lockChannel;
@@ -185,6 +186,14 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized void become(Identity changed) throws IOException {
     writeIdentity(path, changed);
     identity = changed;
+  }
+
+  /** Durably changes the directory's identity. Concurrent changes do not overwrite each other. */
+  public synchronized void change(UnaryOperator<Identity> change) throws IOException {
+    Identity changed = change.apply(identity);
+    if (!changed.equals(identity)) {
+      become(changed);
+    }
   }
 
   /**

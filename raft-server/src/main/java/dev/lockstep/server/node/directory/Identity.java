@@ -1,5 +1,7 @@
 package dev.lockstep.server.node.directory;
 
+import dev.lockstep.protocol.History;
+import dev.lockstep.protocol.History.Ancestor;
 import dev.lockstep.server.node.NodeConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,38 +14,33 @@ import java.util.stream.Collectors;
  * Identifies the node and cluster to which a data directory belongs. Stored in {@code
  * node.properties}.
  *
- * @param clusterId distinguishes clusters of the same name
- * @param formerIds the cluster's earlier ids; it gets a new id whenever it is recovered from the
- *     loss of a majority
+ * @param history the history of the data, as far as this node knows it
  * @param incarnation a random id of the directory, which changes if the node loses its data
  * @param joined whether the node joined an existing cluster, and so starts with an empty Raft
  *     configuration
- * @param alone whether such a recovery is in progress; the node then makes itself the only voter,
- *     until the log records that membership
+ * @param alone whether a recovery from the loss of a majority is in progress; the node then makes
+ *     itself the only voter, until the log records that membership
  * @param newcomer whether the node has joined, and has yet to apply the entry that added it
  */
 public record Identity(
     String cluster,
     String node,
-    String clusterId,
-    List<String> formerIds,
+    History history,
     String incarnation,
     boolean joined,
     boolean alone,
     boolean newcomer) {
 
-  public Identity {
-    formerIds = List.copyOf(formerIds);
-  }
-
   /** Creates the identity of a new node. */
   public static Identity of(NodeConfig config) {
     String given = config.origin().clusterId();
+    String clusterId = given.isEmpty() ? derivedId(config) : given;
     return new Identity(
         config.cluster(),
         config.node(),
-        given.isEmpty() ? derivedId(config) : given,
-        List.of(),
+        config.origin().joins()
+            ? History.of(clusterId)
+            : History.founded(clusterId, System.currentTimeMillis()),
         UUID.randomUUID().toString(),
         config.origin().joins(),
         false,
@@ -52,7 +49,8 @@ public record Identity(
 
   /**
    * Derives the cluster id from the cluster name and the initial member list, so that all founding
-   * nodes get the same id without communicating.
+   * nodes get the same id without communicating. A second founding gets that id too, and only the
+   * id of its {@link History} tells the two apart.
    */
   private static String derivedId(NodeConfig config) {
     String members =
@@ -67,10 +65,25 @@ public record Identity(
 
   /** Returns the identity after a quorum loss: a one-node cluster with a new id. */
   public Identity goingOnAlone() {
-    List<String> former = new ArrayList<>(formerIds);
-    former.add(clusterId);
-    return new Identity(
-        cluster, node, UUID.randomUUID().toString(), former, incarnation, joined, true, false);
+    History next = history.recovered(UUID.randomUUID().toString(), System.currentTimeMillis());
+    return new Identity(cluster, node, next, incarnation, joined, true, false);
+  }
+
+  /** Returns the id that distinguishes clusters of the same name for drivers and peers. */
+  public String clusterId() {
+    return history.clusterId();
+  }
+
+  /** Returns the cluster ids of the histories that this one replaces. */
+  public List<String> formerIds() {
+    return history.ancestors().stream()
+        .filter(Ancestor::replaced)
+        .map(Ancestor::clusterId)
+        .toList();
+  }
+
+  public Identity withHistory(History newHistory) {
+    return new Identity(cluster, node, newHistory, incarnation, joined, alone, newcomer);
   }
 
   /**
@@ -78,17 +91,17 @@ public record Identity(
    * the only voter. Used when a recovery from the loss of a majority is complete.
    */
   public Identity settled() {
-    return new Identity(cluster, node, clusterId, formerIds, incarnation, joined, false, newcomer);
+    return new Identity(cluster, node, history, incarnation, joined, false, newcomer);
   }
 
   /** Returns the identity of a node that is no newcomer any more. */
   public Identity arrived() {
-    return new Identity(cluster, node, clusterId, formerIds, incarnation, joined, alone, false);
+    return new Identity(cluster, node, history, incarnation, joined, alone, false);
   }
 
   /** Returns the cluster's name and id, for display and for drivers to tell clusters apart. */
   public String label() {
-    return cluster + " (" + clusterId + ")";
+    return cluster + " (" + clusterId() + ")";
   }
 
   /** Returns the cluster id in a {@link #label}, or "" for other text. */
@@ -104,8 +117,8 @@ public record Identity(
    */
   public boolean accepts(String stateClusterId) {
     return stateClusterId.isEmpty()
-        || stateClusterId.equals(clusterId)
-        || formerIds.contains(stateClusterId);
+        || stateClusterId.equals(clusterId())
+        || formerIds().contains(stateClusterId);
   }
 
   /**
@@ -120,8 +133,10 @@ public record Identity(
   void write(Properties properties) {
     properties.setProperty("cluster", cluster);
     properties.setProperty("node", node);
-    properties.setProperty("cluster.id", clusterId);
-    properties.setProperty("cluster.formerIds", String.join(" ", formerIds));
+    properties.setProperty("history", history.text());
+    // Versions up to 0.3.0 read these two in place of the history.
+    properties.setProperty("cluster.id", clusterId());
+    properties.setProperty("cluster.formerIds", String.join(" ", formerIds()));
     properties.setProperty("incarnation", incarnation);
     properties.setProperty("joined", String.valueOf(joined));
     properties.setProperty("alone", String.valueOf(alone));
@@ -138,12 +153,29 @@ public record Identity(
     return new Identity(
         required(properties, "cluster"),
         required(properties, "node"),
-        required(properties, "cluster.id"),
-        idsIn(properties.getProperty("cluster.formerIds", "")),
+        historyIn(properties),
         required(properties, "incarnation"),
         Boolean.parseBoolean(properties.getProperty("joined")),
         Boolean.parseBoolean(properties.getProperty("alone")),
         Boolean.parseBoolean(properties.getProperty("newcomer")));
+  }
+
+  private static History historyIn(Properties properties) {
+    String clusterId = required(properties, "cluster.id");
+    if (properties.containsKey("history")) {
+      History history = History.parse(properties.getProperty("history"));
+      if (history.clusterId().equals(clusterId)) {
+        return history;
+      }
+    }
+    // Each former id was replaced by a recovery, at an unknown time.
+    List<String> ids = new ArrayList<>(idsIn(properties.getProperty("cluster.formerIds", "")));
+    ids.add(clusterId);
+    History history = History.of(ids.get(0));
+    for (String id : ids.subList(1, ids.size())) {
+      history = history.recovered(id, 0);
+    }
+    return history;
   }
 
   private static List<String> idsIn(String text) {

@@ -1,14 +1,17 @@
 package dev.lockstep.server.node.membership;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.request.FirstDatabase;
 import dev.lockstep.server.request.InitialFormat;
 import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +34,7 @@ public final class FormatUpgrader implements InitialFormat {
   private static final long INITIAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final NodeConfig config;
-  private final String clusterId;
+  private final Members members;
   private final Replica replica;
   private final MembershipProposer proposer;
   private final PeerStatuses statuses;
@@ -42,13 +45,13 @@ public final class FormatUpgrader implements InitialFormat {
 
   public FormatUpgrader(
       NodeConfig config,
-      String clusterId,
+      Members members,
       Replica replica,
       MembershipProposer proposer,
       PeerStatuses statuses,
       FirstDatabase first) {
     this.config = config;
-    this.clusterId = clusterId;
+    this.members = members;
     this.replica = replica;
     this.proposer = proposer;
     this.statuses = statuses;
@@ -95,11 +98,42 @@ public final class FormatUpgrader implements InitialFormat {
     initialRaiseTried = true;
   }
 
+  /** Raises the format if it can, and records the history once the format allows it. */
+  synchronized void check() throws MemberChangeException {
+    raiseToCommonFormat();
+    recordHistory();
+  }
+
+  /**
+   * Records the history, unless the log has done so. Only the node that began the history knows its
+   * ancestors, and that node may have handed the leadership over, so all members are asked.
+   */
+  synchronized void recordHistory() throws MemberChangeException {
+    MemberList list = replica.members();
+    History own = members.history();
+    if (replica.format() < History.FORMAT
+        || list.history().isPresent()
+        || !list.clusterId().equals(own.clusterId())) {
+      return;
+    }
+    History fullest = own;
+    if (members.identity().joined()) {
+      for (PeerStatus status : statuses.ask().values()) {
+        History other = status.history();
+        if (other.clusterId().equals(own.clusterId())
+            && other.ancestors().size() > fullest.ancestors().size()) {
+          fullest = other;
+        }
+      }
+    }
+    proposer.record(fullest.completed(UUID.randomUUID().toString(), System.currentTimeMillis()));
+  }
+
   /**
    * If this node supports a newer format than the cluster uses, polls the members and upgrades to
    * the newest format that they all support.
    */
-  synchronized void check() throws MemberChangeException {
+  private void raiseToCommonFormat() throws MemberChangeException {
     int agreed = replica.format();
     int newest = newest();
     if (newest <= agreed) {
@@ -131,7 +165,7 @@ public final class FormatUpgrader implements InitialFormat {
         .ask()
         .forEach(
             (id, status) -> {
-              if (status.isFrom(id, clusterId)) {
+              if (status.isFrom(id, members.identity().clusterId())) {
                 reads.put(id, status.format());
               }
             });

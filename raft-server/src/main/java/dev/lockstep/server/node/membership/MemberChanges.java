@@ -3,6 +3,7 @@ package dev.lockstep.server.node.membership;
 import dev.lockstep.protocol.ClientMessage.ChangeMember;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.log.LogFailure;
@@ -62,6 +63,11 @@ public final class MemberChanges implements Membership {
   }
 
   @Override
+  public History history() {
+    return members.history();
+  }
+
+  @Override
   public List<Topology.Member> members() {
     return members.forClients();
   }
@@ -76,7 +82,8 @@ public final class MemberChanges implements Membership {
         members.list().version(),
         status.leader(),
         status.leads() && members.isSettled(status.term()),
-        members.withOwnAddress());
+        members.withOwnAddress(),
+        members.history());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.lockstep.server.node.membership;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.apply.ReplicaListener;
@@ -267,6 +268,11 @@ public final class Members implements ReplicaListener {
     return directory.identity();
   }
 
+  /** Returns the database's history, as far as this node knows it. */
+  public History history() {
+    return identity().history();
+  }
+
   public Lineage lineage() {
     return lineage;
   }
@@ -308,9 +314,26 @@ public final class Members implements ReplicaListener {
 
   @Override
   public void membersChanged(MemberList changed) {
+    changed.history().ifPresent(this::adopt);
     if (update(changed)) {
       listener.run();
     }
+  }
+
+  /** Copies the history that the log has recorded into the data directory, if it is this one. */
+  void adopt(History recorded) {
+    try {
+      directory.change(own -> own.history().mayBe(recorded) ? own.withHistory(recorded) : own);
+    } catch (IOException e) {
+      // The next start reads the history from the state again.
+      LOG.warn("the history of {} could not be saved to disk", config.database(), e);
+    }
+  }
+
+  /** Completes a recovered history with the last entry that this node had of its ancestor. */
+  void branchedAt(long lastIndex) throws IOException {
+    directory.change(
+        own -> own.alone() ? own.withHistory(own.history().branchedAt(lastIndex)) : own);
   }
 
   /**
@@ -443,7 +466,7 @@ public final class Members implements ReplicaListener {
   /** Ends this node's time as a newcomer, for good, if the list in its own state includes it. */
   void arriveIfListedIn(MemberList applied) throws IOException {
     if (isNewcomer() && rowIn(applied).isPresent()) {
-      directory.become(identity().arrived());
+      directory.change(Identity::arrived);
     }
   }
 
@@ -552,7 +575,7 @@ public final class Members implements ReplicaListener {
    */
   void settleAlone() throws IOException {
     if (identity().alone()) {
-      directory.become(identity().settled());
+      directory.change(Identity::settled);
     }
   }
 }

@@ -1,11 +1,13 @@
 package dev.lockstep.server.node.membership;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.RecordHistory;
 import dev.lockstep.server.command.RestartFeeds;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.log.LogFailure;
@@ -96,6 +98,18 @@ public final class MembershipProposer {
     long term = termToWrite();
     if (replica.members().version() == listVersion) {
       write(term, new RaiseFormat(database, format, RandomKey.draw()));
+    }
+  }
+
+  /**
+   * Records the history in the log, unless the state has one already.
+   *
+   * @throws MemberChangeException if this node is not the leader, or the change fails
+   */
+  synchronized void record(History history) throws MemberChangeException {
+    long term = termToWrite();
+    if (replica.members().history().isEmpty()) {
+      write(term, new RecordHistory(database, history));
     }
   }
 

@@ -211,6 +211,7 @@ public final class MembershipReconciler implements AutoCloseable {
 
   private void reconcile() throws IOException, MemberChangeException {
     members.arriveIfListedIn(replica.members());
+    replica.members().history().ifPresent(members::adopt);
     boolean leads = log.status().leads();
     if (!leads && members.removal().isPresent()) {
       if (config.databaseId().isEmpty()) {
@@ -241,7 +242,9 @@ public final class MembershipReconciler implements AutoCloseable {
       ledger.write(members.identity().clusterId(), this::corrected);
       return;
     }
+    members.branchedAt(log.lastIndexAtOpening().orElse(0));
     members.settleAlone();
+    formats.recordHistory();
     MemberList agreed = replica.members();
     Optional<LogMembers> present = log.members();
     if (present.isEmpty()) {

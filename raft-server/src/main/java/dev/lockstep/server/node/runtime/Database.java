@@ -248,9 +248,7 @@ public final class Database {
                 config, members, log, replica, transactions::count, search, origin()));
     successors = new Successors(members, statuses, log, replica::appliedIndex);
     proposer = new MembershipProposer(config.database(), log, replica);
-    formats =
-        new FormatUpgrader(
-            config, members.identity().clusterId(), replica, proposer, statuses, node.first);
+    formats = new FormatUpgrader(config, members, replica, proposer, statuses, node.first);
     reconciler =
         replication.push(
             new MembershipReconciler(config, members, log, replica, proposer, formats, statuses));

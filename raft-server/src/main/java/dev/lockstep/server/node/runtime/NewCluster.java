@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.jraft.JRaftLog;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,14 @@ public final class NewCluster {
      * @param file the file to create; no other files may remain in its directory afterwards
      */
     void write(Path file) throws IOException, SQLException;
+
+    /**
+     * Whether the new history retires the one from which the file was copied. False for a
+     * rehearsal, beside which the original goes on. Called after {@link #write}.
+     */
+    default boolean replacesSource() {
+      return false;
+    }
   }
 
   /**
@@ -64,8 +74,22 @@ public final class NewCluster {
     try (DataDirectory directory = DataDirectory.openNew(config.dataDirectory())) {
       boolean complete = false;
       try {
-        AppliedState state = fill(config, directory, content);
+        Path received = Files.createDirectories(directory.receivedOf(config.database()));
+        content.write(StateCopy.fileIn(received));
+        Optional<History> source = InitialState.historyOf(StateCopy.fileIn(received));
+        AppliedState state = install(config, directory, received);
         Identity identity = Identity.of(config);
+        if (source.isPresent()) {
+          identity =
+              identity.withHistory(
+                  source
+                      .get()
+                      .restored(
+                          identity.clusterId(),
+                          System.currentTimeMillis(),
+                          state.index(),
+                          content.replacesSource()));
+        }
         writeMember(config, directory, identity);
         directory.become(identity);
         complete = true;
@@ -78,10 +102,8 @@ public final class NewCluster {
     }
   }
 
-  private static AppliedState fill(NodeConfig config, DataDirectory directory, Content content)
+  private static AppliedState install(NodeConfig config, DataDirectory directory, Path received)
       throws IOException, SQLException {
-    Path received = Files.createDirectories(directory.receivedOf(config.database()));
-    content.write(StateCopy.fileIn(received));
     StateCopy copy =
         InitialState.found(
             received, ComponentOptions.state(config, directory), !config.databaseId().isEmpty());

@@ -76,6 +76,7 @@ final class NodeDescription implements OwnStatus {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("cluster", config.cluster());
     values.put("cluster.id", members.identity().clusterId());
+    values.put("cluster.history", members.history().text());
     values.put("format", String.valueOf(config.formatMax()));
     values.put("format.agreed", String.valueOf(replica.format()));
     values.put("start", members.start());

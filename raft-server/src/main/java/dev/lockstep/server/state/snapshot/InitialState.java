@@ -1,5 +1,6 @@
 package dev.lockstep.server.state.snapshot;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.disk.FileOperations;
@@ -8,6 +9,7 @@ import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.StoredHistory;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFileMode;
@@ -25,6 +27,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Converts a database file into the initial state of a new cluster. The members, client sessions,
@@ -42,6 +45,7 @@ public final class InitialState {
           "sqlite_lockstep_session",
           "sqlite_lockstep_lock",
           "sqlite_lockstep_member",
+          StoredHistory.TABLE,
           DatabaseCatalog.TABLE);
 
   private InitialState() {}
@@ -145,6 +149,14 @@ public final class InitialState {
       if (row.next()) {
         NewerFormatException.check("the state in it", row.getInt(1), options.formatMax());
       }
+    }
+  }
+
+  /** Returns the history of a state file or backup; see {@link StoredHistory#of}. */
+  public static Optional<History> historyOf(Path file) throws SQLException {
+    try (java.sql.Connection connection =
+        java.sql.DriverManager.getConnection("jdbc:sqlite:" + file)) {
+      return StoredHistory.of(connection);
     }
   }
 

@@ -1,0 +1,35 @@
+package dev.lockstep.server.command;
+
+import dev.lockstep.protocol.History;
+import dev.lockstep.protocol.WireReader;
+import dev.lockstep.protocol.WireWriter;
+
+/**
+ * Stores the database's history in the replicated state, from where it reaches every member,
+ * snapshot and backup. The leader proposes it once for each history.
+ */
+public record RecordHistory(String database, History history) implements Command {
+  @Override
+  public CommandType type() {
+    return CommandType.RECORD_HISTORY;
+  }
+
+  @Override
+  public long clockMillis() {
+    return 0;
+  }
+
+  @Override
+  public int entryFormat() {
+    return History.FORMAT;
+  }
+
+  @Override
+  public void encodeBody(WireWriter out) {
+    history.encode(out);
+  }
+
+  static RecordHistory decode(String database, WireReader in) {
+    return new RecordHistory(database, History.decode(in));
+  }
+}
