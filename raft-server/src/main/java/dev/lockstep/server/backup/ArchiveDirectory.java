@@ -203,15 +203,8 @@ final class ArchiveDirectory {
    */
   private static boolean hasSession(ArchiveSegment.Entry entry) {
     return switch (Command.decode(entry.entry().command()).type()) {
-      case CHECKPOINT,
-          FIX_CONTENT,
-          SET_MEMBERS,
-          RAISE_FORMAT,
-          SET_CLOCK,
-          TRIM_FEED,
-          RESTART_FEEDS ->
-          false;
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, EXECUTE, TRANSACTION, VOIDED_WRITE -> true;
+      default -> false;
     };
   }
 
