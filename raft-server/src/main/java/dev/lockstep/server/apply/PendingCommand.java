@@ -10,6 +10,7 @@ import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.UploadPart;
 import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.CommittedEntry;
@@ -227,8 +228,9 @@ final class PendingCommand {
    * constraint checking for the rest of the SQLite transaction.
    */
   boolean containsDefinition() {
-    // The first voided write creates an internal table.
+    // The first voided write and the first part of an upload create an internal table.
     return voided
+        || (command instanceof UploadPart part && part.offset() == 0)
         || command instanceof RaiseFormat
         || ScriptContext.containsDefinition(statements());
   }

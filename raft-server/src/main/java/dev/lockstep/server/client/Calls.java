@@ -358,7 +358,15 @@ final class Calls {
         awaitAsAdministrator(request, ((ReadState) message).appliedIndexMin());
         yield stateSource.read((ReadState) message);
       }
-      case UPLOAD -> upload((ClientMessage.Upload) message);
+      case UPLOAD -> {
+        upload.append((ClientMessage.Upload) message);
+        yield database.done();
+      }
+      case RESTORE -> {
+        ClientMessage.Restore restore = (ClientMessage.Restore) message;
+        yield new RestoreInPlace(request, database)
+            .run(upload.whole(restore.token()), restore.setBack());
+      }
       case READ_CONTENT -> {
         awaitAsAdministrator(request, ((ReadContent) message).fixedIndex());
         yield ContentReads.read(database.replica(), (ReadContent) message);
@@ -455,15 +463,6 @@ final class Calls {
           "foreign keys can be switched off when all nodes run a version that can do it");
     }
     foreignKeys = configure.foreignKeys();
-    return database.done();
-  }
-
-  private ServerMessage upload(ClientMessage.Upload part) throws RefusedException {
-    if (!database.isFirst()) {
-      return Failures.statement(
-          SqlState.INSUFFICIENT_PRIVILEGE, "only the first database takes uploads");
-    }
-    upload.append(part);
     return database.done();
   }
 

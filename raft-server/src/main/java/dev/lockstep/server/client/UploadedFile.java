@@ -64,6 +64,16 @@ final class UploadedFile {
     }
   }
 
+  /** Returns the file of a finished upload, which the caller may move away. */
+  synchronized Path whole(UUID wanted) throws RefusedException {
+    if (!wanted.equals(token) || receivedBytes != totalBytes) {
+      throw new RefusedException(
+          Failures.statement(
+              SqlState.NOT_IN_PREREQUISITE_STATE, "this connection has not uploaded that file"));
+    }
+    return file(".db");
+  }
+
   private void begin(Upload part) throws IOException {
     delete();
     Files.createDirectories(directory);

@@ -3,6 +3,7 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RestartFeeds;
+import dev.lockstep.server.command.RestoreUpload;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
@@ -73,7 +74,7 @@ final class AppliedChanges {
    *     this leader
    */
   void add(long index, Command command, int entryBytes, Captured captured) {
-    if (command instanceof RestartFeeds) {
+    if (command instanceof RestartFeeds || command instanceof RestoreUpload) {
       forget(index);
       return;
     }

@@ -1,0 +1,203 @@
+package dev.lockstep.server.state.snapshot;
+
+import dev.lockstep.server.access.Users;
+import dev.lockstep.server.log.SnapshotRules;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.StoredUpload;
+import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.sqlite.core.DB;
+
+/**
+ * Makes a backup the next state of a running database. Tables, settings and users come from the
+ * backup. What describes the cluster and its log stays, and so do the administrators, who would
+ * otherwise lock themselves out.
+ */
+public final class RestoredState {
+  private static final List<String> OF_THE_RUNNING_DATABASE =
+      List.of(
+          "sqlite_lockstep_state",
+          "sqlite_lockstep_session",
+          "sqlite_lockstep_lock",
+          "sqlite_lockstep_member",
+          "sqlite_lockstep_voided",
+          RandomKey.TABLE,
+          DatabaseCatalog.TABLE);
+
+  private RestoredState() {}
+
+  /**
+   * Converts a backup into a state that fits the running database. The leader does this before the
+   * file enters the log, so that a file which is unfit stops no replica.
+   *
+   * @param directory contains only the file named by {@link StateCopy#fileIn}
+   */
+  public static void prepare(Path directory, Path running, boolean first)
+      throws IOException, SQLException {
+    try (Connection reader = Connections.reader(running);
+        SqliteWriter backup = SqliteWriter.open(StateCopy.fileIn(directory))) {
+      // SQLite cannot change the page size of a file in WAL mode.
+      long pageBytes = number(reader, "PRAGMA page_size");
+      if (pageBytes != number(backup.connection(), "PRAGMA page_size")) {
+        execute(backup, "PRAGMA journal_mode = DELETE");
+        execute(backup, "PRAGMA page_size = " + pageBytes);
+        execute(backup, "VACUUM");
+      }
+    }
+    try (Connection reader = Connections.reader(running)) {
+      int format = StateConnection.readFormat(reader);
+      InitialState.found(
+          directory,
+          new StateOptions(directory, "", "", SnapshotRules.DEFAULT_BYTES_PER_SECOND, format),
+          !first);
+    }
+  }
+
+  /** Whether a database has no table, view or other object of its users. */
+  public static boolean isEmpty(Connection connection) throws SQLException {
+    return number(connection, "SELECT count(*) FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'")
+        == 0;
+  }
+
+  /** Completes a {@linkplain #prepare prepared} file with what the running database keeps. */
+  public static void merge(
+      Path file, StateConnection running, AppliedState applied, StateOptions options)
+      throws SQLException {
+    try (SqliteWriter restored = SqliteWriter.open(file)) {
+      execute(restored, "BEGIN IMMEDIATE");
+      clear(restored, StoredUpload.TABLE);
+      for (String table : OF_THE_RUNNING_DATABASE) {
+        clear(restored, table);
+        String definition = definitionOf(running.writer(), table);
+        if (definition != null) {
+          if (definitionOf(restored, table) == null) {
+            restored.createInternalTable(definition);
+          }
+          copyRows(running.writer(), restored, table, "", List.of());
+        }
+      }
+      keepUsers(running, restored);
+      execute(restored, "COMMIT");
+    }
+    try (StateConnection restored = StateConnection.open(file, options)) {
+      restored.writeApplied(applied);
+    }
+  }
+
+  /** Keeps the running database's administrators, and the users whom the backup does not know. */
+  private static void keepUsers(StateConnection running, SqliteWriter restored)
+      throws SQLException {
+    Users users = running.cluster().readUsers();
+    for (String name : users.entries().stream().map(Users.Entry::grantee).distinct().toList()) {
+      boolean administers = users.rightsOf(name) != null && users.rightsOf(name).isSuperuser();
+      // The rows without a grantee describe the database itself.
+      if (administers || name.isEmpty() || !hasGrantee(restored, name)) {
+        try (PreparedStatement delete =
+            restored.connection().prepareStatement(AccessTable.DROP + "?")) {
+          delete.setString(1, name);
+          delete.execute();
+        }
+        copyRows(
+            running.writer(), restored, AccessTable.TABLE, " WHERE grantee = ?", List.of(name));
+      }
+    }
+  }
+
+  private static boolean hasGrantee(SqliteWriter writer, String name) throws SQLException {
+    return text(writer, "SELECT grantee FROM " + AccessTable.TABLE + " WHERE grantee = ?", name)
+        != null;
+  }
+
+  /** Overwrites all pages of the running database with those of the file, in one transaction. */
+  public static void install(Path file, Path running) throws SQLException {
+    try (org.sqlite.SQLiteConnection target = Connections.writer(running)) {
+      DB database = target.getDatabase();
+      int code = database.restore("main", file.toString(), null);
+      if (code != DB.SQLITE_OK) {
+        database.throwex(code);
+      }
+    }
+  }
+
+  private static void clear(SqliteWriter writer, String table) throws SQLException {
+    if (definitionOf(writer, table) != null) {
+      execute(writer, "DELETE FROM " + table);
+    }
+  }
+
+  private static void copyRows(
+      SqliteWriter from, SqliteWriter to, String table, String where, List<String> parameters)
+      throws SQLException {
+    try (PreparedStatement query =
+        from.connection().prepareStatement("SELECT * FROM " + table + where)) {
+      for (int i = 0; i < parameters.size(); i++) {
+        query.setString(i + 1, parameters.get(i));
+      }
+      try (ResultSet row = query.executeQuery();
+          PreparedStatement insert = to.connection().prepareStatement(insertion(table, row))) {
+        while (row.next()) {
+          for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+            insert.setObject(column, row.getObject(column));
+          }
+          insert.execute();
+        }
+      }
+    }
+  }
+
+  private static String insertion(String table, ResultSet rows) throws SQLException {
+    List<String> columns = new ArrayList<>();
+    for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+      columns.add('"' + rows.getMetaData().getColumnName(column) + '"');
+    }
+    return "INSERT INTO %s(%s) VALUES (%s)"
+        .formatted(
+            table,
+            String.join(", ", columns),
+            String.join(", ", Collections.nCopies(columns.size(), "?")));
+  }
+
+  /** Returns the CREATE TABLE statement, or null if there is no such table. */
+  private static String definitionOf(SqliteWriter writer, String table) throws SQLException {
+    return text(writer, "SELECT sql FROM sqlite_schema WHERE name = ?", table);
+  }
+
+  private static String text(SqliteWriter writer, String sql, String parameter)
+      throws SQLException {
+    try (PreparedStatement query = writer.connection().prepareStatement(sql)) {
+      query.setString(1, parameter);
+      try (ResultSet row = query.executeQuery()) {
+        return row.next() ? row.getString(1) : null;
+      }
+    }
+  }
+
+  private static long number(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      row.next();
+      return row.getLong(1);
+    }
+  }
+
+  private static void execute(SqliteWriter writer, String sql) throws SQLException {
+    try (Statement statement = writer.connection().createStatement()) {
+      statement.execute(sql);
+    }
+  }
+}
