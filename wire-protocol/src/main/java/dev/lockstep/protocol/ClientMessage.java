@@ -42,6 +42,7 @@ public sealed interface ClientMessage extends Message {
           case GET_CONNECTIONS -> GetConnections.decode(in);
           case GET_HISTORY -> GetHistory.decode(in);
           case UPLOAD -> Upload.decode(in);
+          case RESTORE -> Restore.decode(in);
           case GET_MEMBERS -> new GetMembers();
           case CHANGE_MEMBER -> ChangeMember.decode(in);
           case CONFIGURE -> Configure.decode(in);
@@ -926,6 +927,30 @@ public sealed interface ClientMessage extends Message {
 
     @Override
     public void encode(WireWriter out) {}
+  }
+
+  /**
+   * Replaces the content of the connection's database by the file that this connection has
+   * uploaded. Only the leader does it. Answered by {@code Done}.
+   *
+   * @param setBack whether a database that is not empty may be replaced
+   */
+  record Restore(UUID token, boolean setBack) implements ClientMessage {
+    @Override
+    public MessageType type() {
+      return MessageType.RESTORE;
+    }
+
+    @Override
+    public void encode(WireWriter out) {
+      out.writeLong(token.getMostSignificantBits());
+      out.writeLong(token.getLeastSignificantBits());
+      out.writeBoolean(setBack);
+    }
+
+    static Restore decode(WireReader in) {
+      return new Restore(new UUID(in.readLong(), in.readLong()), in.readBoolean());
+    }
   }
 
   /**

@@ -32,6 +32,7 @@ public enum MessageType {
   GET_CONNECTIONS(47),
   GET_HISTORY(48),
   UPLOAD(49),
+  RESTORE(50),
 
   WELCOME(64),
   TOPOLOGY(65),

@@ -55,6 +55,7 @@ public sealed interface ServerMessage extends Message {
               GET_CONNECTIONS,
               GET_HISTORY,
               UPLOAD,
+              RESTORE,
               GET_MEMBERS,
               CHANGE_MEMBER,
               CONFIGURE,

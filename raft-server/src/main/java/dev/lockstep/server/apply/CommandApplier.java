@@ -22,6 +22,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
+import dev.lockstep.server.command.UploadPart;
 import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.compare.EntryEffects;
 import dev.lockstep.server.confirm.Votes;
@@ -40,6 +41,7 @@ import dev.lockstep.server.state.Session;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.server.state.StoredVoids;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -199,8 +201,16 @@ final class CommandApplier {
       }
       case RECORD_HISTORY -> {
         connection.recordHistory(((RecordHistory) command).history());
+        runner.schemaMayHaveChanged();
         yield Done.INSTANCE;
       }
+      case UPLOAD_PART -> {
+        StoredUpload.add(connection, (UploadPart) command);
+        runner.schemaMayHaveChanged();
+        yield Done.INSTANCE;
+      }
+      // StateWriter carries out a restore itself, and passes on only a refused one.
+      case RESTORE_UPLOAD -> pending.outcome();
       case RAISE_FORMAT -> {
         RaiseFormat raise = (RaiseFormat) command;
         connection.raiseFormat(raise.agreed(), raise.randomKey());

@@ -23,7 +23,9 @@ public sealed interface Command
         TrimFeed,
         RestartFeeds,
         VoidedWrite,
-        RecordHistory {
+        RecordHistory,
+        UploadPart,
+        RestoreUpload {
 
   /**
    * The newest log format that this code can read. The cluster switches to a format once all
@@ -154,6 +156,8 @@ public sealed interface Command
           case RESTART_FEEDS -> RestartFeeds.decode(database, in);
           case VOIDED_WRITE -> VoidedWrite.decode(database, in);
           case RECORD_HISTORY -> RecordHistory.decode(database, in);
+          case UPLOAD_PART -> UploadPart.decode(database, in);
+          case RESTORE_UPLOAD -> RestoreUpload.decode(database, in);
         };
     in.expectEnd();
     return command;

@@ -20,7 +20,9 @@ public enum CommandType {
   TRIM_FEED(11),
   RESTART_FEEDS(12),
   VOIDED_WRITE(13),
-  RECORD_HISTORY(14);
+  RECORD_HISTORY(14),
+  UPLOAD_PART(15),
+  RESTORE_UPLOAD(16);
 
   private static final CommandType[] VALUES = values();
 

@@ -230,6 +230,8 @@ final class UnappliedWrites {
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, CHECKPOINT, FIX_CONTENT -> List.of();
       case SET_MEMBERS,
           RECORD_HISTORY,
+          UPLOAD_PART,
+          RESTORE_UPLOAD,
           RAISE_FORMAT,
           SET_CLOCK,
           TRIM_FEED,
