@@ -3,6 +3,7 @@ package dev.lockstep.server.apply;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.RestoreUpload;
 import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.state.AppliedState;
@@ -52,6 +53,7 @@ final class StateWriter {
   private final ReplicaListeners listeners;
   private final WalCheckpoints checkpoints;
   private final ContentSnapshots contents;
+  private final RestoreApplier restores;
   private final ResultHistory history = new ResultHistory();
   private final FeedProgress feedProgress = new FeedProgress();
 
@@ -94,6 +96,9 @@ final class StateWriter {
 
   private Set<String> releasedLocks = Set.of();
 
+  /** Whether listeners have yet to hear of a restore. */
+  private boolean isReplaced;
+
   StateWriter(
       StateOptions options,
       WriterAccess access,
@@ -113,6 +118,7 @@ final class StateWriter {
     this.doubt = doubt;
     this.health = health;
     this.listeners = listeners;
+    this.restores = new RestoreApplier(options);
     this.hasLeftoverWal = !WalCheckpoints.tryFinishLeftover(file);
     use(file);
     this.checkpoints =
@@ -243,7 +249,8 @@ final class StateWriter {
   }
 
   /** Applies the commands in order, or at least the first. See {@link BatchApplier#apply}. */
-  void apply(List<PendingCommand> commands, BatchApplier.Gate gate) {
+  void apply(List<PendingCommand> batch, BatchApplier.Gate gate) {
+    List<PendingCommand> commands = withRestoreAlone(batch);
     access.lock().lockForApply();
     try {
       if (!readAgain()) {
@@ -259,7 +266,9 @@ final class StateWriter {
         listeners.tell(listener -> listener.applying(pending.entry(), pending.command()));
       }
       try {
-        applier.apply(commands, gate);
+        if (!restore(commands.get(0))) {
+          applier.apply(commands, gate);
+        }
       } finally {
         // Publish the state even after a failure, because earlier commands of the batch may have
         // been committed.
@@ -281,6 +290,42 @@ final class StateWriter {
       applying.set(0);
       access.lock().unlock();
     }
+  }
+
+  /** Returns a prefix, in which a restore is either the only command or absent. */
+  private static List<PendingCommand> withRestoreAlone(List<PendingCommand> commands) {
+    for (int i = 0; i < commands.size(); i++) {
+      if (commands.get(i).command() instanceof RestoreUpload) {
+        return commands.subList(0, Math.max(1, i));
+      }
+    }
+    return commands;
+  }
+
+  /** Applies a restore. Returns false for any other command, and for a restore that is refused. */
+  private boolean restore(PendingCommand pending) throws SQLException {
+    if (!(pending.command() instanceof RestoreUpload command) || pending.outcome() != null) {
+      return false;
+    }
+    beginEntry(pending.index());
+    pending.setOutcome(RestoreApplier.refusal(command, access.connection()));
+    if (pending.outcome() != null) {
+      return false;
+    }
+    try {
+      history.add(restores.apply(pending, applied, access.connection(), currentFile));
+    } finally {
+      // Even after a failure, only the file tells whether the new state was committed.
+      try (StateConnection former = access.connection()) {
+        use(currentFile);
+      }
+    }
+    if (applied.index() != pending.index()) {
+      throw new ReplicaFault("the restore at index " + pending.index() + " was not stored");
+    }
+    LOG.info("{} was restored at index {}", options.database(), applied.index());
+    isReplaced = true;
+    return true;
   }
 
   PageCache cache() {
@@ -315,6 +360,10 @@ final class StateWriter {
    * a batch has failed, because part of it may have been committed.
    */
   void tellChanges() {
+    if (isReplaced) {
+      isReplaced = false;
+      listeners.tell(listener -> listener.fileReplaced(currentFile));
+    }
     long schemaVersion = applier.schemaVersion();
     if (schemaVersion != toldSchemaVersion) {
       toldSchemaVersion = schemaVersion;

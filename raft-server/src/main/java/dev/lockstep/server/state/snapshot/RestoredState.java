@@ -21,6 +21,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.sqlite.SQLiteConnection;
 import org.sqlite.core.DB;
 
 /**
@@ -125,7 +126,7 @@ public final class RestoredState {
 
   /** Overwrites all pages of the running database with those of the file, in one transaction. */
   public static void install(Path file, Path running) throws SQLException {
-    try (org.sqlite.SQLiteConnection target = Connections.writer(running)) {
+    try (SQLiteConnection target = Connections.checkpointer(running)) {
       DB database = target.getDatabase();
       int code = database.restore("main", file.toString(), null);
       if (code != DB.SQLITE_OK) {
