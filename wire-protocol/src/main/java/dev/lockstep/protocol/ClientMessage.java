@@ -989,7 +989,17 @@ public sealed interface ClientMessage extends Message {
       /** Changes the member's address. */
       MOVE,
       /** Transfers leadership to the member, or to any other member if the id is empty. */
-      LEAD;
+      LEAD,
+      /**
+       * Removes the member with this incarnation, whose node has lost its disk and will join again.
+       * Its databases are not moved away. Since version 5.
+       */
+      REPLACE,
+      /**
+       * Tells a node that the member's cluster may have it as a member too. The node asks that
+       * member, and stops serving if so. Since version 5.
+       */
+      CLAIM;
 
       private static final Change[] VALUES = values();
     }

@@ -46,6 +46,7 @@ public record Frame(int requestId, Message message) {
       out.writeInt(0);
       out.writeByte(message.type().code());
       out.writeInt(requestId);
+      out.speak(version);
       inVersion(message, version).encode(out);
       checkFits(out.size() - start - LENGTH_BYTES, version);
     } catch (RuntimeException e) {

@@ -17,6 +17,7 @@ import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Settings;
 import dev.lockstep.server.cli.doctor.DoctorCommand;
+import dev.lockstep.server.cli.start.FoundCommand;
 import dev.lockstep.server.cli.start.SettingsCommand;
 import dev.lockstep.server.cli.start.StartCommand;
 import dev.lockstep.server.cli.start.WebCommand;
@@ -45,6 +46,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     versionProvider = Main.Version.class,
     subcommands = {
       StartCommand.class,
+      FoundCommand.class,
       WebCommand.class,
       SettingsCommand.class,
       StatusCommand.class,

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -186,6 +187,11 @@ public final class RecoveringLog implements ReplicatedLog {
   public LogStatus status() {
     LogStatus status = current.status();
     return pause == null ? status : new LogStatus(LogStatus.Role.FOLLOWER, status.term(), "");
+  }
+
+  @Override
+  public Set<String> silentVoters() {
+    return current.silentVoters();
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -79,6 +80,11 @@ public interface ReplicatedLog extends AutoCloseable {
 
   /** Returns this member's current role, term and leader. This call is cheap. */
   LogStatus status();
+
+  /** Returns the ids of the voters that do not respond to this leader; none on a follower. */
+  default Set<String> silentVoters() {
+    return Set.of();
+  }
 
   /** Returns the last index that was on this member's disk when the log was opened, if known. */
   default OptionalLong lastIndexAtOpening() {

@@ -1,15 +1,22 @@
 package dev.lockstep.server.cli.start;
 
+import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeConfig.Origin;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.directory.ClaimMark;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.membership.Admission;
+import dev.lockstep.server.node.membership.Founding;
 import dev.lockstep.server.node.membership.KnownCluster;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
@@ -20,7 +27,9 @@ import picocli.CommandLine.Option;
 final class MemberFlags {
   @Option(
       names = "--bootstrap",
-      description = "Creates a new cluster with this node. Others can --join it.")
+      description =
+          "Creates a new cluster with this node whenever its data directory is empty. Others can"
+              + " --join it. 'lockstep found' does it only once.")
   private boolean bootstrap;
 
   @Option(
@@ -28,8 +37,9 @@ final class MemberFlags {
       split = ",",
       paramLabel = "HOST:CLIENTPORT",
       description =
-          "Joins the cluster of these nodes. One reachable node is enough; a name may resolve to"
-              + " several machines.")
+          "Joins the cluster of these nodes, also after the loss of this node's disk, and waits"
+              + " until it can. One reachable node is enough; a name may resolve to several"
+              + " machines.")
   private List<String> join = List.of();
 
   @Option(
@@ -37,8 +47,8 @@ final class MemberFlags {
       split = ",",
       paramLabel = "ID=HOST:RAFTPORT:CLIENTPORT",
       description =
-          "Creates a new cluster of these nodes, separated by commas. Use the same list on each of"
-              + " them.")
+          "Creates a new cluster of these nodes, separated by commas, unless one of them answers"
+              + " with an existing cluster. Use the same list on each of them.")
   private List<String> members = List.of();
 
   @Option(
@@ -73,19 +83,15 @@ final class MemberFlags {
               + " for a new one.")
   private String database;
 
-  boolean joins() {
-    return !join.isEmpty();
-  }
-
   /**
    * Returns a configuration with the node's identity and members, and defaults for all other
-   * settings.
+   * settings. A node without data waits here until its cluster admits it.
    *
    * @param login the credentials with which this node authenticates to other nodes
    * @throws IllegalArgumentException if an option is missing or invalid; the message names the
    *     option
-   * @throws NodeStartException if the data directory cannot be read, or no {@code --join} node
-   *     responds
+   * @throws NodeStartException if the data directory cannot be read, or the cluster refuses the
+   *     node
    */
   NodeConfig node(CommandLine commandLine, Path data, PeerLogin login) throws NodeStartException {
     int ways = (bootstrap ? 1 : 0) + (join.isEmpty() ? 0 : 1) + (members.isEmpty() ? 0 : 1);
@@ -94,15 +100,18 @@ final class MemberFlags {
           "only one of --bootstrap, --join and --members is allowed");
     }
     List<Member> listed = members.stream().map(Member::parse).toList();
-    List<InetSocketAddress> nodes =
-        join.stream().map(text -> Addresses.parse(commandLine, text)).toList();
+    List<InetSocketAddress> nodes = joinAddresses(commandLine);
     NodeConfig stored = KnownCluster.stored(data);
     if (stored != null) {
-      return known(stored, listed, nodes, data);
+      return rejoinedIfClaimed(known(stored, listed, nodes, data), login);
     }
     if (!listed.isEmpty()) {
-      return withDatabase(
-          new NodeConfig(required("--cluster", cluster), required("--node", node), listed, data));
+      NodeConfig founder =
+          withDatabase(
+              new NodeConfig(
+                  required("--cluster", cluster), required("--node", node), listed, data));
+      Admission admission = new Admission(login, othersOf(founder), founder.self(), learner, false);
+      return admission.findsFounded(cluster) ? admitted(admission, nodes, data) : founder;
     }
     if (bootstrap) {
       String name = required("--cluster", cluster);
@@ -115,10 +124,88 @@ final class MemberFlags {
           "a new node needs one of --bootstrap, --join and --members");
     }
     Member self = self(required("--node", node));
-    NodeConfig joined = KnownCluster.join(login, nodes, self, data, learner, awaitAdd);
-    checkJoined("--cluster", cluster, joined.cluster());
-    checkJoined("--database", database, joined.database());
-    return joined;
+    return admitted(new Admission(login, nodes, self, learner, awaitAdd), nodes, data);
+  }
+
+  private List<InetSocketAddress> joinAddresses(CommandLine commandLine) {
+    return join.stream().map(text -> Addresses.parse(commandLine, text)).toList();
+  }
+
+  private static List<InetSocketAddress> othersOf(NodeConfig config) {
+    return config.members().stream()
+        .filter(member -> !member.id().equals(config.node()))
+        .map(member -> InetSocketAddress.createUnresolved(member.host(), member.clientPort()))
+        .toList();
+  }
+
+  /** Waits until the node may join, or until {@code found} or {@code restore} has given it data. */
+  private NodeConfig admitted(Admission admission, List<InetSocketAddress> nodes, Path data)
+      throws NodeStartException {
+    // The cluster must not remove a member for a node that then cannot start.
+    DataDirectory.checkUsable(data);
+    Optional<NodeConfig> joining =
+        admission.await(data, this::checkJoined, () -> KnownCluster.isStored(data));
+    return joining.isPresent()
+        ? joining.get()
+        : known(
+            KnownCluster.stored(data), members.stream().map(Member::parse).toList(), nodes, data);
+  }
+
+  /**
+   * Sets aside a cluster that the node has founded by mistake, and joins the one that claims it.
+   */
+  private NodeConfig rejoinedIfClaimed(NodeConfig known, PeerLogin login)
+      throws NodeStartException {
+    Path data = known.dataDirectory();
+    ClaimMark mark = new ClaimMark(data);
+    if (!mark.exists()) {
+      return known;
+    }
+    try (DataDirectory directory = DataDirectory.open(known)) {
+      ClaimMark.Claim claim = mark.read().orElseThrow();
+      // The mark stays while the node waits. Without it, a restart would found a cluster again.
+      NodeConfig joining =
+          new Admission(login, claim.nodes(), known.self(), false, false)
+              .await(data, this::checkJoined, () -> false)
+              .orElseThrow();
+      // ASIDE
+      return joining;
+    } catch (IOException e) {
+      throw new NodeStartException(
+          NodeStartException.Reason.FAILED, "the data in " + data + " was not set aside: " + e, e);
+    }
+  }
+
+  /**
+   * Founds a cluster of which this node is the only member, unless a node of {@code --join} has
+   * one.
+   *
+   * @return a sentence that says what was done
+   */
+  String found(CommandLine commandLine, Path data, PeerLogin login) throws NodeStartException {
+    if (join.isEmpty() || bootstrap || !members.isEmpty()) {
+      throw new IllegalArgumentException(
+          "'found' is for a node with --join; --bootstrap and --members found a cluster at its"
+              + " start");
+    }
+    Member self = self(required("--node", node));
+    String name = required("--cluster", cluster);
+    List<ServerMessage.Members> existing =
+        new Admission(login, joinAddresses(commandLine), self, false, false).probe();
+    if (!existing.isEmpty()) {
+      throw new NodeStartException(
+          NodeStartException.Reason.FAILED,
+          "the nodes of --join have the cluster "
+              + existing.get(0).cluster()
+              + " already, and a node without data joins it by itself; nothing was changed");
+    }
+    Founding.found(name, database == null ? NodeConfig.DEFAULT_DATABASE : database, self, data);
+    return "Founded the cluster " + name + " on " + self.id() + ". The other nodes join it.";
+  }
+
+  private void checkJoined(ServerMessage.Members found) {
+    checkJoined("--cluster", cluster, found.cluster());
+    checkJoined("--database", database, found.database());
   }
 
   /**

@@ -12,10 +12,14 @@ import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.directory.ClaimMark;
+import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.request.FreedMemory;
 import dev.lockstep.server.tls.TlsException;
 import dev.lockstep.server.web.WebProvider;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -196,14 +200,18 @@ public final class StartCommand implements Callable<Integer> {
     Optional<WebProvider.OpenPort> openWebPort = Optional.empty();
     try (MonitorFlags.Opening monitor = openMonitor(metrics)) {
       NodeConfig node = nodeConfig();
-      boolean createsDatabase = !membership.joins() && KnownCluster.stored(data) == null;
+      boolean createsDatabase =
+          !node.origin().joins() && !Files.exists(DataDirectory.logOf(data, node.database()));
       openWebPort = openWebPort(node);
       running =
           LockstepNode.start(
               node, metrics.<Measurements>map(found -> found).orElse(Measurements.NONE));
       monitor.serve(running);
-      if (createsDatabase && !isSqlModeGiven()) {
-        warnOfDefaultSqlMode(node);
+      if (createsDatabase) {
+        EarlierClusterWarning.start(node, running);
+        if (!isSqlModeGiven()) {
+          warnOfDefaultSqlMode(node);
+        }
       }
     } catch (NodeStartException e) {
       openWebPort.ifPresent(WebProvider.OpenPort::close);
@@ -215,14 +223,22 @@ public final class StartCommand implements Callable<Integer> {
     }
     running.recordHistory(HISTORY_INTERVAL);
     stopAtExit(openWebPort, running);
-    // Keep the process alive. Exit if a statement hangs, so that a supervisor restarts the node.
-    for (long seconds = 1; !running.isHanging(); seconds++) {
+    // Keep the process alive. Exit if a statement hangs, or if another cluster has claimed the
+    // node, so that a supervisor restarts it.
+    ClaimMark claim = new ClaimMark(data);
+    for (long seconds = 1; !running.isHanging() && !claim.exists(); seconds++) {
       TimeUnit.SECONDS.sleep(1);
       if (seconds % FreedMemory.INTERVAL_SECONDS == 0) {
         FreedMemory.giveBack();
       }
     }
     return ExitCodes.FAILED;
+  }
+
+  /** Founds a cluster on the node that these options describe; see {@link FoundCommand}. */
+  void found(PrintWriter out) throws NodeStartException, TlsException {
+    out.println(membership.found(spec.commandLine(), data, security.open().login()));
+    out.flush();
   }
 
   private boolean isSqlModeGiven() {

@@ -52,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -417,6 +418,11 @@ public final class JRaftLog implements ReplicatedLog {
   @Override
   public LogStatus status() {
     return statusTracker.get();
+  }
+
+  @Override
+  public Set<String> silentVoters() {
+    return followers.silent();
   }
 
   @Override

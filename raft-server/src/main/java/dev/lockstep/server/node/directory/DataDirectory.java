@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,6 +146,36 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /**
+   * Checks that a node could start with this directory, which has no cluster yet.
+   *
+   * @throws NodeStartException if it cannot be written, or has files that are not a node's
+   */
+  public static void checkUsable(Path path) throws NodeStartException {
+    try {
+      createDirectories(path);
+      if (!Files.isWritable(path)) {
+        throw new AccessDeniedException(path.toString());
+      }
+      if (!Files.exists(path.resolve(IDENTITY_FILE))) {
+        checkEmpty(path);
+      }
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + path + " cannot be used: " + e, e);
+    }
+  }
+
+  /** Whether a process has the directory open. The directory must exist. */
+  public static boolean isInUse(Path path) throws IOException {
+    try {
+      lock(path).close();
+      return false;
+    } catch (NodeStartException e) {
+      return true;
+    }
+  }
+
   /** Returns the directory into which the process unpacks native libraries. */
   public Path libraries() {
     return path.resolve(LIBRARIES);
@@ -223,6 +254,11 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns the directory that holds the named database's Raft log. */
   public Path logOf(String database) {
+    return logOf(path, database);
+  }
+
+  /** Returns the directory of a database's Raft log, which exists from the node's first start. */
+  public static Path logOf(Path path, String database) {
     return path.resolve(database).resolve("log");
   }
 

@@ -2,7 +2,6 @@ package dev.lockstep.server.node.membership;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +42,6 @@ final class BootstrapCheck {
         || withData.size() > voters.size() / 2) {
       return Optional.empty();
     }
-    String fullest = withData.stream().max(Comparator.comparing(logs::get)).orElseThrow();
     String without = String.join(", ", empty);
     String missing = String.join(", ", silent);
     return Optional.of(
@@ -55,10 +53,6 @@ final class BootstrapCheck {
             + String.join(", ", withData)
             + "; start "
             + missing
-            + ". Only if that is lost for good, with what it alone had: stop all, on "
-            + fullest
-            + " run 'lockstep recover --data DIR --lose-what-the-others-had' and start it, then "
-            + without
-            + " with an empty data directory and --join");
+            + ". Only if that is lost for good, see 'A majority is lost' in OPERATIONS.md");
   }
 }

@@ -61,20 +61,29 @@ public final class KnownCluster {
       boolean learner,
       boolean waits)
       throws NodeStartException {
-    ServerMessage.Members known = ask(login, nodes);
+    return joining(ask(login, nodes), nodes, self, dataDirectory, learner, waits);
+  }
+
+  static NodeStartException memberAlready(String cluster, ClusterMember member) {
+    return new NodeStartException(
+        Reason.FAILED,
+        "cluster %s has a member %s at %s already; if its data is lost, remove it first: lockstep member remove %s"
+            .formatted(cluster, member.id(), MemberPlan.address(member), member.id()));
+  }
+
+  /** Returns the configuration with which a node joins the known members. */
+  static NodeConfig joining(
+      ServerMessage.Members known,
+      List<InetSocketAddress> nodes,
+      Member self,
+      Path dataDirectory,
+      boolean learner,
+      boolean waits)
+      throws NodeStartException {
     List<Member> members = new ArrayList<>();
     for (ClusterMember member : known.members()) {
       if (member.id().equals(self.id())) {
-        throw new NodeStartException(
-            Reason.FAILED,
-            "cluster "
-                + known.cluster()
-                + " has a member "
-                + self.id()
-                + " at "
-                + MemberPlan.address(member)
-                + " already; if its data is lost, remove it first: lockstep member remove "
-                + self.id());
+        throw memberAlready(known.cluster(), member);
       }
       if (member.role() != Role.LEAVING) {
         members.add(new Member(member.id(), member.host(), member.raftPort(), member.clientPort()));
@@ -97,7 +106,7 @@ public final class KnownCluster {
     boolean told = false;
     while (true) {
       List<String> failures = new ArrayList<>();
-      ServerMessage.Members known = ask(login, nodes, failures);
+      ServerMessage.Members known = ask(login, nodes, ANSWER_MILLIS, failures);
       if (known != null) {
         return known;
       }
@@ -125,13 +134,13 @@ public final class KnownCluster {
    * @return null if no node can answer yet
    * @throws NodeStartException if a node refuses the request
    */
-  private static ServerMessage.Members ask(
-      PeerLogin login, List<InetSocketAddress> nodes, List<String> failures)
+  static ServerMessage.Members ask(
+      PeerLogin login, List<InetSocketAddress> nodes, int timeoutMillis, List<String> failures)
       throws NodeStartException {
     List<SSLHandshakeException> distrust = new ArrayList<>();
     try {
       for (InetSocketAddress node : LeaderCall.resolved(nodes)) {
-        try (AdminClient client = AdminClient.open(login, node, "", ANSWER_MILLIS).client()) {
+        try (AdminClient client = AdminClient.open(login, node, "", timeoutMillis).client()) {
           ServerMessage.Members known =
               client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
           if (known.version() > 0) {
@@ -178,6 +187,16 @@ public final class KnownCluster {
     }
   }
 
+  /** Whether a data directory has a cluster, and the process that wrote it has finished. */
+  public static boolean isStored(Path dataDirectory) {
+    try {
+      return stored(dataDirectory) != null && !DataDirectory.isInUse(dataDirectory);
+    } catch (NodeStartException | IOException e) {
+      // Opening the directory reports the problem.
+      return true;
+    }
+  }
+
   /**
    * Reads a node's configuration from its data directory.
    *
@@ -198,7 +217,7 @@ public final class KnownCluster {
       }
       MemberList list = known.list();
       if (list.members().stream().noneMatch(member -> member.id().equals(identity.node()))) {
-        throw new NodeStartException(Reason.REMOVED, Members.removedText(identity));
+        throw new NodeStartException(Reason.REMOVED, Advice.removed(identity));
       }
       return new NodeConfig(
               identity.cluster(),

@@ -1,24 +1,29 @@
 package dev.lockstep.server.node.membership;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.History;
+import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.log.jraft.transport.ClusterIdentityCheck;
 import dev.lockstep.server.state.MemberList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Checks whether a peer belongs to this cluster, without relying on names or addresses. Each data
- * directory has a random id, called its incarnation. A peer is accepted if its member list shares
- * an incarnation with this node's list. Lists of the same cluster do, because members change one at
- * a time; lists of different clusters never do. Thread-safe.
+ * Checks whether a peer with this cluster's id also has its {@link History}. Clusters that are
+ * founded from the same member list share a cluster id. Thread-safe.
  *
- * <p>The check can wrongly reject a member. A cluster's first list has only the first leader's
- * incarnation. A member that still has this list is rejected once that leader has been removed.
- * Such a rejection loses no data, whereas admitting another cluster's member could destroy this
- * cluster.
+ * <p>If both nodes know the id of their history, that decides. Until then, and for versions without
+ * histories, a peer is accepted if its member list shares an incarnation (the random id of a data
+ * directory) with this node's list. Lists of the same cluster do, because members change one at a
+ * time; lists of different clusters never do.
+ *
+ * <p>The comparison of lists can wrongly reject a member. A cluster's first list has only the first
+ * leader's incarnation. A member that still has this list is rejected once that leader has been
+ * removed. Such a rejection loses no data, whereas admitting another cluster's member could destroy
+ * this cluster.
  */
 public final class Lineage implements ClusterIdentityCheck {
   /**
@@ -27,53 +32,62 @@ public final class Lineage implements ClusterIdentityCheck {
    */
   private static final int PREFIX_LENGTH = 13;
 
-  private static final int COUNT_MAX = 70;
+  private static final int COUNT_MAX = 66;
+
+  /** Marks the word with the history's id. Older versions take it for one more incarnation. */
+  private static final String HISTORY = "history=";
 
   private final Supplier<MemberList> list;
+  private final Supplier<History> history;
 
-  /**
-   * Creates a cluster identity check based on the current member list.
-   *
-   * @param list supplies the latest member list known to this node
-   */
-  Lineage(Supplier<MemberList> list) {
+  /** Creates a check that uses the latest member list and history known to this node. */
+  Lineage(Supplier<MemberList> list, Supplier<History> history) {
     this.list = list;
+    this.history = history;
   }
 
   @Override
   public String own() {
     MemberList known = list.get();
-    return text(known.version(), known.members());
+    return text(known.version(), known.members(), history.get());
   }
 
   @Override
   public boolean mayInclude(String other) {
-    return mayBeOne(own(), other);
+    String own = own();
+    if (own.isEmpty() || other.isEmpty()) {
+      return true;
+    }
+    List<String> ownWords = List.of(own.split(" "));
+    List<String> otherWords = List.of(other.split(" "));
+    return own.startsWith(HISTORY) && other.startsWith(HISTORY)
+        ? ownWords.get(0).equals(otherWords.get(0))
+        : !Collections.disjoint(ownWords, otherWords);
   }
 
-  boolean mayInclude(long version, List<ClusterMember> members) {
-    return mayInclude(text(version, members));
+  boolean mayInclude(ServerMessage.Members said) {
+    return mayInclude(text(said.version(), said.members(), said.history()));
   }
 
   /**
-   * Returns the shortened data directory ids of the members, separated by spaces. Returns "" until
-   * a member list has been committed.
+   * Returns the history's id, if it has one, and the members' shortened incarnations, separated by
+   * spaces. Returns "" until a member list has been committed.
    */
-  private static String text(long version, List<ClusterMember> members) {
+  private static String text(long version, List<ClusterMember> members, History history) {
     if (version == 0) {
       return "";
     }
-    return members.stream()
-        .map(ClusterMember::incarnation)
-        .filter(incarnation -> !incarnation.isEmpty())
-        .map(incarnation -> incarnation.substring(0, Math.min(PREFIX_LENGTH, incarnation.length())))
-        .limit(COUNT_MAX)
+    Stream<String> incarnations =
+        members.stream()
+            .map(ClusterMember::incarnation)
+            .filter(incarnation -> !incarnation.isEmpty())
+            .map(
+                incarnation ->
+                    incarnation.substring(0, Math.min(PREFIX_LENGTH, incarnation.length())))
+            .limit(COUNT_MAX);
+    return Stream.concat(
+            history.id().isEmpty() ? Stream.empty() : Stream.of(HISTORY + history.id()),
+            incarnations)
         .collect(Collectors.joining(" "));
-  }
-
-  static boolean mayBeOne(String one, String other) {
-    return one.isEmpty()
-        || other.isEmpty()
-        || !Collections.disjoint(Set.of(one.split(" ")), Set.of(other.split(" ")));
   }
 }

@@ -39,6 +39,7 @@ public final class MemberChanges implements Membership {
   private final PeerStatuses statuses;
   private final Successors successors;
   private final FirstDatabase first;
+  private final Claims claims;
 
   public MemberChanges(
       NodeConfig config,
@@ -47,7 +48,8 @@ public final class MemberChanges implements Membership {
       MembershipProposer ledger,
       PeerStatuses statuses,
       Successors successors,
-      FirstDatabase first) {
+      FirstDatabase first,
+      Claims claims) {
     this.config = config;
     this.members = members;
     this.log = log;
@@ -55,6 +57,7 @@ public final class MemberChanges implements Membership {
     this.statuses = statuses;
     this.successors = successors;
     this.first = first;
+    this.claims = claims;
   }
 
   @Override
@@ -113,6 +116,35 @@ public final class MemberChanges implements Membership {
       case PROMOTE -> ledger.write(clusterId, list -> promote(list, member.id()));
       case MOVE -> move(member);
       case LEAD -> lead(member.id());
+      case REPLACE -> removeLost(member);
+      case CLAIM -> checkClaim(member);
+    }
+  }
+
+  /**
+   * Removes a member whose node has come back with an empty disk. No person has decided this, so it
+   * is refused if the lost disk might be needed: a volume may merely not be mounted.
+   */
+  private void removeLost(ClusterMember lost) throws MemberChangeException {
+    if (statusOf(lost).isFrom(lost.id(), members.identity().clusterId())) {
+      throw new MemberChangeException(
+          lost.id() + " still runs at " + lost.host() + ":" + lost.clientPort());
+    }
+    // LEADERLESS
+    ledger.write(
+        members.identity().clusterId(),
+        list ->
+            required(list, lost.id()).incarnation().equals(lost.incarnation())
+                ? remove(list, lost.id(), false)
+                : null);
+  }
+
+  private void checkClaim(ClusterMember claimant) throws MemberChangeException {
+    try {
+      claims.checkWith(claimant.host(), claimant.clientPort());
+    } catch (IOException e) {
+      throw new MemberChangeException(
+          "the claim of " + claimant.id() + " was not checked: " + e.getMessage());
     }
   }
 

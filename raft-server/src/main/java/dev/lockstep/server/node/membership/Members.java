@@ -16,6 +16,7 @@ import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.NodeStartException.Reason;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.directory.ClaimMark;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.node.directory.MembersFile;
@@ -53,7 +54,7 @@ public final class Members implements ReplicaListener {
   private volatile Settled settled = new Settled(0, 0);
 
   private volatile MemberList list;
-  private final Lineage lineage = new Lineage(() -> list);
+  private final Lineage lineage = new Lineage(() -> list, this::history);
 
   /** Whether this node has ever appeared in a committed member list. */
   private volatile boolean seen;
@@ -118,6 +119,10 @@ public final class Members implements ReplicaListener {
   }
 
   private void read() throws IOException, NodeStartException {
+    Optional<ClaimMark.Claim> claim = new ClaimMark(config.dataDirectory()).read();
+    if (claim.isPresent()) {
+      throw new NodeStartException(Reason.FOREIGN_DATA_DIRECTORY, claim.get().reason());
+    }
     MembersFile.Content known = file.read();
     boolean begins = false;
     if (identity().alone()) {
@@ -183,7 +188,7 @@ public final class Members implements ReplicaListener {
     for (ServerMessage.Members answer : answers(config.members())) {
       // Ignore uncommitted lists, and lists from an earlier cluster with the same name and
       // addresses.
-      if (answer.version() > 0 && lineage.mayInclude(answer.version(), answer.members())) {
+      if (answer.version() > 0 && lineage.mayInclude(answer)) {
         lists.add(answer.members());
       }
     }
@@ -205,16 +210,7 @@ public final class Members implements ReplicaListener {
                 + " is not a member of it: start it with --join");
       }
       if (!former.isEmpty() && !former.equals(identity().incarnation())) {
-        return Optional.of(
-            "node "
-                + config.node()
-                + " is a member of cluster "
-                + config.cluster()
-                + " already, and what it had is not in "
-                + config.dataDirectory()
-                + "; if it is lost: lockstep member remove "
-                + config.node()
-                + ", then start it with an empty data directory and --join");
+        return Optional.of(Advice.lostData(identity(), config.dataDirectory()));
       }
     }
     return Optional.empty();
@@ -278,7 +274,7 @@ public final class Members implements ReplicaListener {
   }
 
   /** Describes this node with its current address. */
-  private ClusterMember own(Role role) {
+  ClusterMember own(Role role) {
     Member self = config.self();
     return new ClusterMember(
         self.id(), self.host(), self.raftPort(), clientPort, role, identity().incarnation());
@@ -294,16 +290,8 @@ public final class Members implements ReplicaListener {
       return null;
     }
     return config.databaseId().isEmpty()
-        ? removedText(identity())
+        ? Advice.removed(identity())
         : "database " + config.database() + " has moved off node " + config.node();
-  }
-
-  static String removedText(Identity removed) {
-    return "node "
-        + removed.node()
-        + " was removed from cluster "
-        + removed.cluster()
-        + "; to have it back, start it with an empty data directory and --join";
   }
 
   private Optional<ClusterMember> rowIn(MemberList any) {

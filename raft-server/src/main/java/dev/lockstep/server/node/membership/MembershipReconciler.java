@@ -15,7 +15,6 @@ import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.LeaderCall;
-import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
@@ -73,11 +72,11 @@ public final class MembershipReconciler implements AutoCloseable {
 
   private static final String NEWCOMER = "members.newcomer";
 
-  private static final String FOREIGN_NODE =
-      " has the data of a former cluster with the same name and members, and takes no part: ";
-
-  private static final String EMPTY_IT =
-      "stop it, empty its data directory, and start it again with the same options";
+  /**
+   * After this time without a leader, an election is not merely slow, and the status says what
+   * prevents one.
+   */
+  private static final int STALLED_ELECTION_TIMEOUTS = 20;
 
   private final NodeConfig config;
   private final Members members;
@@ -86,6 +85,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private final MembershipProposer ledger;
   private final FormatUpgrader formats;
   private final PeerStatuses statuses;
+  private final Claims claims;
   private final Thread thread;
   private final PollBackoff backoff = new PollBackoff(POLL_MILLIS);
   private long leaderSeenNanos = System.nanoTime();
@@ -114,7 +114,8 @@ public final class MembershipReconciler implements AutoCloseable {
       Replica replica,
       MembershipProposer ledger,
       FormatUpgrader formats,
-      PeerStatuses statuses) {
+      PeerStatuses statuses,
+      Claims claims) {
     this.config = config;
     this.members = members;
     this.log = log;
@@ -122,6 +123,7 @@ public final class MembershipReconciler implements AutoCloseable {
     this.ledger = ledger;
     this.formats = formats;
     this.statuses = statuses;
+    this.claims = claims;
     this.thread = DaemonThreads.create("lockstep-members-" + config.database(), this::run);
   }
 
@@ -212,6 +214,9 @@ public final class MembershipReconciler implements AutoCloseable {
   private void reconcile() throws IOException, MemberChangeException {
     members.arriveIfListedIn(replica.members());
     replica.members().history().ifPresent(members::adopt);
+    if (loss.isEmpty()) {
+      claims.accepted().ifPresent(this::giveUp);
+    }
     boolean leads = log.status().leads();
     if (!leads && members.removal().isPresent()) {
       if (config.databaseId().isEmpty()) {
@@ -245,6 +250,7 @@ public final class MembershipReconciler implements AutoCloseable {
     members.branchedAt(log.lastIndexAtOpening().orElse(0));
     members.settleAlone();
     formats.recordHistory();
+    claims.claimAmong(log.silentVoters());
     MemberList agreed = replica.members();
     Optional<LogMembers> present = log.members();
     if (present.isEmpty()) {
@@ -302,7 +308,7 @@ public final class MembershipReconciler implements AutoCloseable {
           if (identityCheck.isPresent() && identityCheck.get()) {
             learnt.put(member.id(), status.incarnation());
           } else if (identityCheck.isPresent()) {
-            stranger = Optional.of(member.id() + FOREIGN_NODE + EMPTY_IT);
+            stranger = Optional.of(Advice.formerCluster(member.id()));
           }
         }
       }
@@ -330,7 +336,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private Optional<Boolean> belongsToCluster(ClusterMember member) {
     try {
       ServerMessage.Members said = members.ask(member.host(), member.clientPort());
-      return Optional.of(members.lineage().mayInclude(said.version(), said.members()));
+      return Optional.of(members.lineage().mayInclude(said));
     } catch (IOException e) {
       LOG.debug("{} did not send the list of members", member.id(), e);
       return Optional.empty();
@@ -441,7 +447,8 @@ public final class MembershipReconciler implements AutoCloseable {
         // startup.
         Optional<String> lost = members.loss();
         if (lost.isPresent()) {
-          giveUp(lost.get());
+          checkClaims();
+          giveUp(claims.accepted().orElse(lost.get()));
           return;
         }
         lossNanos = now;
@@ -493,11 +500,28 @@ public final class MembershipReconciler implements AutoCloseable {
         throw new IOException(hidden.get());
       }
       fetchMemberList();
-      Optional<String> obstacle = BootstrapCheck.obstacle(members.list().members(), logs());
-      if (obstacle.isPresent()) {
+      // A newcomer's list is not agreed on: it counts the newcomer itself as a voter.
+      Optional<String> obstacle =
+          members.isNewcomer()
+              ? Optional.empty()
+              : BootstrapCheck.obstacle(members.list().members(), logs());
+      long stalledNanos =
+          TimeUnit.MILLISECONDS.toNanos(
+              (long) STALLED_ELECTION_TIMEOUTS * config.electionTimeoutMillis());
+      if (obstacle.isPresent() && now - leaderSeenNanos > stalledNanos) {
         throw new IOException(obstacle.get());
       }
       backoff.pause(PAUSE_MILLIS);
+    }
+  }
+
+  private void checkClaims() {
+    for (Member other : members.others()) {
+      try {
+        claims.checkWith(other.host(), other.clientPort());
+      } catch (IOException e) {
+        LOG.debug("the claim of {} was not checked", other.id(), e);
+      }
     }
   }
 
@@ -539,14 +563,18 @@ public final class MembershipReconciler implements AutoCloseable {
         LOG.debug("{} did not send the list of members", other.id(), e);
         continue;
       }
+      claims.check(said);
+      if (claims.accepted().isPresent()) {
+        return;
+      }
       if (!said.clusterId().equals(members.identity().clusterId())) {
         throw new IOException(elsewhere(other, said));
       }
-      if (!members.lineage().mayInclude(said.version(), said.members())) {
+      if (!members.lineage().mayInclude(said)) {
         if (!said.leader().isEmpty()) {
           giveUp(
               config.databaseId().isEmpty()
-                  ? foreignNodeMessage(members.identity(), said)
+                  ? Advice.foreignData(members.identity(), said)
                   : elsewhere(other, said));
           return;
         }
@@ -556,48 +584,11 @@ public final class MembershipReconciler implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the error message for a node whose data does not belong to the running cluster. If the
-   * cluster lists a member of this name, the message says that the data is from an earlier cluster.
-   * Otherwise it says that the node was removed. The latter also covers a cluster's first leader
-   * that was removed before it learned the other members' data directory ids, without which {@link
-   * Lineage} cannot recognize the cluster.
-   */
-  static String foreignNodeMessage(Identity own, ServerMessage.Members said) {
-    if (said.members().stream().noneMatch(member -> member.id().equals(own.node()))) {
-      return Members.removedText(own);
-    }
-    return "the data of node "
-        + own.node()
-        + " is that of a former cluster with the same name and members as the one that "
-        + said.leader()
-        + " leads now: "
-        + EMPTY_IT;
-  }
-
-  /** Returns a message that explains why a peer has a different cluster id, and how to fix that. */
   private String elsewhere(Member other, ServerMessage.Members said) {
-    if (!config.databaseId().isEmpty()) {
-      return "%s continued database %s without this copy; for a new one, stop this node and move %s away"
-          .formatted(other.id(), config.database(), config.dataDirectory());
-    }
-    if (!said.cluster().equals(config.cluster())) {
-      return "at %s:%d, where %s should be, is a node of cluster %s; check the addresses"
-          .formatted(other.host(), other.clientPort(), other.id(), said.cluster());
-    }
     Map<String, String> own = new HashMap<>();
     log.describe(own);
-    if ("0".equals(own.get("log.last"))
-        && said.members().stream().anyMatch(member -> member.id().equals(config.node()))) {
-      return "this node was first started with other --members than "
-          + other.id()
-          + ", and has no data yet: stop it, empty its data directory, and start it again with the"
-          + " same --members";
-    }
-    return other.id()
-        + " continued without this node as a new cluster with id "
-        + said.clusterId()
-        + "; to join it, start this node with an empty data directory and --join";
+    return Advice.elsewhere(
+        config, members.identity(), !"0".equals(own.get("log.last")), other, said);
   }
 
   /**

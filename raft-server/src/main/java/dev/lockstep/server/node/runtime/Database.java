@@ -15,6 +15,7 @@ import dev.lockstep.server.node.NodeHealth;
 import dev.lockstep.server.node.NodeStatus;
 import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.membership.Claims;
 import dev.lockstep.server.node.membership.FormatUpgrader;
 import dev.lockstep.server.node.membership.MemberChanges;
 import dev.lockstep.server.node.membership.Members;
@@ -86,6 +87,7 @@ public final class Database {
   private MembershipProposer proposer;
   private FormatUpgrader formats;
   private Successors successors;
+  private Claims claims;
   private MembershipReconciler reconciler;
   private NodeDescription description;
   private ServedDatabase served;
@@ -249,9 +251,11 @@ public final class Database {
     successors = new Successors(members, statuses, log, replica::appliedIndex);
     proposer = new MembershipProposer(config.database(), log, replica);
     formats = new FormatUpgrader(config, members, replica, proposer, statuses, node.first);
+    claims = new Claims(config, members, replica::suspend);
     reconciler =
         replication.push(
-            new MembershipReconciler(config, members, log, replica, proposer, formats, statuses));
+            new MembershipReconciler(
+                config, members, log, replica, proposer, formats, statuses, claims));
   }
 
   private StateOrigin origin() {
@@ -275,7 +279,7 @@ public final class Database {
       description.add(archive::describe);
     }
     MemberChanges changes =
-        new MemberChanges(config, members, log, proposer, statuses, successors, node.first);
+        new MemberChanges(config, members, log, proposer, statuses, successors, node.first, claims);
     served =
         new ServedDatabase(
             options,

@@ -1,0 +1,251 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.History;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.LeaderCall;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets a node without data admitted to its cluster. If the cluster lists the node already, its disk
+ * was lost, and its former self is removed first. The node has no port open meanwhile, so it cannot
+ * vote: the removal needs a majority of the old members without it.
+ *
+ * <p>Every round starts from what the leader says, so the process may end at any point.
+ */
+public final class Admission {
+  private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+  private static final int ANSWER_MILLIS = 5_000;
+
+  /** The leader asks the other nodes about their databases before it answers a removal. */
+  private static final int REMOVAL_MILLIS = 30_000;
+
+  /** A short timeout, because the other founders of a new cluster may not be running yet. */
+  private static final int PROBE_MILLIS = 500;
+
+  private static final long PAUSE_MILLIS = 500;
+  private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final PeerLogin login;
+  private final List<InetSocketAddress> nodes;
+  private final Member self;
+  private final boolean awaitsAdd;
+  private boolean learner;
+
+  /**
+   * Prepares a node's admission.
+   *
+   * @param nodes the client addresses of any members; may include the node's own
+   * @param learner whether the node joins without a vote, unless it had one before
+   * @param awaitsAdd whether an operator adds the node, and so also removes its former self
+   */
+  public Admission(
+      PeerLogin login,
+      List<InetSocketAddress> nodes,
+      Member self,
+      boolean learner,
+      boolean awaitsAdd) {
+    this.login = login;
+    this.nodes = List.copyOf(nodes);
+    this.self = self;
+    this.learner = learner;
+    this.awaitsAdd = awaitsAdd;
+  }
+
+  /** Returns the member lists that the nodes have agreed on, as far as they answer at once. */
+  public List<ServerMessage.Members> probe() {
+    try {
+      return answers(PROBE_MILLIS, new ArrayList<>());
+    } catch (NodeStartException e) {
+      LOG.debug("the nodes refuse to say whether they have a cluster", e);
+      return List.of();
+    }
+  }
+
+  /**
+   * Whether the nodes have a cluster of this name that no longer expects this node as a founder.
+   * Until a founder has started, its row in the member list has no incarnation.
+   */
+  public boolean findsFounded(String cluster) {
+    return probe().stream()
+        .filter(said -> said.cluster().equals(cluster))
+        .anyMatch(said -> rowIn(said).map(row -> !row.incarnation().isEmpty()).orElse(true));
+  }
+
+  /**
+   * Waits until the node may join, however long that takes, and logs why it waits.
+   *
+   * @param check throws if the cluster is not the expected one; called before anything is changed
+   * @param needless whether to give up, because the data directory has got a cluster meanwhile
+   * @return the node's configuration; empty if waiting has become needless
+   * @throws NodeStartException if waiting cannot help
+   */
+  public Optional<NodeConfig> await(
+      Path data, Consumer<ServerMessage.Members> check, BooleanSupplier needless)
+      throws NodeStartException {
+    String told = "";
+    long toldNanos = 0;
+    while (!needless.getAsBoolean()) {
+      try {
+        return Optional.of(
+            KnownCluster.joining(withoutFormerSelf(check), nodes, self, data, learner, awaitsAdd));
+      } catch (IOException e) {
+        String why = String.valueOf(e.getMessage());
+        if (!why.equals(told) || System.nanoTime() - toldNanos > REMINDER_NANOS) {
+          LOG.warn("{} has no data, and waits: {}", self.id(), why);
+          told = why;
+          toldNanos = System.nanoTime();
+        }
+      }
+      try {
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new NodeStartException(Reason.FAILED, told, e);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the leader's member list once this node is not in it.
+   *
+   * @throws IOException with the reason to wait
+   */
+  private ServerMessage.Members withoutFormerSelf(Consumer<ServerMessage.Members> check)
+      throws IOException, NodeStartException {
+    List<InetSocketAddress> leader = List.of(findLeader(check));
+    ServerMessage.Members known =
+        LeaderCall.ask(
+            login,
+            leader,
+            ServerMessage.Members.class,
+            new ClientMessage.GetMembers(),
+            ANSWER_MILLIS);
+    check.accept(known);
+    ClusterMember former = rowIn(known).orElse(null);
+    if (former == null) {
+      return known;
+    }
+    if (former.role() != Role.LEAVING) {
+      if (awaitsAdd || !former.host().equals(self.host()) || former.raftPort() != self.raftPort()) {
+        // With another address, this may be a second machine that was given a name by mistake.
+        throw KnownCluster.memberAlready(known.cluster(), former);
+      }
+      learner = former.role() == Role.LEARNER;
+      askForRemoval(leader.get(0), known.clusterId(), former);
+    }
+    throw new IOException("the cluster is removing the member that had this node's lost data");
+  }
+
+  private void askForRemoval(InetSocketAddress leader, String clusterId, ClusterMember former)
+      throws IOException {
+    AdminClient.Opened opened = AdminClient.open(login, leader, "", REMOVAL_MILLIS);
+    try (AdminClient client = opened.client()) {
+      if (opened.welcome().version() < History.VERSION) {
+        throw new IOException(
+            "the leader runs an older version; if the data is lost: lockstep member remove "
+                + self.id());
+      }
+      client.ask(
+          ServerMessage.Done.class, new ChangeMember(clusterId, Change.REPLACE, former, false));
+    }
+  }
+
+  /** Returns the address of the leader, provided that the nodes have only one living history. */
+  private InetSocketAddress findLeader(Consumer<ServerMessage.Members> check)
+      throws IOException, NodeStartException {
+    List<String> failures = new ArrayList<>();
+    List<ServerMessage.Members> answers = answers(ANSWER_MILLIS, failures);
+    if (answers.isEmpty()) {
+      throw new IOException(
+          "no member of a cluster answers: "
+              + String.join("; ", failures)
+              + ". If the cluster is new, run 'lockstep found' on one of its nodes");
+    }
+    ServerMessage.Members chosen = choose(answers);
+    check.accept(chosen);
+    return chosen.members().stream()
+        .filter(member -> member.id().equals(chosen.leader()))
+        .map(member -> LeaderCall.address(member.host(), member.clientPort()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IOException(
+                    "cluster "
+                        + chosen.cluster()
+                        + " has no leader. It needs a majority of its members with their data:"
+                        + " start them, and check that their volumes are mounted"));
+  }
+
+  /**
+   * Chooses the answer to follow: that of a node with a leader, if there is one.
+   *
+   * @throws IOException if two histories could be meant
+   */
+  static ServerMessage.Members choose(List<ServerMessage.Members> answers) throws IOException {
+    List<ServerMessage.Members> current =
+        answers.stream()
+            .filter(said -> answers.stream().noneMatch(by -> by.history().replaces(said.history())))
+            .toList();
+    List<ServerMessage.Members> living =
+        current.stream().filter(said -> !said.leader().isEmpty()).toList();
+    for (ServerMessage.Members other : living) {
+      if (!other.history().mayBe(living.get(0).history())) {
+        throw new IOException(
+            "%s and %s lead different clusters; stop the wrong one"
+                .formatted(living.get(0).leader(), other.leader()));
+      }
+    }
+    return !living.isEmpty() ? living.get(0) : current.isEmpty() ? answers.get(0) : current.get(0);
+  }
+
+  /**
+   * Asks every node for its member list.
+   *
+   * @throws NodeStartException if none gives one, and one refuses this node
+   */
+  private List<ServerMessage.Members> answers(int timeoutMillis, List<String> failures)
+      throws NodeStartException {
+    List<ServerMessage.Members> answers = new ArrayList<>();
+    NodeStartException refusal = null;
+    for (InetSocketAddress node : nodes) {
+      List<String> ofNode = new ArrayList<>();
+      try {
+        Optional.ofNullable(KnownCluster.ask(login, List.of(node), timeoutMillis, ofNode))
+            .ifPresent(answers::add);
+      } catch (NodeStartException e) {
+        refusal = e;
+      }
+      failures.addAll(ofNode);
+    }
+    if (answers.isEmpty() && refusal != null) {
+      throw refusal;
+    }
+    return answers;
+  }
+
+  private Optional<ClusterMember> rowIn(ServerMessage.Members said) {
+    return said.members().stream().filter(member -> member.id().equals(self.id())).findFirst();
+  }
+}
