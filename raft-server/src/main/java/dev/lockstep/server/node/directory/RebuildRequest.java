@@ -2,6 +2,7 @@ package dev.lockstep.server.node.directory;
 
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -17,8 +18,7 @@ public final class RebuildRequest {
    */
   public static void write(Path data, String database) throws NodeStartException {
     try (DataDirectory directory = DataDirectory.openStopped(data, database)) {
-      new RebuildMark(directory.rebuildMarkOf(database))
-          .write("its operator wants it replaced by another node's");
+      new RebuildMark(directory.rebuildMarkOf(database)).write(StateQuarantine.OPERATORS_WISH);
     } catch (IOException e) {
       throw new NodeStartException(
           Reason.FAILED, "data directory " + data + " cannot be written: " + e, e);

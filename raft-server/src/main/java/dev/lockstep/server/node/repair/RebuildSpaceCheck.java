@@ -2,6 +2,7 @@ package dev.lockstep.server.node.repair;
 
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;
+import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -18,6 +19,7 @@ final class RebuildSpaceCheck {
   private final Path log;
   private final Path state;
   private final StateQuarantine condemned;
+  private final RebuildMark mark;
 
   /**
    * Creates a disk space check for the given directories.
@@ -25,10 +27,13 @@ final class RebuildSpaceCheck {
    * @param received the existing download directory
    * @param log the log directory, which receives the snapshot
    * @param state the directory of the database to be replaced
-   * @param condemned the incorrect databases kept from earlier rebuilds, which are deleted if their
-   *     space is needed
+   * @param condemned the states kept from earlier rebuilds, of which the expendable ones are
+   *     deleted if their space is needed
+   * @param mark says why the database is replaced
    */
-  RebuildSpaceCheck(Path received, Path log, Path state, StateQuarantine condemned) {
+  RebuildSpaceCheck(
+      Path received, Path log, Path state, StateQuarantine condemned, RebuildMark mark) {
+    this.mark = mark;
     this.condemned = condemned;
     this.received = received;
     this.log = log;
@@ -43,7 +48,9 @@ final class RebuildSpaceCheck {
   void require(long bytes) throws IOException {
     FileStore receivedDisk = Files.getFileStore(received);
     FileStore stateDisk = Files.getFileStore(state);
-    long asState = Math.max(0, bytes - sizeOf(state));
+    String reason = mark.read();
+    long freed = reason != null && condemned.isExpendable(reason) ? sizeOf(state) : 0;
+    long asState = Math.max(0, bytes - freed);
     boolean together = receivedDisk.equals(stateDisk);
     condemned.makeRoom(together ? bytes + asState : asState);
     DiskSpace.require(received, together ? bytes + asState : bytes, "the state of another node");

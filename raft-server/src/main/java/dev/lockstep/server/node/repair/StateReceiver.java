@@ -10,6 +10,7 @@ import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.ContentVerification;
 import dev.lockstep.server.node.admin.StateDownload;
+import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateOptions;
@@ -74,13 +75,14 @@ public final class StateReceiver implements Rebuild.Source {
       Path log,
       StateOptions options,
       StateQuarantine condemned,
+      RebuildMark mark,
       StateOrigin origin) {
     this.origin = origin;
     this.config = config;
     this.members = members;
     this.directory = directory;
     this.options = options;
-    this.room = new RebuildSpaceCheck(directory, log, options.directory(), condemned);
+    this.room = new RebuildSpaceCheck(directory, log, options.directory(), condemned, mark);
     this.throttle = new TransferThrottle(config.snapshots().bytesPerSecond());
     throttle.shareRate(rate);
   }

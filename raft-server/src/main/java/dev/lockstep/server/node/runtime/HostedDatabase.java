@@ -75,6 +75,8 @@ public final class HostedDatabase {
         new StateQuarantine(
             directory.condemnedOf(config.database()),
             directory.stateOf(config.database()),
+            config.database(),
+            () -> members.history().name(),
             new FileOperations());
     this.rebuild =
         new Rebuild(
@@ -88,6 +90,7 @@ public final class HostedDatabase {
                 directory.logOf(config.database()),
                 ComponentOptions.state(config, directory),
                 quarantine,
+                mark,
                 new StateOrigin(directory.originOf(config.database()), config.node())),
             mark,
             this::replaceState);

@@ -3,11 +3,11 @@ package dev.lockstep.server.state.snapshot;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.state.SetAside;
+import dev.lockstep.server.state.SetAside.Retention;
 import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.ResultSet;
@@ -15,73 +15,83 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the last two condemned databases for an operator to examine. A database is condemned when
- * it is known to be wrong and must be replaced with a copy from another node. Its files are moved
- * into a numbered directory, together with a diagnostic note. The move needs no disk space and is
- * atomic, even across a crash.
+ * Sets condemned states aside. A state is condemned when it is known to be wrong and must be
+ * replaced with a copy from another node.
  *
- * <p>Nothing is held in memory: an operator may delete a directory at any time. One thread at a
- * time changes the files; {@link #describe} is for any thread.
+ * <p>Most such states are expendable: they were made from the log that the other nodes have too,
+ * and no client has relied on their results. Of those, the last two are kept while the disk has
+ * room. All others stay until an operator deletes them.
+ *
+ * <p>One thread at a time changes the files; {@link #describe} is for any thread.
  */
 public final class StateQuarantine {
   private static final Logger LOG = LoggerFactory.getLogger(StateQuarantine.class);
 
-  static final int KEPT_MAX = 2;
+  /** Begins the reason for condemning a state whose entries the log has since replaced. */
+  public static final String LOST_ENTRIES = "it has applied entries that the other nodes have lost";
 
-  /**
-   * The name of the file that describes why a database was found to be wrong. It is stored beside
-   * the database file, and its property names are those of the node's status output.
-   */
-  static final String NOTE = "note.properties";
+  /** The reason of {@code lockstep rebuild}. The operator may have chosen the wrong node. */
+  public static final String OPERATORS_WISH = "its operator wants it replaced by another node's";
 
-  private static final long UNREADABLE = -1;
+  private static final int EXPENDABLE_MAX = 2;
 
   private final Path directory;
   private final Path state;
+  private final String database;
+  private final Supplier<String> history;
   private final FileOperations disk;
+  private final SetAside aside;
 
   /**
-   * Creates a store for databases that are known to be wrong.
+   * Creates the quarantine of one database.
    *
-   * @param directory the directory in which those databases are kept
+   * @param directory the directory in which the condemned states are kept
    * @param state the state directory of the live database
+   * @param history supplies the name of the database's history
    */
-  public StateQuarantine(Path directory, Path state, FileOperations disk) {
+  public StateQuarantine(
+      Path directory, Path state, String database, Supplier<String> history, FileOperations disk) {
     this.directory = directory;
     this.state = state;
+    this.database = database;
+    this.history = history;
     this.disk = disk;
+    this.aside = new SetAside(directory, disk);
   }
 
-  /**
-   * Adds values to the file that describes why the current database was found to be wrong. A write
-   * failure is only logged.
-   */
+  /** Adds values to the note about the live state. A failure is only logged. */
   public void note(Map<String, String> values) {
     try {
-      Path generation = last(StateDirectory.numberedIn(state));
-      Properties note = new Properties();
-      note.putAll(noteOf(generation));
-      note.putAll(values);
-      StringWriter text = new StringWriter();
-      note.store(text, "What is known about the condemned state in this directory");
-      Path written = Files.writeString(generation.resolve(NOTE + ".new"), text.toString());
-      disk.force(written);
-      disk.rename(written, generation.resolve(NOTE));
-      disk.force(generation);
+      aside.annotate(last(StateDirectory.numberedIn(state)), values);
     } catch (IOException e) {
       LOG.warn("the note about the condemned state was not written: {}", values, e);
     }
   }
 
+  /** Whether the live state may be deleted once it is set aside for this reason. */
+  public boolean isExpendable(String reason) throws IOException {
+    return retentionOf(last(StateDirectory.numberedIn(state)), reason) == Retention.EXPENDABLE;
+  }
+
+  private static Retention retentionOf(Path generation, String reason) {
+    // A leader that has diverged has answered clients from its own data.
+    String led = SetAside.valuesOf(generation).getOrDefault("divergence.leader", "no");
+    if (reason.startsWith(LOST_ENTRIES) || !led.equals("no")) {
+      return Retention.EXAMINE;
+    }
+    return reason.equals(OPERATORS_WISH) ? Retention.KEEP : Retention.EXPENDABLE;
+  }
+
   /**
-   * Takes a database that is known to be wrong out of use, and keeps its files if possible. The
-   * replica must be closed, and will reopen with an empty database. Safe to repeat after a crash.
+   * Takes the live state out of use. The replica must be closed, and will reopen with an empty
+   * database. Safe to repeat after a crash.
+   *
+   * @throws IOException if a state that is not expendable cannot be kept; it then stays in place
    */
   public void setAside(String reason) throws IOException {
     if (!Files.exists(state)) {
@@ -101,65 +111,69 @@ public final class StateQuarantine {
     disk.force(state.getParent());
   }
 
-  private void keep(Path generation, String reason) {
-    long index = appliedIndexOf(generation.resolve(StateDirectory.FILE));
+  private void keep(Path generation, String reason) throws IOException {
+    long index = appliedIndexIn(state);
     if (index == 0) {
       // No log entry was ever applied to this database, so there is nothing to examine. It is the
       // empty placeholder that a node uses while it waits for a copy from a peer.
       return;
     }
-    note(
-        index == UNREADABLE
-            ? Map.of("condemned.reason", reason)
-            : Map.of("condemned.reason", reason, "condemned.index", String.valueOf(index)));
+    Retention retention = retentionOf(generation, reason);
     try {
-      Files.createDirectories(directory);
-      disk.force(directory.getParent());
-      List<Path> kept = StateDirectory.numberedIn(directory);
-      long number = kept.isEmpty() ? 1 : StateDirectory.numberOf(last(kept)) + 1;
-      for (Path old : kept.subList(0, Math.max(0, kept.size() - KEPT_MAX + 1))) {
+      aside.keep(generation, new SetAside.Note(database, history.get(), index, reason, retention));
+      List<Path> expendable = expendable();
+      for (Path old : expendable.subList(0, Math.max(0, expendable.size() - EXPENDABLE_MAX))) {
         LOG.warn("the condemned state in {} is deleted for a newer one", old);
         disk.deleteTree(old);
       }
-      Path target = directory.resolve(String.valueOf(number));
-      disk.rename(generation, target);
-      disk.force(directory);
-      LOG.warn("the condemned state is kept in {}; delete it when you have examined it", target);
     } catch (IOException e) {
+      if (retention != Retention.EXPENDABLE) {
+        throw e;
+      }
       LOG.error("the condemned state cannot be kept in {}", directory, e);
     }
   }
 
-  private static long appliedIndexOf(Path file) {
-    if (!Files.exists(file)) {
-      // The database file is missing because a crash interrupted the deletion of its directory.
+  /** Returns the states that the node may delete, the oldest first. */
+  private List<Path> expendable() throws IOException {
+    return aside.list().stream()
+        .filter(copy -> copy.note().retention() == Retention.EXPENDABLE)
+        .map(SetAside.Copy::directory)
+        .toList();
+  }
+
+  /**
+   * Returns the last entry applied to a closed state: 0 if there is no state, or {@link
+   * SetAside#UNKNOWN_INDEX}.
+   */
+  public static long appliedIndexIn(Path state) throws IOException {
+    List<Path> generations = StateDirectory.numberedIn(state);
+    // The file is missing if a crash has interrupted the deletion of its directory.
+    if (generations.isEmpty() || !Files.exists(last(generations).resolve(StateDirectory.FILE))) {
       return 0;
     }
+    Path file = last(generations).resolve(StateDirectory.FILE);
     try (SqliteReader reader = SqliteReader.open(file);
         Statement statement = reader.connection().createStatement();
         ResultSet row = statement.executeQuery("SELECT applied_index FROM sqlite_lockstep_state")) {
-      return row.next() ? row.getLong(1) : UNREADABLE;
+      return row.next() ? row.getLong(1) : SetAside.UNKNOWN_INDEX;
     } catch (SQLException e) {
-      LOG.warn("the condemned state in {} cannot be read: {}", file, e.getMessage());
-      return UNREADABLE;
+      LOG.warn("the state in {} cannot be read: {}", file, e.getMessage());
+      return SetAside.UNKNOWN_INDEX;
     }
   }
 
   /**
-   * Frees disk space for the node's new database by deleting, oldest first, the faulty databases
-   * that were kept for examination. Deletes nothing if that would not free enough space. Their
-   * diagnostic notes are always kept.
+   * Frees disk space for the node's new database by deleting expendable states, the oldest first.
+   * Deletes nothing if that would not free enough space. Their notes are always kept.
    */
   public void makeRoom(long bytes) throws IOException {
-    List<Path> kept = StateDirectory.numberedIn(directory);
-    long keptBytes = 0;
-    for (Path one : kept) {
-      keptBytes += bytesOf(one);
-    }
-    if (keptBytes == 0 || !hasRoom(bytes - keptBytes)) {
+    List<Path> expendable = expendable();
+    long freeable = expendable.stream().mapToLong(StateQuarantine::bytesOf).sum();
+    if (freeable == 0 || !hasRoom(bytes - freeable)) {
       return;
     }
-    for (Path one : kept) {
+    for (Path one : expendable) {
       if (!hasRoom(bytes)) {
         LOG.warn("the condemned state in {} is deleted: the new state needs the disk space", one);
         for (Path file : databaseFilesOf(one)) {
@@ -188,31 +202,19 @@ public final class StateQuarantine {
       long bytes = kept.stream().mapToLong(StateQuarantine::bytesOf).sum();
       values.put("condemned.bytes", String.valueOf(bytes));
       List<Path> generations = StateDirectory.numberedIn(state);
-      if (!generations.isEmpty() && Files.exists(last(generations).resolve(NOTE))) {
+      if (!generations.isEmpty() && Files.exists(last(generations).resolve(SetAside.NOTE))) {
         // The diagnostic note is still in the live database's directory, so the incorrect database
         // has not been moved aside yet.
-        values.putAll(noteOf(last(generations)));
+        values.putAll(SetAside.valuesOf(last(generations)));
       } else if (!kept.isEmpty()) {
         Path file = last(kept).resolve(StateDirectory.FILE);
         values.put("condemned.directory", last(kept).toString());
         values.put("condemned.file", Files.exists(file) ? file.toString() : "");
-        values.putAll(noteOf(last(kept)));
+        values.putAll(SetAside.valuesOf(last(kept)));
       }
     } catch (IOException e) {
       LOG.debug("the condemned states in {} cannot be listed", directory, e);
     }
-  }
-
-  private static Map<String, String> noteOf(Path generation) {
-    Map<String, String> values = new TreeMap<>();
-    try {
-      Properties note = new Properties();
-      note.load(new StringReader(Files.readString(generation.resolve(NOTE))));
-      note.stringPropertyNames().forEach(name -> values.put(name, note.getProperty(name)));
-    } catch (IOException | IllegalArgumentException e) {
-      LOG.debug("{} has no note", generation, e);
-    }
-    return values;
   }
 
   private static long bytesOf(Path generation) {

@@ -1,11 +1,13 @@
 package dev.lockstep.server.state.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.CrashingDisk;
+import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateOptions;
@@ -49,6 +51,37 @@ final class StateQuarantineTest {
 
     assertThat(allKept()).containsExactly(kept(2), kept(3));
     assertThat(status()).containsEntry("condemned.index", "3");
+  }
+
+  @Test
+  void stateThatMayBeTheOnlyCopyOfAWriteIsNeverDeleted() throws Exception {
+    writeState(1, 1);
+    states().note(Map.of("divergence.leader", "unknown"));
+    states().setAside("it differs");
+    for (String reason :
+        List.of(StateQuarantine.LOST_ENTRIES, StateQuarantine.OPERATORS_WISH, "a", "b", "c")) {
+      writeState(1, 2);
+      states().setAside(reason);
+    }
+    long all = Long.parseLong(status().get("condemned.bytes"));
+
+    onFullDisk().makeRoom(all);
+
+    assertThat(allKept()).containsExactly(kept(1), kept(2), kept(3), kept(5), kept(6));
+    assertThat(allKept()).allMatch(copy -> Files.exists(copy.resolve("data.db")));
+    assertThat(new SetAside(directory.resolve("condemned"), new FileOperations()).list())
+        .extracting(copy -> copy.note().retention().name())
+        .containsExactly("EXAMINE", "EXAMINE", "KEEP", "EXPENDABLE", "EXPENDABLE");
+  }
+
+  @Test
+  void suchAStateStaysInPlaceIfItCannotBeMoved() throws Exception {
+    Path file = writeState(1, 7);
+    Files.createFile(directory.resolve("condemned"));
+
+    assertThatIOException().isThrownBy(() -> states().setAside(StateQuarantine.LOST_ENTRIES));
+
+    assertThat(file).isNotEmptyFile();
   }
 
   @Test
@@ -96,7 +129,7 @@ final class StateQuarantineTest {
   @Test
   void stateIsKeptAlthoughTheDiskHasNoRoomForItsNote() throws Exception {
     Path file = writeState(1, 7);
-    Files.createDirectory(file.resolveSibling(StateQuarantine.NOTE + ".new"));
+    Files.createDirectory(file.resolveSibling(SetAside.NOTE + ".new"));
 
     states().setAside("it differs");
 
@@ -110,19 +143,7 @@ final class StateQuarantineTest {
       states().setAside("it differs");
     }
     long both = Long.parseLong(status().get("condemned.bytes"));
-    StateQuarantine onFullDisk =
-        states(
-            new FileOperations() {
-              @Override
-              public long usableBytes(Path ignored) {
-                return both - Long.parseLong(status().get("condemned.bytes"));
-              }
-
-              @Override
-              public long totalBytes(Path ignored) {
-                return 0;
-              }
-            });
+    StateQuarantine onFullDisk = onFullDisk();
 
     onFullDisk.makeRoom(both + 1);
     assertThat(kept(1).resolve("data.db")).exists();
@@ -133,6 +154,23 @@ final class StateQuarantineTest {
 
     onFullDisk.makeRoom(both);
     assertThat(status()).containsEntry("condemned.file", "").containsEntry("condemned.index", "2");
+  }
+
+  /** Returns a quarantine whose disk has only the room that it frees. */
+  private StateQuarantine onFullDisk() {
+    long used = Long.parseLong(status().get("condemned.bytes"));
+    return states(
+        new FileOperations() {
+          @Override
+          public long usableBytes(Path ignored) {
+            return used - Long.parseLong(status().get("condemned.bytes"));
+          }
+
+          @Override
+          public long totalBytes(Path ignored) {
+            return 0;
+          }
+        });
   }
 
   private Path writeState(int generation, long index) throws IOException, SQLException {
@@ -151,7 +189,8 @@ final class StateQuarantineTest {
   }
 
   private StateQuarantine states(FileOperations disk) {
-    return new StateQuarantine(directory.resolve("condemned"), directory.resolve("state"), disk);
+    return new StateQuarantine(
+        directory.resolve("condemned"), directory.resolve("state"), "shop", () -> "h1", disk);
   }
 
   private Map<String, String> status() {
