@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
@@ -13,6 +14,7 @@ import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.StoredHistory;
 import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.server.state.snapshot.RestoredState;
 import dev.lockstep.server.state.snapshot.StateCopy;
@@ -116,7 +118,7 @@ final class RestoreApplier {
             work,
             new SetAside.Note(
                 options.database(),
-                connection.cluster().readMembers().clusterId(),
+                StoredHistory.of(connection.writer().connection()).map(History::name).orElse(""),
                 before.index(),
                 "set back by a restore at " + Instant.ofEpochMilli(command.clockMillis()),
                 SetAside.Retention.KEEP));

@@ -363,6 +363,8 @@ final class StateWriter {
     if (isReplaced) {
       isReplaced = false;
       listeners.tell(listener -> listener.fileReplaced(currentFile));
+      // The history may have a new ancestor.
+      listeners.tell(listener -> listener.membersChanged(members));
     }
     long schemaVersion = applier.schemaVersion();
     if (schemaVersion != toldSchemaVersion) {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Command;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -144,29 +145,39 @@ final class ArchiveDirectory {
     return nodes;
   }
 
-  /** Returns the log index of the last archived entry that can be read; 0 if there is none. */
-  static long lastIndexIn(Path directory, FileFetcher fetcher) throws IOException {
-    List<Path> segments = segments(directory);
-    if (segments.isEmpty()) {
-      return 0;
+  /** The last entry of an archive. The clock is 0 if it is not known. */
+  record End(long index, long clockMillis) {}
+
+  /** Returns the last archived entry that can be read, up to an index; 0 if there is none. */
+  static End endOf(Path directory, long indexMax, FileFetcher fetcher) throws IOException {
+    Path newest = null;
+    for (Path segment : segments(directory)) {
+      newest = ArchiveSegment.previousOf(segment) < indexMax ? segment : newest;
     }
-    Path newest = segments.get(segments.size() - 1);
+    if (newest == null) {
+      return new End(0, 0);
+    }
     long last = ArchiveSegment.previousOf(newest);
+    long clock = 0;
     fetcher.fetch(newest);
     try (ArchiveSegmentReader reader = ArchiveSegmentReader.open(newest)) {
-      while (reader.next() != null) {
+      for (ArchiveSegment.Entry entry = reader.next();
+          entry != null && entry.index() <= indexMax;
+          entry = reader.next()) {
         last = reader.lastIndex();
+        clock = Command.decode(entry.entry().command()).clockAfter(clock);
       }
-    } catch (BackupException e) {
+    } catch (BackupException | ProtocolException e) {
       LOG.warn("the archive in {} can be read up to index {} only", directory, last, e);
     }
-    return last;
+    return new End(last, clock);
   }
 
   /**
-   * Whether two nodes' archive directories come from the same Raft log. Compares entries with the
-   * same index. Entries from clients contain a random session id, so they do not match by chance.
-   * If there are none to compare, as after the move of an idle database, the database id decides.
+   * Whether two nodes' archive directories come from the same Raft log, for archives that do not
+   * record their history. Compares entries with the same index. Entries from clients contain a
+   * random session id, so they do not match by chance. If there are none to compare, as after the
+   * move of an idle database, the database id decides.
    */
   static boolean areOfOneLog(Path one, Path other, FileFetcher fetcher) {
     try {
@@ -193,7 +204,8 @@ final class ArchiveDirectory {
     } catch (IOException e) {
       LOG.warn("{} and {} cannot be compared", one, other, e);
     }
-    return ArchivedDatabases.haveSameId(one, other);
+    String id = ArchivedDatabases.databaseIdOf(one);
+    return !id.isEmpty() && id.equals(ArchivedDatabases.databaseIdOf(other));
   }
 
   /**

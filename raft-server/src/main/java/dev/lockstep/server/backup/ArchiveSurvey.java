@@ -18,7 +18,8 @@ public final class ArchiveSurvey {
    *
    * @param fetcher downloads the archive's files on demand
    * @param progress receives a message for each base backup being read
-   * @return one line per base backup, with the range that can be restored from that backup
+   * @return one line per base backup, with the range that can be restored from that backup; and one
+   *     per history if there are several
    * @throws BackupException if a file is damaged, or there is no base backup
    */
   public static String of(Path archive, FileFetcher fetcher, Consumer<String> progress)
@@ -30,9 +31,11 @@ public final class ArchiveSurvey {
   public static String of(
       Path archive, String database, FileFetcher fetcher, Consumer<String> progress)
       throws IOException {
-    ArchivedDatabases databases = new ArchivedDatabases(archive);
+    ArchivedDatabases databases = new ArchivedDatabases(archive, fetcher);
     List<Path> directories =
-        database.isEmpty() ? ArchiveDirectory.nodes(archive) : databases.directoriesOf(database);
+        database.isEmpty()
+            ? ArchiveDirectory.nodes(archive)
+            : databases.nodesOf(database).stream().map(NodeArchive::directory).distinct().toList();
     if (directories.isEmpty()) {
       throw new BackupException("there is no base backup in " + archive);
     }
@@ -53,6 +56,13 @@ public final class ArchiveSurvey {
             i + 1 < bases.size() ? bases.get(i + 1).manifest().state().index() : Long.MAX_VALUE;
         lines.add("  " + base.file().getFileName() + ": " + reach(directory, fetcher, state, next));
       }
+    }
+    List<ArchivedHistory> histories =
+        database.isEmpty()
+            ? databases.histories()
+            : ArchivedHistory.of(databases.nodesOf(database), fetcher);
+    if (histories.size() > 1) {
+      lines.add("histories:" + HistoryChoice.list(histories, fetcher).stripTrailing());
     }
     return lines.toString();
   }

@@ -3,9 +3,12 @@ package dev.lockstep.server.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sorts the nodes' directories in an archive by database. The first database archives to {@code
@@ -13,31 +16,27 @@ import java.util.stream.Stream;
  * manifests, so a restore needs no catalog, and finds dropped databases too.
  */
 public final class ArchivedDatabases {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchivedDatabases.class);
   private static final String FURTHER = "_databases";
 
-  /** One node's directory. Its names are empty if all of its manifests are damaged. */
-  private record Part(Path directory, boolean further, String cluster, String database) {}
-
   private final Path archive;
-  private final List<Part> parts = new ArrayList<>();
+  private final FileFetcher fetcher;
+  private final List<NodeArchive> nodes = new ArrayList<>();
+
+  /** The damaged manifests, with the directory of each. */
+  private final Map<BackupException, Path> damages = new LinkedHashMap<>();
 
   /** Reads the manifests below an archive's root, or below any directory of the archive. */
-  public ArchivedDatabases(Path archive) throws IOException {
+  public ArchivedDatabases(Path archive, FileFetcher fetcher) throws IOException {
     this.archive = archive;
+    this.fetcher = fetcher;
     for (Path directory : ArchiveDirectory.nodes(archive)) {
-      Path relative = archive.relativize(directory);
-      int depth = relative.getNameCount();
-      Optional<BackupManifest> manifest =
-          ArchiveDirectory.bases(directory, damage -> {}).stream()
-              .map(BackupFile::manifest)
-              .findFirst();
-      parts.add(
-          new Part(
+      nodes.addAll(
+          NodeArchive.in(
               directory,
-              depth >= 3 && relative.getName(depth - 3).toString().equals(FURTHER),
-              manifest.map(BackupManifest::cluster).orElse(""),
-              manifest.map(BackupManifest::database).orElse("")));
+              ArchiveDirectory.bases(directory, damage -> damages.put(damage, directory))));
     }
+    damages.keySet().forEach(damage -> LOG.warn("passed over: {}", damage.getMessage()));
   }
 
   /**
@@ -51,52 +50,94 @@ public final class ArchivedDatabases {
         : String.join("/", cluster, FURTHER, databaseId, node);
   }
 
-  /** Whether two nodes' directories are below the same database id. */
-  static boolean haveSameId(Path one, Path other) {
-    Path database = one.toAbsolutePath().normalize().getParent();
-    return database != null
-        && database.equals(other.toAbsolutePath().normalize().getParent())
-        && database.getParent() != null
-        && database.getParent().endsWith(FURTHER);
+  /** Returns the id of the database in a node's directory; empty for a first database. */
+  static String databaseIdOf(Path directory) {
+    Path path = directory.toAbsolutePath().normalize();
+    int depth = path.getNameCount();
+    return depth >= 3 && path.getName(depth - 3).toString().equals(FURTHER)
+        ? path.getName(depth - 2).toString()
+        : "";
+  }
+
+  /** Returns the names of all databases. */
+  public List<String> names() {
+    return namesOf(nodes);
   }
 
   /** Returns the names of the databases other than the first. */
   public List<String> furtherNames() {
-    // If the given directory is "_databases" itself, the paths do not show that.
-    boolean allFurther = parts.stream().noneMatch(Part::further) && areOfSeveralDatabases(parts);
-    return namesOf(parts.stream().filter(part -> allFurther || part.further()));
+    return namesOf(nodes(node -> !databaseIdOf(node.directory()).isEmpty()));
   }
 
   /**
-   * Returns the directories of a database, including those of earlier databases with its name.
+   * Returns the history of a database that a restore means.
    *
    * @param name empty for the first database, or for the only one below the given directory
+   * @throws BackupException if there is none, or several could be meant
    */
-  List<Path> directoriesOf(String name) throws BackupException {
-    List<Part> chosen =
-        parts.stream()
-            .filter(part -> name.isEmpty() ? !part.further() : part.database().equals(name))
-            .toList();
-    if ((chosen.isEmpty() && !parts.isEmpty()) || areOfSeveralDatabases(chosen)) {
-      throw new BackupException(
-          (name.isEmpty() ? "give --database" : "there is no database " + name)
-              + ": "
-              + archive
-              + " has "
-              + String.join(", ", namesOf(parts.stream())));
+  public ArchivedHistory named(String name, HistoryChoice choice, PointInTime.Target target)
+      throws IOException {
+    return choice.among(ArchivedHistory.of(nodesOf(name), fetcher), target, fetcher);
+  }
+
+  /** Returns the histories of the database with this id, which is empty for the first database. */
+  List<ArchivedHistory> withId(String databaseId) {
+    return ArchivedHistory.of(
+        nodes(node -> databaseIdOf(node.directory()).equals(databaseId)), fetcher);
+  }
+
+  /** Returns all histories of all databases. */
+  List<ArchivedHistory> histories() {
+    return nodes.stream()
+        .map(node -> databaseIdOf(node.directory()))
+        .distinct()
+        .sorted()
+        .flatMap(id -> withId(id).stream())
+        .toList();
+  }
+
+  /** Returns the archives of a database, including those of earlier databases with its name. */
+  List<NodeArchive> nodesOf(String name) throws IOException {
+    List<NodeArchive> chosen =
+        nodes(
+            node ->
+                name.isEmpty()
+                    ? databaseIdOf(node.directory()).isEmpty()
+                    : node.newest().database().equals(name));
+    if (!chosen.isEmpty()) {
+      return chosen;
     }
-    return chosen.stream().map(Part::directory).toList();
+    for (Map.Entry<BackupException, Path> damage : damages.entrySet()) {
+      // A damaged manifest may be the only one of the wanted database.
+      if (nodes(node -> node.directory().equals(damage.getValue())).isEmpty()) {
+        throw damage.getKey();
+      }
+    }
+    if (nodes.isEmpty()) {
+      throw new BackupException("there is no base backup in " + archive);
+    } else if (name.isEmpty() && names().size() == 1) {
+      return nodes;
+    }
+    throw whichDatabase(
+        name.isEmpty() ? "several databases could be meant" : "there is no database " + name);
   }
 
-  /** Different names alone prove nothing: a restore may have renamed the first database. */
-  private static boolean areOfSeveralDatabases(List<Part> parts) {
-    return namesOf(parts.stream()).size() > 1
-        && parts.stream().map(part -> part.directory().getParent()).distinct().count() > 1
-        && parts.stream().map(Part::cluster).filter(name -> !name.isEmpty()).distinct().count()
-            == 1;
+  /** Returns the failure that lists all databases, and asks for one. */
+  public BackupException whichDatabase(String why) throws IOException {
+    return new BackupException(
+        why
+            + "; "
+            + archive
+            + " has:"
+            + HistoryChoice.list(histories(), fetcher)
+            + "choose one with --database NAME");
   }
 
-  private static List<String> namesOf(Stream<Part> parts) {
-    return parts.map(Part::database).filter(name -> !name.isEmpty()).distinct().sorted().toList();
+  private List<NodeArchive> nodes(Predicate<NodeArchive> condition) {
+    return nodes.stream().filter(condition).toList();
+  }
+
+  private static List<String> namesOf(List<NodeArchive> nodes) {
+    return nodes.stream().map(node -> node.newest().database()).distinct().sorted().toList();
   }
 }

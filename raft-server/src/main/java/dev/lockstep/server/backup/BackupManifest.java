@@ -1,5 +1,6 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.state.AppliedState;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -31,6 +33,7 @@ import java.util.TreeMap;
  * @param sqliteVersion the source node's SQLite version
  * @param lockstepVersion the source node's Lockstep version
  * @param settings the database's settings by name, if the file does not hold them
+ * @param history the history of the data; empty in the backups of versions up to 0.3.0
  */
 public record BackupManifest(
     Form form,
@@ -43,7 +46,8 @@ public record BackupManifest(
     String sha256,
     String sqliteVersion,
     String lockstepVersion,
-    Map<String, String> settings) {
+    Map<String, String> settings,
+    Optional<History> history) {
   private static final String SUFFIX = ".manifest";
   private static final String FORMAT_VERSION = "1";
   private static final long FILE_BYTES_MAX = 1 << 16;
@@ -54,7 +58,7 @@ public record BackupManifest(
     settings = Map.copyOf(settings);
   }
 
-  /** Creates a manifest without settings. */
+  /** Creates a manifest without settings and history. */
   public BackupManifest(
       Form form,
       String cluster,
@@ -77,7 +81,8 @@ public record BackupManifest(
         sha256,
         sqliteVersion,
         lockstepVersion,
-        Map.of());
+        Map.of(),
+        Optional.empty());
   }
 
   /** Whether a backup contains only the user's tables, or Lockstep's internal tables as well. */
@@ -120,6 +125,8 @@ public record BackupManifest(
                 "sha256=" + sha256,
                 "sqlite=" + sqliteVersion,
                 "lockstep=" + lockstepVersion));
+    // Older versions ignore this line.
+    history.ifPresent(known -> lines.add("history=" + known.text()));
     new TreeMap<>(settings)
         .forEach((name, value) -> lines.add(SETTING_PREFIX + name + "=" + value));
     Files.write(manifest, lines);
@@ -189,7 +196,8 @@ public record BackupManifest(
           values.get("sha256"),
           values.get("sqlite"),
           values.get("lockstep"),
-          settingsIn(values));
+          settingsIn(values),
+          Optional.ofNullable(values.get("history")).map(History::parse));
     } catch (RuntimeException e) {
       throw new BackupException(manifest + " is damaged: " + e.getMessage(), e);
     }
@@ -206,7 +214,7 @@ public record BackupManifest(
     return settings;
   }
 
-  private static List<String> lines(Path manifest) throws IOException {
+  static List<String> lines(Path manifest) throws IOException {
     try {
       return Files.readAllLines(manifest);
     } catch (CharacterCodingException e) {

@@ -4,6 +4,7 @@ import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 
 /** A backup or archive to read from: a local path, or a local mirror of an object store. */
 public final class BackupSource implements FileFetcher, AutoCloseable {
@@ -56,12 +57,27 @@ public final class BackupSource implements FileFetcher, AutoCloseable {
    * @throws IllegalArgumentException if the URL does not refer to a supported store
    */
   public static BackupSource ofArchive(String place, Path room) throws IOException {
-    if (!StoreLocation.isUrl(place)) {
-      return new BackupSource(Path.of(place), null, null);
-    }
-    StoreMirror mirror = StoreMirror.open(StoreLocation.parse(place), room);
+    return StoreLocation.isUrl(place)
+        ? ofArchive(StoreLocation.parse(place), room)
+        : new BackupSource(Path.of(place), null, null);
+  }
+
+  static BackupSource ofArchive(StoreLocation location, Path room) throws IOException {
+    return outlined(location, room, ArchiveDirectory::isArchived);
+  }
+
+  /** Opens a {@link BackupSet}, like {@link #ofArchive(String, Path)}. */
+  public static BackupSource ofSet(String place, Path room) throws IOException {
+    return StoreLocation.isUrl(place)
+        ? outlined(StoreLocation.parse(place), room, BackupSet::isOfSet)
+        : new BackupSource(Path.of(place), null, null);
+  }
+
+  private static BackupSource outlined(StoreLocation location, Path room, Predicate<String> wanted)
+      throws IOException {
+    StoreMirror mirror = StoreMirror.open(location, room);
     try {
-      mirror.outline(ArchiveDirectory::isArchived, ArchiveDirectory::isManifest);
+      mirror.outline(wanted, name -> name.endsWith(".manifest"));
       return new BackupSource(mirror.directory(), mirror, null);
     } catch (IOException | RuntimeException e) {
       mirror.close();

@@ -1,9 +1,11 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.BackupManifest.Form;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.PrivateFiles;
+import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
 import dev.lockstep.server.thread.DaemonThreads;
@@ -15,6 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -22,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes base backups (full copies of the database) to the archive on a background thread:
- * periodically, after a gap in the archived log, and after a change of SQLite version. Also deletes
- * expired backups and log entries. Thread-safe.
+ * periodically, after a gap in the archived log, and after a change of SQLite version or history.
+ * Also deletes expired backups and log entries. Thread-safe.
  */
 final class BaseBackups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BaseBackups.class);
@@ -205,11 +209,20 @@ final class BaseBackups implements AutoCloseable {
         && replica.appliedIndex() >= Math.max(1, indexMin)
         && (newest == null
             || newest.state().index() < indexMin
+            || lacksHistory(newest)
             // Replace an outdated backup only if this node has applied new entries since it
             // started. A node that is no longer part of its cluster applies none. If it made a
             // backup, a restore would mistake its stale data for the newest state.
             || (replica.appliedIndex() > Math.max(startIndex, newest.state().index())
                 && isOutdated(newest)));
+  }
+
+  /** A restore learns from the manifests which history an archive has, and what that replaces. */
+  private boolean lacksHistory(BackupManifest base) {
+    Optional<History> recorded = replica.members().history();
+    return recorded.isPresent()
+        && !recorded.equals(base.history())
+        && replica.appliedIndex() > base.state().index();
   }
 
   /**
@@ -231,6 +244,7 @@ final class BaseBackups implements AutoCloseable {
       Instant time = Instant.now();
       StateCopy copy = replica.copyState(unfinished, () -> !isClosed());
       requireTrusted();
+      Optional<History> history = InitialState.historyOf(copy.file());
       BackupManifest manifest =
           new BackupManifest(
               Form.STATE,
@@ -242,7 +256,9 @@ final class BaseBackups implements AutoCloseable {
               Files.size(copy.file()),
               BackupManifest.sha256Of(copy.file()),
               origin.sqliteVersion(),
-              origin.lockstepVersion());
+              origin.lockstepVersion(),
+              Map.of(),
+              history);
       Path written = unfinished.resolve("written");
       manifest.write(written);
       String name = ArchiveDirectory.baseName(copy.state().index());

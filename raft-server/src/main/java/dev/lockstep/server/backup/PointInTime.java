@@ -15,10 +15,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,11 @@ public final class PointInTime {
   /** The highest log index found in any candidate node's archive. Set by {@link #bases}. */
   private long farthest;
 
+  /** The last entry of each node's directory that belongs to the history. Set by {@link #bases}. */
+  private final Map<Path, Long> historyEnds = new HashMap<>();
+
+  private boolean existed;
+
   /**
    * The point to restore to.
    *
@@ -65,6 +71,11 @@ public final class PointInTime {
 
     public static Target time(Instant time) {
       return new Target(Long.MAX_VALUE, time);
+    }
+
+    boolean includes(BackupFile base) {
+      AppliedState state = base.manifest().state();
+      return includes(state.index(), state.clockMillis());
     }
 
     boolean includes(long entryIndex, long clockMillis) {
@@ -101,63 +112,43 @@ public final class PointInTime {
     this.progress = progress;
   }
 
-  /** Returns the {@linkplain #bases(String) base backups} of the first database. */
+  /** Returns the {@linkplain #bases(ArchivedHistory) base backups} of the first database. */
   public List<BackupFile> bases() throws IOException {
-    return bases("");
+    return bases(
+        new ArchivedDatabases(archive, fetcher).named("", HistoryChoice.UNSPECIFIED, target));
   }
 
   /**
    * Returns the base backups from which the restore could start: for each node, its newest backup
-   * at or before the target. If several clusters or databases have used the same name, only the
-   * newest that existed at the target time counts. The node whose archive reaches farthest comes
-   * first.
+   * at or before the target. The node whose archive reaches farthest comes first.
    *
-   * @param database empty for the first database
-   * @throws BackupException if there is no candidate, or the archive holds differently named
-   *     clusters
+   * @throws BackupException if there is none
    */
-  public List<BackupFile> bases(String database) throws IOException {
-    List<BackupException> damages = new ArrayList<>();
-    Map<Path, List<BackupFile>> all = new LinkedHashMap<>();
-    for (Path directory : new ArchivedDatabases(archive).directoriesOf(database)) {
-      all.put(directory, ArchiveDirectory.bases(directory, damages::add));
+  public List<BackupFile> bases(ArchivedHistory history) throws IOException {
+    Map<BackupFile, Long> ends = new LinkedHashMap<>();
+    for (NodeArchive node : history.nodes()) {
+      Optional<BackupFile> base =
+          node.bases().stream().filter(target::includes).reduce((older, newer) -> newer);
+      if (base.isPresent()) {
+        ends.put(base.get(), node.end(fetcher).index());
+        historyEnds.put(node.directory(), node.indexMax());
+      }
     }
-    damages.forEach(damage -> LOG.warn("passed over: {}", damage.getMessage()));
-    requireOneName(all);
-    List<BackupFile> found = new ArrayList<>();
-    for (List<BackupFile> bases : all.values()) {
-      bases.stream().filter(this::isNotLater).reduce((older, newer) -> newer).ifPresent(found::add);
+    if (ends.isEmpty()) {
+      throw tooEarly(history);
     }
-    if (found.isEmpty()) {
-      throw damages.isEmpty() ? tooEarly(all) : damages.get(0);
-    }
-    // Sort the backups by time instead of log index. They may come from different clusters that had
-    // the same name, and log indexes are comparable only within one cluster.
-    found.sort(
-        Comparator.comparing((BackupFile base) -> wasThere(all.get(base.file().getParent())))
-            .thenComparing(base -> base.manifest().time())
-            .reversed());
-    return farthestFirst(found, all);
+    farthest = Collections.max(ends.values());
+    return ends.keySet().stream()
+        .sorted(
+            Comparator.comparing((BackupFile base) -> ends.get(base))
+                .thenComparing(base -> base.manifest().time())
+                .reversed())
+        .toList();
   }
 
-  private void requireOneName(Map<Path, List<BackupFile>> all) throws BackupException {
-    Map<String, Path> clusters = new TreeMap<>();
-    all.forEach(
-        (directory, bases) ->
-            bases.forEach(base -> clusters.put(base.manifest().cluster(), directory.getParent())));
-    if (clusters.size() > 1) {
-      throw new BackupException(
-          archive
-              + " has the archives of several clusters, "
-              + String.join(", ", clusters.keySet())
-              + ": give the directory of one of them, such as "
-              + clusters.values().iterator().next());
-    }
-  }
-
-  private boolean isNotLater(BackupFile base) {
-    AppliedState state = base.manifest().state();
-    return target.includes(state.index(), state.clockMillis());
+  /** Says that the database is known to have existed at the target, though not yet archived. */
+  public void existedAtTarget() {
+    existed = true;
   }
 
   /** Returns whether any of these base backups was made at or before the target time. */
@@ -165,49 +156,19 @@ public final class PointInTime {
     return bases.stream().anyMatch(base -> !base.manifest().time().isAfter(target.time()));
   }
 
-  private BackupException tooEarly(Map<Path, List<BackupFile>> all) {
-    return all.values().stream()
-        .flatMap(List::stream)
-        .map(base -> base.manifest().state())
-        .min(Comparator.comparing(AppliedState::index))
-        .map(
-            oldest ->
-                new BackupException(
-                    "the oldest base backup in "
-                        + archive
-                        + " is of index "
-                        + oldest.index()
-                        + ", "
-                        + Instant.ofEpochMilli(oldest.clockMillis())))
-        .orElseGet(() -> new BackupException("there is no base backup in " + archive));
-  }
-
-  private List<BackupFile> farthestFirst(List<BackupFile> found, Map<Path, List<BackupFile>> all)
-      throws IOException {
-    BackupFile newest = found.get(0);
-    Map<BackupFile, Long> ends = new LinkedHashMap<>();
-    for (BackupFile base : found) {
-      if (base.equals(newest) || isOfOneLog(base, newest)) {
-        List<BackupFile> bases = all.get(base.file().getParent());
-        ends.put(
-            base,
-            Math.max(
-                ArchiveDirectory.lastIndexIn(base.file().getParent(), fetcher),
-                bases.get(bases.size() - 1).manifest().state().index()));
-      } else {
-        BackupManifest manifest = base.manifest();
-        LOG.warn(
-            "not used: {} is of another log than {}, and has a base backup of {} with index {}",
-            archive.relativize(base.file().getParent()),
-            archive.relativize(newest.file().getParent()),
-            manifest.time(),
-            manifest.state().index());
-      }
-    }
-    farthest = Collections.max(ends.values());
-    return ends.keySet().stream()
-        .sorted(Comparator.comparing((BackupFile base) -> ends.get(base)).reversed())
-        .toList();
+  private BackupException tooEarly(ArchivedHistory history) {
+    AppliedState oldest =
+        history.nodes().stream()
+            .map(node -> node.oldest().state())
+            .min(Comparator.comparing(AppliedState::index))
+            .orElseThrow();
+    return new BackupException(
+        "the oldest base backup in "
+            + archive
+            + " is of index "
+            + oldest.index()
+            + ", "
+            + Instant.ofEpochMilli(oldest.clockMillis()));
   }
 
   /**
@@ -239,10 +200,6 @@ public final class PointInTime {
     throw failure == null ? new BackupException("there is no base backup") : failure;
   }
 
-  private boolean isOfOneLog(BackupFile one, BackupFile other) {
-    return ArchiveDirectory.areOfOneLog(one.file().getParent(), other.file().getParent(), fetcher);
-  }
-
   /**
    * Fetches and verifies the given base backup. If it is damaged, returns the newest intact backup
    * before it.
@@ -272,14 +229,15 @@ public final class PointInTime {
     BackupManifest manifest = base.manifest();
     Path work = file.resolveSibling(file.getFileName() + ".replay");
     // A replica expects its database file in a numbered subdirectory, so put the backup in "1".
-    Path first = Files.createDirectories(work.resolve("1"));
+    Path states = work.resolve("state");
+    Path first = Files.createDirectories(states.resolve("1"));
     try {
       Files.copy(base.file(), StateCopy.fileIn(first));
       fetcher.release(base.file());
       AppliedState state;
       Path result;
       try (Replica replica =
-          Replica.open(new StateOptions(work, manifest.cluster(), manifest.database()))) {
+          Replica.open(new StateOptions(states, manifest.cluster(), manifest.database()))) {
         if (!replica.applied().equals(manifest.state())) {
           throw new BackupException(
               base.file()
@@ -316,7 +274,7 @@ public final class PointInTime {
    * its own to compare with that time.
    */
   private void requireBegun(Path directory, AppliedState state) throws IOException {
-    if (state.clockMillis() > 0) {
+    if (existed || state.clockMillis() > 0) {
       return;
     }
     List<BackupFile> bases = ArchiveDirectory.bases(directory, damage -> {});
@@ -379,7 +337,8 @@ public final class PointInTime {
       List<ArchiveSegment.Entry> together = new ArrayList<>();
       long bytes = 0;
       ArchiveSegment.Entry next = next(entries);
-      while (next != null) {
+      long historyEnd = historyEnds.getOrDefault(directory, Long.MAX_VALUE);
+      while (next != null && next.index() <= historyEnd) {
         long former = clock;
         clock = Command.decode(next.entry().command()).clockAfter(clock);
         if (next.index() > beforeIndex && !target.includes(next.index(), clock)) {
@@ -397,6 +356,8 @@ public final class PointInTime {
       apply(replica, check, together);
       if (next == null && entries.last() < target.index()) {
         requireEnd(directory, bases, entries.last());
+      } else if (next != null && next.index() > historyEnd) {
+        requireEnd(directory, List.of(), historyEnd);
       }
     }
     return leap;

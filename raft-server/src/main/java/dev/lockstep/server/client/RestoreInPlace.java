@@ -53,6 +53,9 @@ final class RestoreInPlace {
   /** Uses up the uploaded file, and returns when this node has the new content. */
   ServerMessage run(Path upload, boolean setBack) throws RefusedException {
     database.requireLeader();
+    if (database.replica().members().history().isEmpty()) {
+      return Failures.busy(database.name() + " has not recorded its history yet; try again");
+    }
     Path directory = upload.resolveSibling(upload.getFileName() + ".restore");
     try {
       Path file = StateCopy.fileIn(Files.createDirectories(directory));

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
@@ -18,6 +19,7 @@ import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.sql.file.PlainFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -264,6 +267,7 @@ public final class ClusterBackup {
                   new TransferThrottle(request.bytesPerSecond()),
                   progressOf(node.nodeId(), target))
               .run(target, indexMin);
+      Optional<History> history = InitialState.historyOf(target);
       Map<String, String> settings = Map.of();
       if (request.form() == Form.PLAIN) {
         progress.at("making it a plain file", 0, 0);
@@ -282,7 +286,8 @@ public final class ClusterBackup {
           BackupManifest.sha256Of(target),
           node.sqliteVersion(),
           node.productVersion(),
-          settings);
+          settings,
+          history);
     }
   }
 

@@ -1,10 +1,12 @@
 package dev.lockstep.server.state.snapshot;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.StoredHistory;
 import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -21,6 +23,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.core.DB;
 
@@ -38,6 +41,7 @@ public final class RestoredState {
           "sqlite_lockstep_member",
           "sqlite_lockstep_voided",
           RandomKey.TABLE,
+          StoredHistory.TABLE,
           DatabaseCatalog.TABLE);
 
   private RestoredState() {}
@@ -60,12 +64,17 @@ public final class RestoredState {
         execute(backup, "VACUUM");
       }
     }
+    // Read the provenance as the replicas will, and put it back for them.
+    Optional<Provenance> provenance = Provenance.takeFrom(StateCopy.fileIn(directory));
     try (Connection reader = Connections.reader(running)) {
       int format = StateConnection.readFormat(reader);
       InitialState.found(
           directory,
           new StateOptions(directory, "", "", SnapshotRules.DEFAULT_BYTES_PER_SECOND, format),
           !first);
+    }
+    if (provenance.isPresent()) {
+      provenance.get().writeTo(StateCopy.fileIn(directory));
     }
   }
 
@@ -79,6 +88,7 @@ public final class RestoredState {
   public static void merge(
       Path file, StateConnection running, AppliedState applied, StateOptions options)
       throws SQLException {
+    Optional<Provenance> provenance = Provenance.takeFrom(file);
     try (SqliteWriter restored = SqliteWriter.open(file)) {
       execute(restored, "BEGIN IMMEDIATE");
       clear(restored, StoredUpload.TABLE);
@@ -96,6 +106,10 @@ public final class RestoredState {
       execute(restored, "COMMIT");
     }
     try (StateConnection restored = StateConnection.open(file, options)) {
+      Optional<History> history = StoredHistory.of(running.writer().connection());
+      if (history.isPresent() && provenance.isPresent()) {
+        restored.recordHistory(provenance.get().addTo(history.get()));
+      }
       restored.writeApplied(applied);
     }
   }

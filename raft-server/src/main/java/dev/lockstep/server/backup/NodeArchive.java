@@ -1,0 +1,71 @@
+package dev.lockstep.server.backup;
+
+import dev.lockstep.protocol.History;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one node has archived of one history. A node's directory holds several of these if the node
+ * has gone on alone after the loss of a majority.
+ *
+ * @param bases the base backups, the oldest first; never empty
+ * @param indexMax the last entry that may belong to this history
+ */
+record NodeArchive(Path directory, List<BackupFile> bases, long indexMax) {
+  /** Divides a directory's base backups, the oldest first, by history. */
+  static List<NodeArchive> in(Path directory, List<BackupFile> bases) {
+    List<NodeArchive> archives = new ArrayList<>();
+    int from = 0;
+    for (int i = 1; i < bases.size(); i++) {
+      History next = historyOf(bases.get(i)).orElse(null);
+      if (next != null && begins(next, bases.get(i - 1))) {
+        long last = next.ancestors().isEmpty() ? 0 : next.ancestors().get(0).lastIndex();
+        archives.add(
+            new NodeArchive(directory, bases.subList(from, i), last > 0 ? last : Long.MAX_VALUE));
+        from = i;
+      }
+    }
+    if (!bases.isEmpty()) {
+      archives.add(new NodeArchive(directory, bases.subList(from, bases.size()), Long.MAX_VALUE));
+    }
+    return archives;
+  }
+
+  /** Whether a history began after a base backup. An upgrade only gives the old one an id. */
+  private static boolean begins(History history, BackupFile before) {
+    return historyOf(before)
+        .map(earlier -> !earlier.id().equals(history.id()))
+        .orElse(
+            history.beginning() == History.Beginning.RECOVERED
+                && history.beganMillis() > before.manifest().time().toEpochMilli());
+  }
+
+  /** Returns a backup's history, unless it is from before the history had an id. */
+  static Optional<History> historyOf(BackupFile base) {
+    return base.manifest().history().filter(history -> !history.id().isEmpty());
+  }
+
+  BackupManifest oldest() {
+    return bases.get(0).manifest();
+  }
+
+  BackupManifest newest() {
+    return bases.get(bases.size() - 1).manifest();
+  }
+
+  /** Returns the history's id, or an empty string if no base backup has recorded it. */
+  String id() {
+    return historyOf(bases.get(bases.size() - 1)).map(History::id).orElse("");
+  }
+
+  /** Returns how far the archive goes. */
+  ArchiveDirectory.End end(FileFetcher fetcher) throws IOException {
+    ArchiveDirectory.End entries = ArchiveDirectory.endOf(directory, indexMax, fetcher);
+    return new ArchiveDirectory.End(
+        Math.max(entries.index(), newest().state().index()),
+        Math.max(entries.clockMillis(), newest().time().toEpochMilli()));
+  }
+}
