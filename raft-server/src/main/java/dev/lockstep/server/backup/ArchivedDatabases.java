@@ -80,6 +80,14 @@ public final class ArchivedDatabases {
     return choice.among(ArchivedHistory.of(nodesOf(name), fetcher), target, fetcher);
   }
 
+  /** Like {@link #named} for the first database, which must be there. */
+  public ArchivedHistory first(HistoryChoice choice, PointInTime.Target target) throws IOException {
+    if (!nodes.isEmpty() && nodes(node -> databaseIdOf(node.directory()).isEmpty()).isEmpty()) {
+      throw new BackupException(archive + " has no first database: name the root of the archive");
+    }
+    return named("", choice, target);
+  }
+
   /** Returns the histories of the database with this id, which is empty for the first database. */
   List<ArchivedHistory> withId(String databaseId) {
     return ArchivedHistory.of(

@@ -22,9 +22,8 @@ record NodeArchive(Path directory, List<BackupFile> bases, long indexMax) {
     for (int i = 1; i < bases.size(); i++) {
       History next = historyOf(bases.get(i)).orElse(null);
       if (next != null && begins(next, bases.get(i - 1))) {
-        long last = next.ancestors().isEmpty() ? 0 : next.ancestors().get(0).lastIndex();
-        archives.add(
-            new NodeArchive(directory, bases.subList(from, i), last > 0 ? last : Long.MAX_VALUE));
+        long last = lastIndexBefore(next, bases.subList(i, bases.size()));
+        archives.add(new NodeArchive(directory, bases.subList(from, i), last));
         from = i;
       }
     }
@@ -32,6 +31,18 @@ record NodeArchive(Path directory, List<BackupFile> bases, long indexMax) {
       archives.add(new NodeArchive(directory, bases.subList(from, bases.size()), Long.MAX_VALUE));
     }
     return archives;
+  }
+
+  /** Returns where a history has left its ancestor. Its very first backup may not know yet. */
+  private static long lastIndexBefore(History history, List<BackupFile> bases) {
+    return bases.stream()
+        .flatMap(base -> historyOf(base).stream())
+        .filter(history::mayBe)
+        .flatMap(recorded -> recorded.ancestors().stream())
+        .map(History.Ancestor::lastIndex)
+        .findFirst()
+        .filter(index -> index > 0)
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Whether a history began after a base backup. An upgrade only gives the old one an id. */

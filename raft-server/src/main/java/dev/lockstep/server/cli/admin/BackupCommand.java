@@ -3,22 +3,27 @@ package dev.lockstep.server.cli.admin;
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.backup.BackupManifest.Form;
+import dev.lockstep.server.backup.BackupSet;
 import dev.lockstep.server.backup.StoreMirror;
 import dev.lockstep.server.backup.StoredBackup;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
-import dev.lockstep.server.cli.common.ProgressLine;
 import dev.lockstep.server.cli.common.SqliteLibrary;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.ClusterBackup;
 import dev.lockstep.server.node.admin.DatabaseLocator;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.store.DirectoryStore;
+import dev.lockstep.server.store.ObjectStore;
 import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,21 +33,22 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Copies the database of a running cluster into a file. */
+/** Copies a database of a running cluster into a file, or all of them into a directory. */
 @Command(
     name = "backup",
     description = {
       "Copies the database into a SQLite file while clients continue to write. The copy has"
           + " everything that was acknowledged before. It is read from a follower if there is one.",
       "",
-      "FILE.manifest has its checksum and log index. Either both files are complete, or neither"
-          + " exists. In a bucket, both names end with a number."
+      "FILE.manifest has its checksum and log index. FILE appears only when both are complete. In a"
+          + " bucket, both names end with a number."
     },
     footer = {
       "",
       "Example:",
       "  lockstep backup db1:7400 shop-monday.db",
       "  lockstep restore shop-monday.db --verify",
+      "  lockstep backup db1:7400 --all monday",
       "  lockstep backup db1:7400 s3://backups/shop-monday.db"
     },
     mixinStandardHelpOptions = true,
@@ -69,6 +75,13 @@ public final class BackupCommand implements Callable<Integer> {
   private String file;
 
   @Mixin private DatabaseFlag database;
+
+  @Option(
+      names = "--all",
+      description =
+          "Copy all databases with their users and settings. FILE is then a new or empty directory."
+              + " If this is interrupted, run it again.")
+  private boolean all;
 
   @Option(
       names = "--with-system-tables",
@@ -101,28 +114,36 @@ public final class BackupCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--mib-per-second " + mibPerSecond + ": at least 1 is needed");
     }
+    if (all && (anyState || spec.commandLine().getParseResult().hasMatchedOption("--database"))) {
+      throw new ParameterException(
+          spec.commandLine(), "--all takes neither --database nor --any-state");
+    }
     StoreLocation location = location();
-    ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
+    ClusterProgress progress = new ClusterProgress(spec.commandLine());
     try {
-      BackupManifest made =
-          location == null ? makeFile(Path.of(file), progress) : makeInStore(location, progress);
-      progress.end();
-      spec.commandLine()
-          .getOut()
-          .printf(
-              "%s: %s at index %d, %d bytes, from %s of cluster %s%n",
-              file,
-              made.database(),
-              made.state().index(),
-              made.bytes(),
-              made.node(),
-              made.cluster());
+      if (all) {
+        makeSet(location, progress);
+      } else {
+        BackupManifest made =
+            location == null ? makeFile(Path.of(file), progress) : makeInStore(location, progress);
+        progress.done(describe(file, made));
+      }
       return ExitCodes.OK;
     } catch (IOException e) {
-      progress.end();
-      spec.commandLine().getErr().println("lockstep: the backup failed: " + e.getMessage());
+      progress.tell("the backup failed: " + e.getMessage());
       return ExitCodes.FAILED;
     }
+  }
+
+  private static String describe(String place, BackupManifest made) {
+    return "%s: %s at index %d, %d bytes, from %s of cluster %s"
+        .formatted(
+            place,
+            made.database(),
+            made.state().index(),
+            made.bytes(),
+            made.node(),
+            made.cluster());
   }
 
   /** Returns the target's location in an object store, or null for a local file. */
@@ -132,7 +153,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
     try {
       StoreLocation location = StoreLocation.parse(file);
-      if (!location.name().isEmpty()) {
+      if (all || !location.name().isEmpty()) {
         return location;
       }
     } catch (IllegalArgumentException e) {
@@ -142,7 +163,7 @@ public final class BackupCommand implements Callable<Integer> {
         spec.commandLine(), file + " names a bucket only: add the file's name");
   }
 
-  private BackupManifest makeFile(Path target, ProgressLine progress) throws IOException {
+  private BackupManifest makeFile(Path target, ClusterProgress progress) throws IOException {
     SqliteLibrary.require(target);
     PeerLogin caller = login.open();
     InetSocketAddress node = Addresses.parse(spec.commandLine(), address);
@@ -152,20 +173,26 @@ public final class BackupCommand implements Callable<Integer> {
       throw new IOException(
           address + " does not serve " + found.name() + "; --any-state needs a node that does");
     }
+    return copy(caller, found, target, progress);
+  }
+
+  private BackupManifest copy(
+      PeerLogin caller, DatabaseLocator.Located found, Path target, ClusterProgress progress)
+      throws IOException {
     return new ClusterBackup(
             new ClusterBackup.Request(
                 caller,
                 found.node(),
                 found.name(),
                 target,
-                withSystemTables ? Form.STATE : Form.PLAIN,
+                withSystemTables || all ? Form.STATE : Form.PLAIN,
                 anyState,
                 mibPerSecond << MIB_SHIFT),
             progress::bytes)
         .run();
   }
 
-  private BackupManifest makeInStore(StoreLocation location, ProgressLine progress)
+  private BackupManifest makeInStore(StoreLocation location, ClusterProgress progress)
       throws IOException {
     try (StoreMirror mirror =
         StoreMirror.open(location.parent(), Path.of(System.getProperty("java.io.tmpdir")))) {
@@ -178,5 +205,41 @@ public final class BackupCommand implements Callable<Integer> {
       stored.put(new BackupFile(made, says));
       return says;
     }
+  }
+
+  private void makeSet(StoreLocation location, ClusterProgress progress) throws IOException {
+    if (location != null) {
+      try (StoreMirror mirror =
+          StoreMirror.open(location, Path.of(System.getProperty("java.io.tmpdir")))) {
+        fillSet(mirror.store(), location.toString(), mirror.directory(), progress);
+      }
+      return;
+    }
+    Path work = Path.of(file, "cluster.part");
+    StateCopy.remove(work);
+    try {
+      fillSet(new DirectoryStore(Path.of(file)), file, Files.createDirectories(work), progress);
+    } finally {
+      StateCopy.remove(work);
+    }
+  }
+
+  private void fillSet(ObjectStore store, String place, Path work, ClusterProgress progress)
+      throws IOException {
+    SqliteLibrary.require(work);
+    PeerLogin caller = login.open();
+    InetSocketAddress node = Addresses.parse(spec.commandLine(), address);
+    List<String> names = ClusterBackup.databasesOf(caller, node);
+    BackupSet set = BackupSet.begin(store, place, work);
+    for (String name : names) {
+      progress.database(name, names.indexOf(name) + 1, names.size());
+      DatabaseLocator.Located found = DatabaseLocator.locate(caller, node, name, ANSWER_MILLIS);
+      BackupManifest made = copy(caller, found, set.fileFor(name), progress);
+      progress.at("storing it in " + place, "");
+      set.add(made);
+      progress.done(describe(place + "/" + name + ".db", made));
+    }
+    set.finish();
+    progress.done(place + " is complete: " + String.join(", ", names));
   }
 }

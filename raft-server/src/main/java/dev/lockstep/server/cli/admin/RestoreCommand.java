@@ -1,35 +1,29 @@
 package dev.lockstep.server.cli.admin;
 
 import dev.lockstep.server.backup.ArchiveSurvey;
-import dev.lockstep.server.backup.ArchivedDatabases;
-import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.backup.BackupManifest;
+import dev.lockstep.server.backup.BackupSet;
 import dev.lockstep.server.backup.BackupSource;
 import dev.lockstep.server.backup.PointInTime;
 import dev.lockstep.server.backup.Verification;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
-import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
-import dev.lockstep.server.cli.common.ProgressLine;
 import dev.lockstep.server.cli.common.SqliteLibrary;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
-import dev.lockstep.server.node.admin.DatabaseUpload;
-import dev.lockstep.server.state.AppliedState;
-import dev.lockstep.server.state.NewerFormatException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +33,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes the first node of a new cluster, or a database of a running one, from a backup. */
+/** Makes the first node of a new cluster, or databases of a running one, from a backup. */
 @Command(
     name = "restore",
     description = {
@@ -49,7 +43,8 @@ import picocli.CommandLine.Spec;
       "Until others join, this node is the whole cluster. Nodes of the old cluster do not take part"
           + " in it.",
       "",
-      "With --into it creates a new database in a running cluster instead."
+      "With --into it restores a database into a running cluster instead, and with --all every"
+          + " database of a cluster. An interrupted restore can be repeated."
     },
     footer = {
       "",
@@ -61,6 +56,7 @@ import picocli.CommandLine.Spec;
       "    --cluster shop --node n1 --address db1:7410:7400",
       "  lockstep restore --archive /backup --database billing \\",
       "    --to-time 2026-11-28T14:05:00Z --into db1:7400/billing_monday",
+      "  lockstep restore --all --archive /backup --into db1:7400 --replace-original",
       "  lockstep restore s3://backups/shop-monday.db --verify"
     },
     mixinStandardHelpOptions = true,
@@ -68,7 +64,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:done",
-      "1:the backup is damaged or cannot be restored; the directory is unchanged",
+      "1:the backup is damaged or cannot be restored, or several could be meant",
       "2:wrong options",
       "4:the data directory is not empty, or in use"
     })
@@ -78,7 +74,9 @@ public final class RestoreCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
-      description = "The backup, also s3://BUCKET/PATH; its manifest is beside it.")
+      description =
+          "The backup, also s3://BUCKET/PATH; its manifest is beside it. With --all, the directory"
+              + " of 'lockstep backup --all'.")
   private String file;
 
   @Option(
@@ -128,50 +126,106 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--into",
       paramLabel = "HOST:PORT/NAME",
       description =
-          "Create the database NAME in the cluster of this node. The file is first made in Java's"
-              + " directory for temporary files.")
+          "Create the database NAME in the cluster of this node, or fill it if it is empty. With"
+              + " --all, give no NAME. Files are first made in Java's directory for temporary"
+              + " files.")
   private String into;
+
+  @Option(
+      names = "--all",
+      description = "Restore all databases of the cluster, each under its own name.")
+  private boolean all;
+
+  @Option(
+      names = "--except",
+      paramLabel = "NAME",
+      description = "With --all, leave out this database. Can be repeated.")
+  private List<String> except = new ArrayList<>();
+
+  @Option(
+      names = "--set-back",
+      description =
+          "With --into, also replace a database that is not empty. Its nodes keep what they had"
+              + " until you delete it.")
+  private boolean setBack;
+
+  @Option(
+      names = "--replace-original",
+      description =
+          "Record that the restored data takes the place of the original, which must not serve"
+              + " again. Without this, the restore is a rehearsal or a copy.")
+  private boolean replaceOriginal;
+
+  @Option(
+      names = "--history",
+      paramLabel = "ID",
+      description =
+          "The history to take if an archive has several: its id, or the beginning of that. With"
+              + " --all it can be repeated.")
+  private List<String> histories = new ArrayList<>();
 
   @Mixin private NewNodeFlags node;
   @Mixin private AdminLoginFlags login;
 
   @Override
   public Integer call() {
-    if (Stream.of(verify, node.isGiven(), into != null).filter(given -> given).count() != 1) {
-      throw wrong(
-          "give --verify, or the new node by --data, --cluster, --node and --address, or --into");
-    }
-    if (into != null && !into.matches("[^/]+/.+")) {
-      throw wrong("--into takes a node and the new database's name, such as db1:7400/shop_monday");
-    }
-    if ((file == null) == (archive == null)) {
-      throw wrong("give a FILE, or --archive");
-    }
-    if ((toTime != null || toIndex != null) && (archive == null || verify)) {
-      throw wrong("--to-time and --to-index are for a restore from an --archive");
-    }
-    if (verification() != Verification.STRICT && (archive == null || verify)) {
-      throw wrong("--allow-other-sqlite and --ignore-digests are for a restore from an --archive");
-    }
+    checkOptions();
     PointInTime.Target target = target();
+    ClusterProgress progress = new ClusterProgress(spec.commandLine());
     try (BackupSource source = source()) {
-      if (into != null) {
-        NodeConfig.checkName("database", into.substring(into.indexOf('/') + 1));
+      if (into != null && !all) {
+        NodeConfig.checkName("database", intoName());
       }
       Path besideData = node.besideData();
       SqliteLibrary.require(besideData == null ? source.path() : besideData);
-      return restore(source, target);
+      return run(new ArchiveMoment(source, target, verification(), progress));
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     } catch (IOException e) {
-      return failed(e.getMessage(), ExitCodes.FAILED);
+      progress.tell(e.getMessage());
+      return ExitCodes.FAILED;
+    }
+  }
+
+  private void checkOptions() {
+    boolean replays = archive != null && !verify;
+    refuseIf(
+        all && (node.isGiven() || !node.database().isEmpty() || toIndex != null),
+        "--all takes --into or --verify, and neither --database nor --to-index");
+    refuseIf(
+        Stream.of(verify, node.isGiven(), into != null).filter(given -> given).count() != 1,
+        "give --verify, or the new node by --data, --cluster, --node and --address, or --into");
+    refuseIf(
+        into != null && !all && !into.matches("[^/]+/.+"),
+        "--into takes a node and the new database's name, such as db1:7400/shop_monday");
+    refuseIf(
+        into != null && all && into.contains("/"),
+        "with --all, --into takes only a node, such as db1:7400");
+    refuseIf((file == null) == (archive == null), "give a FILE, or --archive");
+    refuseIf(
+        (toTime != null || toIndex != null) && !replays,
+        "--to-time and --to-index are for a restore from an --archive");
+    refuseIf(
+        verification() != Verification.STRICT && !replays,
+        "--allow-other-sqlite and --ignore-digests are for a restore from an --archive");
+    refuseIf(!histories.isEmpty() && !replays, "--history is for a restore from an --archive");
+    refuseIf(histories.contains(""), "--history needs an id");
+    refuseIf(!except.isEmpty() && (!all || verify), "--except is for a restore with --all");
+    refuseIf(setBack && into == null, "--set-back needs --into");
+    refuseIf(replaceOriginal && verify, "--verify replaces nothing: leave out --replace-original");
+  }
+
+  private void refuseIf(boolean wrong, String why) {
+    if (wrong) {
+      throw wrong(why);
     }
   }
 
   private BackupSource source() throws IOException {
-    return archive == null
-        ? BackupSource.ofFile(file, room())
-        : BackupSource.ofArchive(archive, room());
+    if (archive != null) {
+      return BackupSource.ofArchive(archive, room());
+    }
+    return all ? BackupSource.ofSet(file, room()) : BackupSource.ofFile(file, room());
   }
 
   /**
@@ -185,112 +239,86 @@ public final class RestoreCommand implements Callable<Integer> {
         : Path.of(System.getProperty("java.io.tmpdir"));
   }
 
-  private int restore(BackupSource source, PointInTime.Target target) {
-    ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
+  private int run(ArchiveMoment moment) {
+    BackupSource source = moment.archive();
+    ClusterProgress progress = moment.progress();
     try {
-      String done;
-      if (archive == null) {
-        done = ofFile(source, progress);
-      } else if (verify) {
-        done =
-            ArchiveSurvey.of(
-                source.path(),
-                archivedDatabase(source),
-                source,
-                what -> progress.at(source.inWords(what), ""));
+      if (verify) {
+        verify(source, progress);
+      } else if (all) {
+        restoreAll(moment);
       } else {
-        done = ofArchive(source, target, progress);
+        restoreOne(moment);
       }
-      progress.end();
-      spec.commandLine().getOut().println(source.inWords(done));
       return ExitCodes.OK;
     } catch (ParameterException e) {
       throw e;
     } catch (NodeStartException e) {
-      progress.end();
-      return failed(source.inWords(e.getMessage()), ExitCodes.of(e));
+      progress.tell(source.inWords(e.getMessage()));
+      return ExitCodes.of(e);
     } catch (IOException | SQLException | RuntimeException e) {
-      progress.end();
-      return failed(source.inWords(e.getMessage()), ExitCodes.FAILED);
+      progress.tell(source.inWords(e.getMessage()));
+      return ExitCodes.FAILED;
     }
   }
 
-  private String ofFile(BackupSource source, ProgressLine progress)
+  private void verify(BackupSource source, ClusterProgress progress) throws IOException {
+    if (archive != null) {
+      progress.done(
+          source.inWords(
+              ArchiveSurvey.of(
+                  source.path(),
+                  node.database(),
+                  source,
+                  what -> progress.at(source.inWords(what), ""))));
+      return;
+    }
+    for (RestoreSource.OfBackup backup : backups(source, progress)) {
+      progress.done(source.inWords(backup.verify()));
+    }
+  }
+
+  private List<RestoreSource.OfBackup> backups(BackupSource source, ClusterProgress progress)
+      throws IOException {
+    return (all ? BackupSet.read(source.path()) : List.of(BackupFile.open(source.path())))
+        .stream().map(backup -> new RestoreSource.OfBackup(backup, source, progress)).toList();
+  }
+
+  private void restoreAll(ArchiveMoment moment) throws IOException, SQLException {
+    ClusterProgress progress = moment.progress();
+    ClusterRestore restore =
+        new ClusterRestore(destination(progress), Set.copyOf(except), replaceOriginal, progress);
+    if (archive == null) {
+      restore.fromBackups(backups(moment.archive(), progress));
+    } else {
+      restore.fromArchive(moment, histories);
+    }
+  }
+
+  private void restoreOne(ArchiveMoment moment)
       throws IOException, SQLException, NodeStartException {
-    BackupFile backup = BackupFile.open(source.path());
-    BackupManifest manifest = backup.manifest();
-    if (into != null && !List.of("", manifest.database()).contains(node.database())) {
-      throw new BackupException(
-          file + " is a backup of " + manifest.database() + ", not of " + node.database());
-    }
-    RestoreTarget destination = verify ? null : destination(manifest);
-    progress.at("checking the backup", "");
-    source.fetch(backup.file());
-    backup.verify();
-    if (verify) {
-      return backup.file() + " is whole" + upTo(manifest.state());
-    }
-    try {
-      // Show the user the log index at which the backup was taken, not that of the new cluster. The
-      // new log starts at index 1 if the backup is a plain SQLite file, which would look like data
-      // loss.
-      return destination.create(backup::copyTo, progress) + upTo(manifest.state());
-    } catch (NewerFormatException e) {
-      throw new BackupException(
-          file
-              + " was made by Lockstep "
-              + backup.manifest().lockstepVersion()
-              + ": "
-              + e.getMessage(),
-          e);
-    }
-  }
-
-  private String ofArchive(BackupSource source, PointInTime.Target target, ProgressLine progress)
-      throws IOException, SQLException, NodeStartException {
-    PointInTime moment =
-        new PointInTime(
-            source.path(),
-            source,
-            target,
-            verification(),
-            state ->
-                progress.at(
-                    "applying log entries", ": at index " + state.index() + ", " + timeOf(state)));
-    List<BackupFile> bases = moment.bases(archivedDatabase(source));
-    RestoreTarget destination = destination(bases.get(0).manifest());
-    progress.at("checking the base backup", "");
-    AtomicReference<AppliedState> reached = new AtomicReference<>();
-    String done = destination.create(made -> reached.set(moment.run(bases, made)), progress);
-    return done + upTo(reached.get());
-  }
-
-  /** Returns which database to read from the archive; empty if none is chosen. */
-  private String archivedDatabase(BackupSource source) throws IOException {
-    List<String> others = new ArchivedDatabases(source.path()).furtherNames();
-    if (node.database().isEmpty() && !others.isEmpty() && !verify) {
-      spec.commandLine().getErr().println(DatabaseFlag.notice("the first database", others));
-    }
-    // If there is nothing to choose from, --database only names the new cluster's database.
-    return others.isEmpty() && node.isGiven() ? "" : node.database();
-  }
-
-  private RestoreTarget destination(BackupManifest manifest) throws IOException {
+    ClusterProgress progress = moment.progress();
+    DatabaseRestore restore =
+        new DatabaseRestore(node.database(), histories, replaceOriginal, progress);
+    RestoreSource backup = archive == null ? backups(moment.archive(), progress).get(0) : null;
     if (into == null) {
-      NodeConfig config = config(manifest);
-      if (!config.database().equals(manifest.database())) {
-        spec.commandLine()
-            .getErr()
-            .printf(
-                "lockstep: restoring %s under the name %s%n",
-                manifest.database(), config.database());
-      }
-      return new RestoreTarget.NewNode(config);
+      RestoreSource source = backup != null ? backup : restore.forNewCluster(moment);
+      restore.asNewCluster(source, config(source.manifest()));
+    } else {
+      RestoreDestination destination = destination(progress);
+      RestoreSource source =
+          backup != null ? backup : restore.forDatabase(moment, destination, intoName());
+      restore.into(source, destination, intoName(), setBack);
     }
-    String[] parts = into.split("/", 2);
-    InetSocketAddress address = Addresses.parse(spec.commandLine(), parts[0]);
-    return new RestoreTarget.NewDatabase(
-        DatabaseUpload.prepare(login.open(), address, parts[1]), manifest.database(), parts[1]);
+  }
+
+  private String intoName() {
+    return into.substring(into.indexOf('/') + 1);
+  }
+
+  private RestoreDestination destination(ClusterProgress progress) throws IOException {
+    InetSocketAddress address = Addresses.parse(spec.commandLine(), into.split("/", 2)[0]);
+    return new RestoreDestination(login.open(), address, setBack, progress);
   }
 
   private Verification verification() {
@@ -321,16 +349,6 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private static String upTo(AppliedState state) {
-    return ", with everything up to index "
-        + state.index()
-        + (state.clockMillis() == 0 ? "" : ", " + timeOf(state));
-  }
-
-  private static Instant timeOf(AppliedState state) {
-    return Instant.ofEpochMilli(state.clockMillis());
-  }
-
   private ParameterException wrong(String why) {
     return new ParameterException(spec.commandLine(), why);
   }
@@ -341,10 +359,5 @@ public final class RestoreCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
-  }
-
-  private int failed(String why, int exitCode) {
-    spec.commandLine().getErr().println("lockstep: " + why);
-    return exitCode;
   }
 }

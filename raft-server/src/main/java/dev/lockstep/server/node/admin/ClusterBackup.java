@@ -97,6 +97,21 @@ public final class ClusterBackup {
     this.progress = progress;
   }
 
+  /** Returns the names of a cluster's databases, the first one first. The list is not stale. */
+  public static List<String> databasesOf(PeerLogin login, InetSocketAddress node)
+      throws IOException {
+    DatabaseLocator.Located first = DatabaseLocator.locate(login, node, "", ANSWER_MILLIS);
+    InetSocketAddress address = first.node();
+    try (AdminClient client =
+        AdminClient.open(
+                login, address.getHostString(), address.getPort(), first.name(), ANSWER_MILLIS)
+            .client()) {
+      readIndex(client);
+      return new DatabaseLocator.Located(login, address, first.welcome(), client.status())
+          .allDatabases();
+    }
+  }
+
   /**
    * Creates the backup, which includes everything committed before this call unless {@code
    * anyState} was requested.
@@ -296,26 +311,29 @@ public final class ClusterBackup {
    * running a linearizable read on the node.
    */
   private static long readIndex(AdminClient client) throws IOException {
-    return client
-        .ask(
-            ServerMessage.Executed.class,
-            new ClientMessage.Execute(
-                SessionId.NONE,
-                0,
-                0,
-                null,
-                true,
-                Expectation.ANY,
-                GeneratedKeys.NONE,
-                0,
-                0,
-                ANSWER_MILLIS,
-                Consistency.LINEARIZABLE,
-                0,
-                0,
-                RowsSeen.NONE,
-                List.of(new StatementCall("SELECT 1"))))
-        .appliedIndex();
+    return read(client, "SELECT 1").appliedIndex();
+  }
+
+  /** Runs a linearizable query. */
+  static ServerMessage.Executed read(AdminClient client, String sql) throws IOException {
+    return client.ask(
+        ServerMessage.Executed.class,
+        new ClientMessage.Execute(
+            SessionId.NONE,
+            0,
+            0,
+            null,
+            true,
+            Expectation.ANY,
+            GeneratedKeys.NONE,
+            0,
+            0,
+            ANSWER_MILLIS,
+            Consistency.LINEARIZABLE,
+            0,
+            0,
+            RowsSeen.NONE,
+            List.of(new StatementCall(sql))));
   }
 
   private StateDownload.Progress progressOf(String node, Path target) {

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
@@ -85,6 +86,11 @@ public final class DatabaseUpload {
     return !login.user().equals(LoginOptions.NODE) && first.welcome().proof().isEmpty();
   }
 
+  /** Whether all nodes can read the provenance of a file. */
+  public boolean recordsHistories() {
+    return Integer.parseInt(first.status().get("format.agreed")) >= History.FORMAT;
+  }
+
   /** Uploads the file, and returns when the new database serves clients. */
   public void run(Path file, ClusterBackup.Progress progress) throws IOException {
     UUID token = UUID.randomUUID();
@@ -107,8 +113,7 @@ public final class DatabaseUpload {
     }
   }
 
-  private static void send(
-      Path file, UUID token, AdminClient client, ClusterBackup.Progress progress)
+  static void send(Path file, UUID token, AdminClient client, ClusterBackup.Progress progress)
       throws IOException {
     long totalBytes = Files.size(file);
     long offset = 0;
@@ -200,7 +205,7 @@ public final class DatabaseUpload {
         && refusal.failure().kind() == FailureKind.STATEMENT;
   }
 
-  private static String reason(IOException failure) {
+  static String reason(IOException failure) {
     return Objects.toString(failure.getMessage(), "the node has closed the connection");
   }
 }

@@ -33,6 +33,10 @@ import org.sqlite.core.DB;
  * otherwise lock themselves out.
  */
 public final class RestoredState {
+  /** A query that finds a row unless the database is empty. */
+  public static final String ANY_OBJECT =
+      "SELECT 1 FROM sqlite_schema WHERE substr(name, 1, 7) <> 'sqlite_' LIMIT 1";
+
   private static final List<String> OF_THE_RUNNING_DATABASE =
       List.of(
           "sqlite_lockstep_state",
@@ -80,8 +84,7 @@ public final class RestoredState {
 
   /** Whether a database has no table, view or other object of its users. */
   public static boolean isEmpty(Connection connection) throws SQLException {
-    return number(connection, "SELECT count(*) FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'")
-        == 0;
+    return number(connection, "SELECT EXISTS (" + ANY_OBJECT + ")") == 0;
   }
 
   /** Completes a {@linkplain #prepare prepared} file with what the running database keeps. */
