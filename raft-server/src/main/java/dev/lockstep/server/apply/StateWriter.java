@@ -281,7 +281,7 @@ final class StateWriter {
       throw unfinished(ReplicaFault.of(e));
     } catch (ReplicaFault e) {
       throw unfinished(e);
-    } catch (OutOfMemoryError e) {
+    } catch (Error e) {
       restart();
       throw e;
     } finally {

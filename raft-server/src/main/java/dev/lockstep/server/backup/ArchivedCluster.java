@@ -38,6 +38,11 @@ public record ArchivedCluster(List<ArchivedHistory> further, List<String> unlist
     try (Connection connection = Connections.unchanging(first)) {
       catalog = DatabaseCatalog.read(connection);
     }
+    for (String name : except) {
+      if (catalog.named(name).isEmpty() && !archive.names().contains(name)) {
+        throw new BackupException("--except " + name + ": the cluster had no such database");
+      }
+    }
     List<ArchivedHistory> further = new ArrayList<>();
     for (DatabaseEntry entry : catalog.live()) {
       // A database that was still being created had no clients, and so no data of its own.
