@@ -1,0 +1,238 @@
+package dev.lockstep.cli.s3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.cli.Main;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.store.StoreLocation;
+import dev.lockstep.testkit.FreePorts;
+import dev.lockstep.testkit.TestAuthority;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/**
+ * Follows "All machines are lost" in BACKUP.md, with three processes that speak TLS, and SeaweedFS.
+ * Only hosts, ports, paths and the store's endpoint differ from the page.
+ */
+@Tag("slow")
+final class AllMachinesLostIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final List<String> DATABASES = List.of("shop", "billing", "crm", "stock", "wiki");
+  private static final String TIMEOUTS = "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+
+  /** The ports that {@code init} gives to three nodes on one machine. */
+  private static final Pattern PORT = Pattern.compile("(?<=[: ])74([0189])([012])\\b");
+
+  @TempDir private Path directory;
+  private final List<Process> nodes = new ArrayList<>();
+  private List<Integer> ports;
+  private String endpoint;
+
+  @AfterEach
+  void killNodes() throws InterruptedException {
+    for (Process node : nodes) {
+      node.destroyForcibly().waitFor();
+    }
+    nodes.clear();
+  }
+
+  @Test
+  void oneCommandBringsEverythingBackFromTheBucket() throws Exception {
+    ports = FreePorts.find(12);
+    try (SeaweedServer store =
+            SeaweedServer.start(directory, new TestAuthority("stores").node(directory, "store"));
+        Credentials credentials = new Credentials(S3Server.KEY, S3Server.SECRET)) {
+      endpoint = store.endpoint();
+      try (S3Client s3 =
+          S3Clients.open(new StoreLocation("backups", "", endpoint, "us-east-1", null), false)) {
+        s3.createBucket(request -> request.bucket("backups"));
+      }
+      install();
+      DATABASES.forEach(this::fill);
+      run("backup db1:7400 --all s3://backups/monday @cluster/admin");
+      for (String database : DATABASES) {
+        sql(database, "INSERT INTO note (title) VALUES ('after the backup')");
+      }
+      DATABASES.forEach(this::awaitArchive);
+      killNodes();
+      StateCopy.remove(directory.resolve("cluster"));
+
+      install();
+      assertThat(run(runbook("restore"))).contains("5 databases are restored");
+
+      for (String database : DATABASES) {
+        assertThat(asApplication(database, "SELECT id, title FROM note ORDER BY id").lines())
+            .containsExactly("id,title", "1," + database, "2,after the backup");
+        assertThat(asApplication(database, "INSERT INTO note (title) VALUES ('') RETURNING id"))
+            .isEqualToIgnoringWhitespace("id 3");
+        eventually(() -> run("verify db1:7400 @cluster/admin --database " + database));
+      }
+      eventually(() -> run(runbook("status")));
+      assertThat(run(runbook("restore"))).contains("wiki was restored before");
+      assertThat(asApplication("wiki", "SELECT count(*) AS n FROM note")).contains("3");
+
+      run("restore --all s3://backups/monday --into db1:7400 --set-back @cluster/admin");
+      for (String database : DATABASES) {
+        assertThat(asApplication(database, "SELECT title FROM note").lines())
+            .containsExactly("title", database);
+      }
+    }
+  }
+
+  /** Runs {@code init}, and the commands that it prints for starting the cluster. */
+  private void install() throws IOException {
+    String steps =
+        run(
+            runbook("init").replace("db1 db2 db3", "localhost localhost localhost")
+                + " --dir "
+                + directory.resolve("cluster"));
+    for (String node : List.of("n1", "n2", "n3")) {
+      start(directory.resolve("cluster").resolve(node));
+    }
+    steps
+        .lines()
+        .map(String::strip)
+        .filter(line -> line.startsWith("lockstep found "))
+        .forEach(line -> eventually(() -> run(line.substring("lockstep ".length()))));
+    eventually(() -> run(runbook("status")));
+  }
+
+  private void start(Path node) throws IOException {
+    Path settings = node.resolve("lockstep.properties");
+    Files.writeString(settings, withFreePorts(Files.readString(settings)));
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Xss16m",
+                "-Xmx384m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "start",
+                "--config",
+                settings.toString(),
+                "--election-timeout",
+                "5s")
+            .redirectErrorStream(true)
+            .redirectOutput(
+                ProcessBuilder.Redirect.appendTo(
+                    directory.resolve(node.getFileName() + ".log").toFile()));
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "AWS_ACCESS_KEY_ID",
+                S3Server.KEY,
+                "AWS_SECRET_ACCESS_KEY",
+                S3Server.SECRET,
+                "AWS_REGION",
+                "us-east-1",
+                "AWS_EC2_METADATA_DISABLED",
+                "true"));
+    nodes.add(builder.start());
+  }
+
+  private void fill(String database) {
+    if (!database.equals("shop")) {
+      sql("shop", "CREATE DATABASE " + database);
+    }
+    sql(
+        database,
+        """
+        CREATE TABLE note (id SERIAL PRIMARY KEY, title TEXT NOT NULL);
+        INSERT INTO note (title) VALUES ('%1$s');
+        CREATE USER app PASSWORD 'secret of %1$s';
+        GRANT SELECT, INSERT ON note TO app;
+        """
+            .formatted(database));
+  }
+
+  private void awaitArchive(String database) {
+    eventually(
+        () ->
+            assertThat(run("status db1:7400 @cluster/admin --raw --database " + database))
+                .containsPattern("archive.base.index: \\d")
+                .matches(AllMachinesLostIT::isAllArchived));
+  }
+
+  private static boolean isAllArchived(String status) {
+    return highest("archive\\.index", status) >= highest("applied\\.index", status);
+  }
+
+  private static long highest(String key, String status) {
+    return Pattern.compile("\\s" + key + ": (\\d+)")
+        .matcher(status)
+        .results()
+        .mapToLong(found -> Long.parseLong(found.group(1)))
+        .max()
+        .orElseThrow();
+  }
+
+  /** Returns the runbook's command that begins with this word. */
+  private static String runbook(String word) {
+    try {
+      String page = Files.readString(Path.of("../docs/BACKUP.md")).replaceAll("\\\\\n\\s*", "");
+      int start = page.indexOf("  lockstep " + word, page.indexOf("## All machines are lost"));
+      return page.substring(page.indexOf(word, start), page.indexOf('\n', start));
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void sql(String database, String script) {
+    run("sql db1:7400/" + database + TIMEOUTS + " @cluster/admin -c", script);
+  }
+
+  private String asApplication(String database, String script) throws IOException {
+    Path password = Files.writeString(directory.resolve("password"), "secret of " + database);
+    return run(
+        "sql db1:7400/%s%s --user app --password-file %s --tls-ca %s --format csv -c"
+            .formatted(database, TIMEOUTS, password, directory.resolve("cluster/ca.crt")),
+        script);
+  }
+
+  private String run(String command, String... more) {
+    String local =
+        withFreePorts(command.replace("db1:", "localhost:"))
+            .replace("@cluster/", "@" + directory.resolve("cluster") + "/")
+            .replaceAll("s3://\\S+", "$0?endpoint=" + endpoint);
+    List<String> arguments = new ArrayList<>(List.of(local.split(" +")));
+    arguments.addAll(List.of(more));
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int exitCode =
+        Main.commandLine()
+            .setOut(new PrintWriter(out))
+            .setErr(new PrintWriter(err))
+            .execute(arguments.toArray(String[]::new));
+    assertThat(exitCode).as("%s%n%s%s", local, out, err).isZero();
+    return out.toString();
+  }
+
+  private String withFreePorts(String text) {
+    return PORT.matcher(text)
+        .replaceAll(
+            port ->
+                String.valueOf(
+                    ports.get(3 * "0189".indexOf(port.group(1)) + "012".indexOf(port.group(2)))));
+  }
+
+  private static void eventually(Runnable assertion) {
+    await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).untilAsserted(assertion::run);
+  }
+}
