@@ -281,7 +281,7 @@ final class StateWriter {
       throw unfinished(ReplicaFault.of(e));
     } catch (ReplicaFault e) {
       throw unfinished(e);
-    } catch (OutOfMemoryError e) {
+    } catch (Error e) {
       restart();
       throw e;
     } finally {
@@ -363,6 +363,8 @@ final class StateWriter {
     if (isReplaced) {
       isReplaced = false;
       listeners.tell(listener -> listener.fileReplaced(currentFile));
+      // The history may have a new ancestor.
+      listeners.tell(listener -> listener.membersChanged(members));
     }
     long schemaVersion = applier.schemaVersion();
     if (schemaVersion != toldSchemaVersion) {

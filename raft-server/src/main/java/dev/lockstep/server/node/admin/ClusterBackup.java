@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
@@ -18,6 +19,7 @@ import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.sql.file.PlainFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -92,6 +95,21 @@ public final class ClusterBackup {
   public ClusterBackup(Request request, Progress progress) {
     this.request = request;
     this.progress = progress;
+  }
+
+  /** Returns the names of a cluster's databases, the first one first. The list is not stale. */
+  public static List<String> databasesOf(PeerLogin login, InetSocketAddress node)
+      throws IOException {
+    DatabaseLocator.Located first = DatabaseLocator.locate(login, node, "", ANSWER_MILLIS);
+    InetSocketAddress address = first.node();
+    try (AdminClient client =
+        AdminClient.open(
+                login, address.getHostString(), address.getPort(), first.name(), ANSWER_MILLIS)
+            .client()) {
+      readIndex(client);
+      return new DatabaseLocator.Located(login, address, first.welcome(), client.status())
+          .allDatabases();
+    }
   }
 
   /**
@@ -264,6 +282,7 @@ public final class ClusterBackup {
                   new TransferThrottle(request.bytesPerSecond()),
                   progressOf(node.nodeId(), target))
               .run(target, indexMin);
+      Optional<History> history = InitialState.historyOf(target);
       Map<String, String> settings = Map.of();
       if (request.form() == Form.PLAIN) {
         progress.at("making it a plain file", 0, 0);
@@ -282,7 +301,8 @@ public final class ClusterBackup {
           BackupManifest.sha256Of(target),
           node.sqliteVersion(),
           node.productVersion(),
-          settings);
+          settings,
+          history);
     }
   }
 
@@ -291,26 +311,29 @@ public final class ClusterBackup {
    * running a linearizable read on the node.
    */
   private static long readIndex(AdminClient client) throws IOException {
-    return client
-        .ask(
-            ServerMessage.Executed.class,
-            new ClientMessage.Execute(
-                SessionId.NONE,
-                0,
-                0,
-                null,
-                true,
-                Expectation.ANY,
-                GeneratedKeys.NONE,
-                0,
-                0,
-                ANSWER_MILLIS,
-                Consistency.LINEARIZABLE,
-                0,
-                0,
-                RowsSeen.NONE,
-                List.of(new StatementCall("SELECT 1"))))
-        .appliedIndex();
+    return read(client, "SELECT 1").appliedIndex();
+  }
+
+  /** Runs a linearizable query. */
+  static ServerMessage.Executed read(AdminClient client, String sql) throws IOException {
+    return client.ask(
+        ServerMessage.Executed.class,
+        new ClientMessage.Execute(
+            SessionId.NONE,
+            0,
+            0,
+            null,
+            true,
+            Expectation.ANY,
+            GeneratedKeys.NONE,
+            0,
+            0,
+            ANSWER_MILLIS,
+            Consistency.LINEARIZABLE,
+            0,
+            0,
+            RowsSeen.NONE,
+            List.of(new StatementCall(sql))));
   }
 
   private StateDownload.Progress progressOf(String node, Path target) {
