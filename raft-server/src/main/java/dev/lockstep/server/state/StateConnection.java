@@ -10,10 +10,8 @@ import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedCapture;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
-import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.RandomKey;
-import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
@@ -118,12 +116,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     if (hasAgreedOn(NextValueFunction.FORMAT)) {
       writer.offerSequences();
     }
-    if (hasAgreedOn(ValueFunctions.FORMAT)) {
-      writer.offerValueFunctions();
-    }
-    if (hasAgreedOn(FunctionFamilies.FORMAT)) {
-      writer.offerAllFunctions();
-    }
+    writer.offerFunctions(format);
     if (hasAgreedOn(SqliteVersion.REFUSED_FORMAT)) {
       writer.refuseVersionFunctions();
     }
