@@ -2,6 +2,10 @@
 #
 #   kubectl create secret generic lockstep --from-literal=admin-password=… --from-literal=cluster-secret=…
 #
+# When the pods run, found the cluster, once. They wait for that:
+#
+#   kubectl exec lockstep-0 -- lockstep found
+#
 # Applications connect to
 #   jdbc:lockstep://lockstep-0.lockstep-nodes:7400,lockstep-1.lockstep-nodes:7400,lockstep-2.lockstep-nodes:7400/shop?sqlMode=standard
 apiVersion: v1
@@ -75,10 +79,13 @@ spec:
             - name: LOCKSTEP_NODE
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            - name: LOCKSTEP_MEMBERS
-              value: "lockstep-0=lockstep-0.lockstep-nodes:7410:7400,\
-                lockstep-1=lockstep-1.lockstep-nodes:7410:7400,\
-                lockstep-2=lockstep-2.lockstep-nodes:7410:7400"
+            - name: LOCKSTEP_ADDRESS
+              value: "$(LOCKSTEP_NODE).lockstep-nodes:7410:7400"
+            # A pod with an empty volume waits for these nodes, and joins them. It never founds a cluster.
+            - name: LOCKSTEP_JOIN
+              value: "lockstep-0.lockstep-nodes:7400,\
+                lockstep-1.lockstep-nodes:7400,\
+                lockstep-2.lockstep-nodes:7400"
             - {name: LOCKSTEP_ADMIN_PASSWORD_FILE, value: /secrets/admin-password}
             - {name: LOCKSTEP_CLUSTER_SECRET_FILE, value: /secrets/cluster-secret}
             - {name: LOCKSTEP_HTTP_PORT, value: "7480"}

@@ -298,7 +298,8 @@ public sealed interface ServerMessage extends Message {
    * The results of an {@code Execute} request.
    *
    * @param appliedIndex the log index of the write, or the last index that the read has seen
-   * @param wrote whether the request was a write and therefore used up its sequence number
+   * @param wrote whether the request was a write. In autocommit mode it has then used up its
+   *     sequence number. For a step, nodes up to version 0.3.0 always say false.
    * @param results one result per statement, including each statement of a multi-statement text
    * @param warning what the application should know about its statements, or the empty text
    */

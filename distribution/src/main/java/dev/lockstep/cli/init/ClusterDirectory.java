@@ -2,6 +2,8 @@ package dev.lockstep.cli.init;
 
 import dev.lockstep.server.disk.AtomicFile;
 import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.membership.Founding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -22,7 +24,10 @@ import java.util.Map;
  * @param lifetime how long new certificates of nodes are valid
  */
 record ClusterDirectory(Path path, Instant now, Duration lifetime) {
-  /** Creates the directory, with the nodes that found the cluster. */
+  /**
+   * Creates the directory, with the first nodes. If they run on this machine, their data
+   * directories are in it, and the cluster is founded at once.
+   */
   List<NodeDirectory> create(SharedSettings shared, List<String> hosts)
       throws IOException, GeneralSecurityException {
     List<Member> nodes = Hosts.toNodes(hosts, List.of(), 1);
@@ -37,13 +42,24 @@ record ClusterDirectory(Path path, Instant now, Duration lifetime) {
         Path target = out.resolve(directory.path().getFileName().toString());
         try (StagedDirectory nodeOut = new StagedDirectory(target)) {
           writeCredentials(nodeOut, directory.node(), credentials);
-          directory.writeConfiguration(nodeOut, shared, NodeDirectory.founding(nodes));
+          directory.writeConfiguration(nodeOut, shared, nodes);
+          if (directory.node().equals(nodes.get(0)) && Hosts.isLocal(directory.node())) {
+            found(shared, directory.node(), nodeOut.resolve(NodeDirectory.DATA));
+          }
           nodeOut.commit();
         }
       }
       out.commit();
     }
     return created;
+  }
+
+  private static void found(SharedSettings shared, Member node, Path data) throws IOException {
+    try {
+      Founding.found(shared.cluster(), shared.database(), node, data);
+    } catch (NodeStartException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   /** Adds directories for nodes that join the existing ones. */
@@ -59,7 +75,7 @@ record ClusterDirectory(Path path, Instant now, Duration lifetime) {
     for (NodeDirectory directory : added) {
       try (StagedDirectory out = new StagedDirectory(directory.path())) {
         writeCredentials(out, directory.node(), credentials);
-        directory.writeConfiguration(out, existing.shared(), directory.joining(existing.nodes()));
+        directory.writeConfiguration(out, existing.shared(), existing.nodes());
         out.commit();
       }
     }

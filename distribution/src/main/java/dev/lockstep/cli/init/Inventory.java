@@ -36,6 +36,8 @@ record Inventory(SharedSettings shared, List<NodeDirectory> directories, int las
       directories.add(new NodeDirectory(file.getParent(), self));
       shared = shared == null ? SharedSettings.of(settings) : shared;
       lastNumber = named.stream().mapToInt(Inventory::number).reduce(lastNumber, Math::max);
+      // The first nodes are numbered from 1, and each has all of them in its list.
+      lastNumber = Math.max(lastNumber, settings.value("--join").orElse("").split(",").length);
     }
     if (directories.isEmpty()) {
       throw new IOException(

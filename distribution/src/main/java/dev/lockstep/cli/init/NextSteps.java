@@ -29,6 +29,14 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
       out.println("With fewer than three nodes, the cluster stops when one fails.");
     }
     printStart(created);
+    if (!Hosts.isLocal(first)) {
+      out.printf("%nFound the cluster, once. The nodes wait for that:%n");
+      out.printf(
+          "  ssh -t %s sudo -u lockstep /opt/lockstep/bin/lockstep found --config"
+              + " /etc/lockstep/%s%n",
+          first.host(), NodeDirectory.SETTINGS);
+    }
+    printStatus(first);
     out.printf("%nCreate the users app and migrations:%n");
     out.printf("  lockstep sql %s -f %s%n", asAdmin(first), quoted(file(Credentials.USERS)));
     out.printf(
@@ -49,6 +57,11 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
           directory.path(), directory.node().id());
     }
     printStart(added);
+    printStatus(added.get(0).node());
+    out.printf(
+        "%nOn the other nodes, append this to the setting join, if they have it. A node that has"
+            + " lost%nits disk finds the cluster only through that list:%n");
+    out.printf("  ,%s%n", Hosts.clientAddresses(added.stream().map(NodeDirectory::node).toList()));
   }
 
   void afterRenewal(List<NodeDirectory> renewed) {
@@ -84,8 +97,11 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
         out.printf("  ssh -t %s sudo systemctl enable --now lockstep%n", directory.node().host());
       }
     }
+  }
+
+  private void printStatus(Member node) {
     out.printf("%nRepeat this until it reports no problem:%n");
-    out.printf("  lockstep status %s%n", asAdmin(directories.get(0).node()));
+    out.printf("  lockstep status %s%n", asAdmin(node));
   }
 
   /**

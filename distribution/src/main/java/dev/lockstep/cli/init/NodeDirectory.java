@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** One node's part of a {@link ClusterDirectory}: everything that its machine needs. */
 record NodeDirectory(Path path, Member node) {
@@ -16,6 +15,10 @@ record NodeDirectory(Path path, Member node) {
   static final String CERTIFICATE = "node.crt";
   static final String KEY = "node.key";
   static final String INSTALLER = "install.sh";
+
+  /** The data directory of a node on this machine. */
+  static final String DATA = "data";
+
   private static final String UNIT = "lockstep.service";
 
   private static final String SETTINGS_TEMPLATE =
@@ -25,7 +28,9 @@ record NodeDirectory(Path path, Member node) {
       database = %s
       sql-mode = %s
       node = %s
-      %s
+      address = %s
+      # A node without data waits for these nodes, and joins them. Only 'lockstep found' founds a cluster.
+      join = %s
       data = %s
 
       # Where the node listens for clients and for other nodes. 0.0.0.0 means all its addresses.
@@ -50,18 +55,6 @@ record NodeDirectory(Path path, Member node) {
       %s
       """;
 
-  /** Returns the setting with which these nodes found a cluster. */
-  static String founding(List<Member> nodes) {
-    return nodes.stream()
-        .map(member -> member.id() + "=" + address(member))
-        .collect(Collectors.joining(",", "members = ", ""));
-  }
-
-  /** Returns the settings with which this node joins others. */
-  String joining(List<Member> others) {
-    return "address = " + address(node) + "\njoin = " + Hosts.clientAddresses(others);
-  }
-
   private static String address(Member member) {
     return Addresses.text(member.host(), member.raftPort()) + ":" + member.clientPort();
   }
@@ -69,18 +62,18 @@ record NodeDirectory(Path path, Member node) {
   /**
    * Writes the settings, and for another machine also the service and its installer.
    *
-   * @param membership the result of {@link #founding} or {@link #joining}
+   * @param join the nodes through which this one finds its cluster
    */
-  void writeConfiguration(StagedDirectory out, SharedSettings shared, String membership)
+  void writeConfiguration(StagedDirectory out, SharedSettings shared, List<Member> join)
       throws IOException {
-    out.write(SETTINGS, settings(shared, membership));
+    out.write(SETTINGS, settings(shared, join));
     if (!Hosts.isLocal(node)) {
       out.write(UNIT, unit(shared));
       out.write(INSTALLER, resource(INSTALLER));
     }
   }
 
-  private String settings(SharedSettings shared, String membership) {
+  private String settings(SharedSettings shared, List<Member> join) {
     boolean local = Hosts.isLocal(node);
     String home = local ? path.toAbsolutePath() + "/" : "/etc/lockstep/";
     String bind = Hosts.bindAddress(node);
@@ -89,8 +82,9 @@ record NodeDirectory(Path path, Member node) {
         shared.database(),
         shared.sqlMode(),
         node.id(),
-        membership,
-        local ? home + "data" : "/var/lib/lockstep",
+        address(node),
+        Hosts.clientAddresses(join),
+        local ? home + DATA : "/var/lib/lockstep",
         bind,
         bind,
         home + CERTIFICATE,

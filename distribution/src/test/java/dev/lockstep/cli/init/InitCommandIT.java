@@ -41,8 +41,11 @@ final class InitCommandIT {
             "database = club",
             "sql-mode = standard",
             "node = n2",
-            "members = n1=db1:7410:7400,n2=db2:7410:7400,n3=db3:8410:8400",
-            "archive = /mnt/backup");
+            "address = db2:7410:7400",
+            "join = db1:7400,db2:7400,db3:8400",
+            "archive = /mnt/backup")
+        .noneMatch(line -> line.startsWith("members") || line.startsWith("bootstrap"));
+    assertThat(printed).containsOnlyOnce("lockstep found --config");
     assertThat(Files.readAllLines(file("db2/lockstep.service")))
         .contains("ReadWritePaths=/mnt/backup");
     assertThat(contents().values()).containsOnlyOnce(Files.readString(file("ca.key")));
@@ -113,6 +116,8 @@ final class InitCommandIT {
         .contains("data = " + file("n2/data"), "web-port = 7491", "http-port = 7481");
     assertThat(settings("n3")).contains("address = localhost:7412:7402");
     assertThat(file("n1/install.sh")).doesNotExist();
+    assertThat(file("n1/data/node.properties")).as("the founder's directory").exists();
+    assertThat(file("n2/data")).doesNotExist();
   }
 
   @Test

@@ -85,7 +85,8 @@ final class FormerClusterIT {
     LockstepNode old = start(configs.get(2));
 
     await().atMost(PATIENCE).until(() -> !old.status().healthy());
-    assertThat(old.status().fault()).contains("former cluster", "empty its data directory");
+    assertThat(old.status().fault())
+        .contains("former cluster", "may be the only copy", "lockstep recover");
     assertThat(leader.status().leads()).isTrue();
     assertThat(leader.status().term()).isEqualTo(term);
     await()

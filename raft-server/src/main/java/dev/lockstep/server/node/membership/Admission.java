@@ -181,7 +181,8 @@ public final class Admission {
       throw new IOException(
           "no member of a cluster answers: "
               + String.join("; ", failures)
-              + ". If the cluster is new, run 'lockstep found' on one of its nodes");
+              + ". If the cluster is new, run 'lockstep found' on one of its nodes. If it has other"
+              + " nodes, name them in --join");
     }
     ServerMessage.Members chosen = choose(answers);
     check.accept(chosen);

@@ -53,6 +53,7 @@ final class BootstrapCheck {
             + String.join(", ", withData)
             + "; start "
             + missing
-            + ". Only if that is lost for good, see 'A majority is lost' in OPERATIONS.md");
+            + ". Only if that is lost for good, see 'A majority is lost for good' in"
+            + " OPERATIONS.md");
   }
 }

@@ -13,6 +13,7 @@ import dev.lockstep.server.node.directory.MembersFile;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.snapshot.InitialState;
+import dev.lockstep.server.state.snapshot.Provenance;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,14 +43,6 @@ public final class NewCluster {
      * @param file the file to create; no other files may remain in its directory afterwards
      */
     void write(Path file) throws IOException, SQLException;
-
-    /**
-     * Whether the new history retires the one from which the file was copied. False for a
-     * rehearsal, beside which the original goes on. Called after {@link #write}.
-     */
-    default boolean replacesSource() {
-      return false;
-    }
   }
 
   /**
@@ -76,19 +69,16 @@ public final class NewCluster {
       try {
         Path received = Files.createDirectories(directory.receivedOf(config.database()));
         content.write(StateCopy.fileIn(received));
+        Optional<Provenance> provenance = Provenance.takeFrom(StateCopy.fileIn(received));
         Optional<History> source = InitialState.historyOf(StateCopy.fileIn(received));
         AppliedState state = install(config, directory, received);
         Identity identity = Identity.of(config);
-        if (source.isPresent()) {
-          identity =
-              identity.withHistory(
-                  source
-                      .get()
-                      .restored(
-                          identity.clusterId(),
-                          System.currentTimeMillis(),
-                          state.index(),
-                          content.replacesSource()));
+        String id = identity.clusterId();
+        long now = System.currentTimeMillis();
+        if (provenance.isPresent()) {
+          identity = identity.withHistory(provenance.get().begin(id, now));
+        } else if (source.isPresent()) {
+          identity = identity.withHistory(source.get().restored(id, now, state.index(), false));
         }
         writeMember(config, directory, identity);
         directory.become(identity);

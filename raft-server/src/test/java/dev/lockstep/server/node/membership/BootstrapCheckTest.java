@@ -22,7 +22,8 @@ final class BootstrapCheckTest {
             text ->
                 assertThat(text)
                     .startsWith("no leader can be elected without n2: n3 has no data yet")
-                    .contains("on n1 run 'lockstep recover"));
+                    .contains("start n2")
+                    .doesNotContain("lockstep recover"));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.state.MemberList;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,28 @@ final class LineageTest {
   }
 
   private static boolean areOne(MemberList one, MemberList other) {
-    return new Lineage(() -> one).mayInclude(new Lineage(() -> other).own());
+    return lineage(one, "").mayInclude(lineage(other, "").own());
+  }
+
+  private static Lineage lineage(MemberList list, String historyId) {
+    return new Lineage(
+        () -> list, () -> new History("id", historyId, History.Beginning.FOUNDED, 0, List.of()));
+  }
+
+  @Test
+  void recordedHistoriesDecideWhateverTheListsSay() {
+    Lineage first = lineage(list(1, "a", "", ""), "one");
+
+    assertThat(first.mayInclude(lineage(list(9, "x", "y"), "one").own())).isTrue();
+    assertThat(first.mayInclude(lineage(list(9, "a", "y"), "two").own())).isFalse();
+  }
+
+  @Test
+  void listsDecideWhileOneNodeLacksTheHistory() {
+    Lineage first = lineage(list(9, "a", "b"), "one");
+
+    assertThat(first.mayInclude(lineage(list(5, "a", ""), "").own())).isTrue();
+    assertThat(first.mayInclude(lineage(list(5, "x", ""), "").own())).isFalse();
   }
 
   @Test
@@ -48,6 +70,6 @@ final class LineageTest {
       many[i] = java.util.UUID.randomUUID().toString();
     }
 
-    assertThat(new Lineage(() -> list(1, many)).own()).hasSizeLessThanOrEqualTo(1_000);
+    assertThat(lineage(list(1, many), many[0]).own()).hasSizeLessThanOrEqualTo(1_000);
   }
 }

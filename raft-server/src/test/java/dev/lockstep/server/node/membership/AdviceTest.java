@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.node.directory.Identity;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class MembershipReconcilerTest {
+final class AdviceTest {
   private static final Identity OWN =
-      new Identity("shops", "n3", "7d0c", List.of(), "c", false, false, false);
+      new Identity("shops", "n3", History.of("7d0c"), "c", false, false, false);
 
   private static ServerMessage.Members said(String... ids) {
     List<ClusterMember> members =
@@ -24,13 +25,13 @@ final class MembershipReconcilerTest {
 
   @Test
   void whoeverIsNoMemberAnyMoreIsToldSo() {
-    assertThat(MembershipReconciler.foreignNodeMessage(OWN, said("n1", "n2")))
-        .contains("n3 was removed");
+    assertThat(Advice.foreignData(OWN, said("n1", "n2"))).contains("n3 was removed");
   }
 
   @Test
   void dataOfAFormerClusterAreCalledThat() {
-    assertThat(MembershipReconciler.foreignNodeMessage(OWN, said("n1", "n2", "n3")))
-        .contains("former cluster");
+    assertThat(Advice.foreignData(OWN, said("n1", "n2", "n3")))
+        .contains("former cluster", "may be the only copy", "lockstep recover")
+        .doesNotContain("empty its");
   }
 }
