@@ -3,6 +3,7 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.Cluster;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
+import dev.lockstep.protocol.History;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -28,13 +29,17 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
    * Connects to the cluster.
    *
    * @param clusterId the cluster to which the application is connected
-   * @throws ReplicaProvider.ClusterReplacedException if the nodes belong to another cluster
+   * @param history the history that the application has met there
+   * @throws ReplicaProvider.ClusterReplacedException if the nodes belong to another cluster or
+   *     history
    */
-  static ReplicaUpstream connect(ReplicaOptions options, String clusterId) throws SQLException {
+  static ReplicaUpstream connect(ReplicaOptions options, String clusterId, History history)
+      throws SQLException {
     ClusterClient client = ClusterClient.connectIsolated(options.upstream());
     try {
       ReplicaUpstream upstream = new ReplicaUpstream(client, options.toConnection().apply(client));
-      if (!client.welcome().clusterId().equals(clusterId)) {
+      if (!client.welcome().clusterId().equals(clusterId)
+          || !client.cluster().history().mayBe(history)) {
         throw new ReplicaProvider.ClusterReplacedException();
       }
       // Check that the node supports replicas, by sending a dummy request. Such a node sends a
@@ -57,8 +62,12 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
 
   @Override
   public String identity() {
-    return String.join(
-        "\n", client.welcome().clusterId(), client.options().database(), client.options().user());
+    History history = client.cluster().history();
+    // Two foundings from the same member list have the same cluster id.
+    String cluster =
+        client.welcome().clusterId()
+            + (history.name().equals(history.clusterId()) ? "" : " " + history.id());
+    return String.join("\n", cluster, client.options().database(), client.options().user());
   }
 
   @Override

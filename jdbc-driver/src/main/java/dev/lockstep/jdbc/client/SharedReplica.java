@@ -63,7 +63,10 @@ final class SharedReplica {
     this.replica =
         first
             .provider()
-            .open(key.directory(), key.feed(), () -> ReplicaUpstream.connect(options, clusterId));
+            .open(
+                key.directory(),
+                key.feed(),
+                () -> ReplicaUpstream.connect(options, clusterId, key.cluster().history()));
     // Acquire a separate reference to the shared Cluster object, which tracks this process's
     // writes. The replica needs that object even after the application's last connection has
     // closed.

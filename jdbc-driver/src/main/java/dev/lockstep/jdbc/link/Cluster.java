@@ -1,10 +1,13 @@
 package dev.lockstep.jdbc.link;
 
 import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage.Welcome;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.protocol.Topology.Member;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -19,8 +22,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The state shared by all connections to one database: the members, the leader, and the backoff of
- * unreachable nodes. Thread-safe, and performs no I/O.
+ * The state shared by all connections to one history of a database: the members, the leader, and
+ * the backoff of unreachable nodes. Thread-safe, and performs no I/O.
  */
 public final class Cluster {
   private static final long BACK_OFF_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
@@ -41,7 +44,10 @@ public final class Cluster {
 
   private Topology topology = Topology.UNKNOWN;
   private volatile String clusterId = "";
-  private volatile boolean dropped;
+  private final HistoryChoice history;
+
+  /** Why the history serves no more; null while it does. */
+  private volatile String end;
 
   /** Counts topology changes, so that waiting threads can detect them. */
   private long topologyVersion;
@@ -71,21 +77,65 @@ public final class Cluster {
   private record BackOff(long nanos, long until) {}
 
   public Cluster(List<NodeAddress> seeds) {
-    this.seeds = List.copyOf(seeds);
+    this(seeds, new UrlMemory());
   }
 
-  /** Returns the identity that the first node has stated, or "" before that. */
+  Cluster(List<NodeAddress> seeds, UrlMemory memory) {
+    this.seeds = List.copyOf(seeds);
+    this.history = new HistoryChoice(memory);
+  }
+
+  /** Returns the identity that the nodes have stated, or "" before that. */
   String id() {
     return clusterId;
   }
 
-  void dropped() {
-    dropped = true;
+  /** Returns the history to which the connections belong; null before the first greeting. */
+  public History history() {
+    lock.lock();
+    try {
+      return history.chosen();
+    } finally {
+      lock.unlock();
+    }
   }
 
-  /** Whether the database was dropped. A new one of the same name needs a new instance. */
+  /** Records that a node has declared the history to be dropped or replaced. */
+  void dropped(String why) {
+    lock.lock();
+    try {
+      history.retire();
+      end(why);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void end(String why) {
+    if (end == null) {
+      end = why;
+      wakeWaiters();
+    }
+  }
+
+  private void wakeWaiters() {
+    topologyVersion++;
+    changed.signalAll();
+  }
+
+  /**
+   * Whether the database was dropped, or another history has taken its place. Whatever has the name
+   * now needs a new instance.
+   */
   public boolean isDropped() {
-    return dropped;
+    return end != null;
+  }
+
+  /** Throws 57P01 with the cause if the database {@link #isDropped}. */
+  void checkNotDropped() throws SQLException {
+    if (end != null) {
+      throw DriverSqlState.ADMIN_SHUTDOWN.exception(end);
+    }
   }
 
   boolean speaksTls() {
@@ -123,8 +173,7 @@ public final class Cluster {
         forgetMoved(merged.members());
         topology = merged;
         suspect = null;
-        topologyVersion++;
-        changed.signalAll();
+        wakeWaiters();
         DriverLog.fine("leader is %s in term %s", merged.leader(), merged.term());
       }
     } finally {
@@ -144,22 +193,89 @@ public final class Cluster {
   /**
    * Records a successful handshake with a node.
    *
-   * @throws IOException if the node belongs to a different cluster than earlier nodes
+   * @throws IOException if the node has another history
    */
   void greeted(NodeAddress address, Welcome welcome) throws IOException {
     lock.lock();
     try {
-      if (clusterId.isEmpty()) {
-        clusterId = welcome.clusterId();
-      } else if (!clusterId.equals(welcome.clusterId())) {
-        throw new IOException(
-            address + " belongs to cluster " + welcome.clusterId() + ", not to " + clusterId);
-      }
-      // Accept the node's topology only after checking the cluster id. A higher Raft term from
+      checkHistory(address, welcome);
+      // Accept the node's topology only after checking its history. A higher Raft term from
       // another cluster would make our own leader look outdated.
       observe(welcome.topology());
       backOffs.remove(address);
       reachedAt.put(welcome.nodeId(), address);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void checkHistory(NodeAddress address, Welcome welcome) throws IOException {
+    String has = address + " has history " + Link.historyOf(welcome).name();
+    switch (history.greeted(address, welcome)) {
+      case SAME -> {}
+      case CHOSEN -> {
+        clusterId = welcome.clusterId();
+        topology = Topology.UNKNOWN;
+        reachedAt.clear();
+      }
+      case RETIRED -> throw new IOException(has + ", which has been replaced");
+      case SUCCESSOR -> {
+        end(
+            "the database was recovered or restored, and may lack the latest writes; open a new"
+                + " connection");
+        throw new IOException(has + ", which replaces " + history.chosen().name());
+      }
+      case STRANGER -> {
+        if (history.isGoneFrom(addresses())) {
+          end("the nodes have other data than before; open a new connection");
+        }
+        throw new IOException(
+            clusterId.equals(welcome.clusterId())
+                ? has + ", not " + history.chosen().name()
+                : address + " belongs to cluster " + welcome.clusterId() + ", not to " + clusterId);
+      }
+    }
+  }
+
+  /** Records that an attempt to connect has ended without a greeting. */
+  void notGreeted(NodeAddress address) {
+    lock.lock();
+    try {
+      history.silent(address);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether all nodes should be heard before a link is used, as two histories may be serving. */
+  boolean isDoubtful() {
+    lock.lock();
+    try {
+      return history.isDoubtful();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Binds this object to the history of a node that a connection is about to use.
+   *
+   * @return false if another history has been chosen since that node's greeting
+   * @throws SQLException if the database was dropped, or two unrelated histories are serving
+   */
+  boolean use(NodeAddress address, Welcome welcome) throws SQLException {
+    lock.lock();
+    try {
+      checkNotDropped();
+      Optional<String> conflict = history.conflict(address);
+      if (conflict.isPresent()) {
+        throw DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(conflict.get());
+      }
+      if (history.isDoubtful()) {
+        // Other connections wait for this search.
+        wakeWaiters();
+      }
+      return history.use(Link.historyOf(welcome));
     } finally {
       lock.unlock();
     }
@@ -237,14 +353,25 @@ public final class Cluster {
   List<NodeAddress> candidates() {
     lock.lock();
     try {
-      Set<NodeAddress> all = new LinkedHashSet<>();
-      topology.members().forEach(member -> all.add(addressOf(member)));
-      all.addAll(seeds);
-      List<NodeAddress> rested = all.stream().filter(address -> !isBackingOff(address)).toList();
+      Set<NodeAddress> all = addresses();
+      // Only asking a rival again shows that it has stopped.
+      List<NodeAddress> rivals = history.rivals();
+      all.addAll(rivals);
+      List<NodeAddress> rested =
+          all.stream()
+              .filter(address -> rivals.contains(address) || !isBackingOff(address))
+              .toList();
       return rested.isEmpty() ? new ArrayList<>(all) : new ArrayList<>(rested);
     } finally {
       lock.unlock();
     }
+  }
+
+  private Set<NodeAddress> addresses() {
+    Set<NodeAddress> all = new LinkedHashSet<>();
+    topology.members().forEach(member -> all.add(addressOf(member)));
+    all.addAll(seeds);
+    return all;
   }
 
   /** Returns the followers' addresses, except for followers that were recently unreachable. */

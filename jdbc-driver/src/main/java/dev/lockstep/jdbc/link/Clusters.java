@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc.link;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -13,6 +14,11 @@ public final class Clusters {
 
   /** Also counts for dropped databases, which new connections no longer get. */
   private static final Map<Cluster, Integer> REFERENCES = new HashMap<>();
+
+  private static final int MEMORIES_MAX = 256;
+
+  /** The least recently used comes first. */
+  private static final Map<Key, UrlMemory> MEMORIES = new LinkedHashMap<>(16, 0.75f, true);
 
   private record Key(List<String> seeds, String database) {
     static Key of(List<NodeAddress> seeds, String database) {
@@ -31,10 +37,19 @@ public final class Clusters {
       return retain(
           CURRENT.compute(
               Key.of(seeds, database),
-              (key, known) -> known == null || known.isDropped() ? new Cluster(seeds) : known));
+              (key, known) ->
+                  known == null || known.isDropped() ? new Cluster(seeds, memoryOf(key)) : known));
     } finally {
       LOCK.unlock();
     }
+  }
+
+  private static UrlMemory memoryOf(Key key) {
+    UrlMemory memory = MEMORIES.computeIfAbsent(key, absent -> new UrlMemory());
+    if (MEMORIES.size() > MEMORIES_MAX) {
+      MEMORIES.remove(MEMORIES.keySet().iterator().next());
+    }
+    return memory;
   }
 
   /** Takes another reference to a cluster, which must be released too. */

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ClientMessage.Login;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Challenge;
@@ -151,6 +152,15 @@ public final class Link implements Closeable {
 
   public Welcome welcome() {
     return welcome;
+  }
+
+  /** Returns a node's history. A node before protocol version 5 names only its cluster's id. */
+  static History historyOf(Welcome welcome) {
+    if (welcome.history() != null) {
+      return welcome.history();
+    }
+    // The id follows the cluster's name, in parentheses.
+    return History.of(welcome.clusterId().replaceFirst(".*\\((.*)\\)$", "$1"));
   }
 
   /**

@@ -104,6 +104,7 @@ public final class Links {
    */
   public Optional<Link> toLeader(long deadline, BooleanSupplier unwanted)
       throws SQLException, InterruptedException {
+    cluster.checkNotDropped();
     Link open = leaderIfOpen();
     if (open != null) {
       return Optional.of(open);
@@ -119,6 +120,7 @@ public final class Links {
   /** Like {@link #toLeader}, but returns a connection to any node that may serve a read. */
   public Optional<Link> toReader(long deadline, BooleanSupplier unwanted)
       throws SQLException, InterruptedException {
+    cluster.checkNotDropped();
     Link open = reader;
     if (open != null && open.isOpen()) {
       return Optional.of(open);
@@ -141,6 +143,10 @@ public final class Links {
 
   public ServerMessage call(Link link, ClientMessage message, long deadline, BooleanSupplier waits)
       throws IOException {
+    if (cluster.isDropped()) {
+      // The node may not know yet, and would acknowledge a write that nobody else will see.
+      throw new IOException(link.address() + " has a history that has ended");
+    }
     PendingRequest request = new PendingRequest(link);
     pending = request;
     try {

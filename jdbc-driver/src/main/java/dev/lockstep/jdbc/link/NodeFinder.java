@@ -41,7 +41,7 @@ public final class NodeFinder {
   /** The most recent "too many connections" error from a node, or null. */
   private volatile HandshakeRefusedException full;
 
-  /** Why a node has last sent this client on to others, in parentheses; or empty. */
+  /** Why this client was last sent on or has passed a node over, in parentheses; or empty. */
   private volatile String redirection = "";
 
   public NodeFinder(Cluster cluster, ClientOptions options) {
@@ -72,15 +72,30 @@ public final class NodeFinder {
       throws SQLException, InterruptedException {
     long pause = PAUSE_NANOS_MIN;
     while (true) {
+      cluster.checkNotDropped();
       Optional<Link> link = openExpectedLeader(deadline);
       if (link.isEmpty()) {
         link = searchLeader(deadline, patient);
       }
+      link = usable(link);
       if (link.isPresent() || unwanted.getAsBoolean() || deadline - System.nanoTime() <= 0) {
         return link;
       }
       cluster.awaitTopologyChange(Math.min(pause, Math.max(0, deadline - System.nanoTime())));
       pause = Math.min(PAUSE_NANOS_MAX, pause * 2);
+    }
+  }
+
+  /** Returns the link if it has the cluster's history, and closes it otherwise. */
+  private Optional<Link> usable(Optional<Link> link) throws SQLException {
+    boolean usable = false;
+    try {
+      usable = link.isPresent() && cluster.use(link.get().address(), link.get().welcome());
+      return usable ? link : Optional.empty();
+    } finally {
+      if (!usable) {
+        link.ifPresent(Link::close);
+      }
     }
   }
 
@@ -112,7 +127,8 @@ public final class NodeFinder {
    */
   Optional<Link> openAny(long deadline, boolean patient) throws SQLException, InterruptedException {
     List<NodeAddress> candidates = cluster.candidates();
-    ProbeRound round = new ProbeRound(address -> open(address, deadline), link -> true);
+    ProbeRound round =
+        new ProbeRound(address -> open(address, deadline), link -> true, cluster::isDoubtful);
     Optional<Link> link = round.run(candidates, deadline);
     Map<NodeAddress, IOException> failures = round.failures();
     if (link.isEmpty()) {
@@ -123,8 +139,10 @@ public final class NodeFinder {
       if (!patient && failures.keySet().containsAll(candidates)) {
         throw notEstablished(failures.values());
       }
+      return link;
     }
-    return link;
+    Optional<Link> usable = usable(link);
+    return usable.isPresent() ? usable : openAny(deadline, patient);
   }
 
   /**
@@ -146,12 +164,13 @@ public final class NodeFinder {
       link = connect(address, timeoutMillis);
     } catch (IOException e) {
       DriverLog.fine("cannot connect to " + address, e);
+      cluster.notGreeted(address);
       if (e instanceof HandshakeRefusedException refused
           && refused.failure().sqlState().equals(DriverSqlState.TOO_MANY_CONNECTIONS.code())) {
         full = refused;
       }
       if (Redirects.isDropped(e)) {
-        cluster.dropped();
+        cluster.dropped(e.getMessage());
       } else if (Redirects.targets(e).isEmpty()) {
         cluster.unreachable(address);
       } else {
@@ -165,6 +184,7 @@ public final class NodeFinder {
     } catch (IOException e) {
       link.close();
       cluster.unreachable(address);
+      redirection = " (" + e.getMessage() + ")";
       throw e;
     }
   }
@@ -211,7 +231,7 @@ public final class NodeFinder {
 
   private Optional<Link> openExpectedLeader(long deadline) throws SQLException {
     Optional<NodeAddress> expected = cluster.leader();
-    if (expected.isEmpty()) {
+    if (expected.isEmpty() || cluster.isDoubtful()) {
       return Optional.empty();
     }
     try {
@@ -241,7 +261,8 @@ public final class NodeFinder {
     }
     try {
       List<NodeAddress> candidates = cluster.candidates();
-      ProbeRound round = new ProbeRound(address -> open(address, deadline), this::leads);
+      ProbeRound round =
+          new ProbeRound(address -> open(address, deadline), this::leads, cluster::isDoubtful);
       Optional<Link> link = round.run(candidates, deadline);
       Map<NodeAddress, IOException> failures = round.failures();
       if (link.isEmpty()) {

@@ -33,6 +33,10 @@ final class PendingRequest {
             0,
             deadline);
       }
+    } catch (IOException e) {
+      // The Cancel may still arrive, and would then hit the link's next request.
+      link.close();
+      throw e;
     } finally {
       lock.unlock();
     }

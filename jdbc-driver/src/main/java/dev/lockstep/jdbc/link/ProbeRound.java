@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -47,7 +48,11 @@ final class ProbeRound {
    */
   private static final long AFTER_DENIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** How long the other nodes are awaited once one suits, if they may show another history. */
+  private static final long IN_DOUBT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final Opener opener;
+  private final BooleanSupplier isDoubtful;
   private final Predicate<Link> suits;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition progress = lock.newCondition();
@@ -59,7 +64,8 @@ final class ProbeRound {
   private boolean finished;
   private Link found;
 
-  ProbeRound(Opener opener, Predicate<Link> suits) {
+  ProbeRound(Opener opener, Predicate<Link> suits, BooleanSupplier isDoubtful) {
+    this.isDoubtful = isDoubtful;
     this.opener = opener;
     this.suits = suits;
   }
@@ -73,13 +79,18 @@ final class ProbeRound {
     try {
       endNanos = deadline;
       addresses.forEach(this::begin);
-      while (found == null && running > 0) {
+      while (running > 0 && (found == null || isDoubtful.getAsBoolean())) {
         long left = endNanos - System.nanoTime();
         if (left <= 0 || progress.awaitNanos(left) <= 0) {
           break;
         }
       }
       return Optional.ofNullable(found);
+    } catch (InterruptedException e) {
+      if (found != null) {
+        found.close();
+      }
+      throw e;
     } finally {
       finished = true;
       lock.unlock();
@@ -106,8 +117,14 @@ final class ProbeRound {
   private void failed(NodeAddress address, IOException failure) {
     failures.put(address, failure);
     Redirects.targets(failure).forEach(this::begin);
-    long soon = System.nanoTime() + AFTER_DENIAL_NANOS;
-    if ((Redirects.isUnknownName(failure) || Redirects.isDropped(failure)) && soon - endNanos < 0) {
+    if (Redirects.isUnknownName(failure) || Redirects.isDropped(failure)) {
+      endWithin(AFTER_DENIAL_NANOS);
+    }
+  }
+
+  private void endWithin(long nanos) {
+    long soon = System.nanoTime() + nanos;
+    if (soon - endNanos < 0) {
       endNanos = soon;
     }
   }
@@ -142,6 +159,7 @@ final class ProbeRound {
         failed(address, failure);
       } else if (!finished && found == null && suits.test(link)) {
         found = link;
+        endWithin(IN_DOUBT_NANOS);
       } else {
         unused.add(link);
       }

@@ -8,9 +8,11 @@ import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +56,29 @@ final class EntryBatch {
   /** Returns the index of the last entry. A batch is never empty. */
   long lastIndex() {
     return entries.get(entries.size() - 1).index();
+  }
+
+  /**
+   * Says so if the log has replaced entries that this state has applied. Terms never decrease along
+   * a log, so no entry up to the applied index can have a later term than the applied entry. Raft
+   * replaces a committed entry only if a majority has forgotten it, as after restoring an old disk.
+   */
+  Optional<String> lossOf(AppliedState applied) {
+    for (CommittedEntry entry : entries) {
+      if (entry.index() > applied.index()) {
+        break;
+      } else if (entry.term() > applied.term()) {
+        return Optional.of(
+            "%s: it is at index %d of term %d, but their entry %d is of term %d"
+                .formatted(
+                    StateQuarantine.LOST_ENTRIES,
+                    applied.index(),
+                    applied.term(),
+                    entry.index(),
+                    entry.term()));
+      }
+    }
+    return Optional.empty();
   }
 
   /**

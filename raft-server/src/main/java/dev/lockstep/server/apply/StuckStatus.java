@@ -5,6 +5,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.runtime.routine.ProgramSummary;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -24,7 +25,7 @@ final class StuckStatus {
   private static final int STATEMENTS_MAX = 5;
   private static final int CHARACTERS_MAX = 300;
 
-  private record Open(long offered, long sinceNanos, String text) {}
+  private record Open(long offered, long undecidable, long sinceNanos, String text) {}
 
   private volatile Open open;
   private String logged = "";
@@ -60,9 +61,9 @@ final class StuckStatus {
           "The write fails as soon as these members run and agree: " + String.join(", ", unready);
     }
     String text =
-        "%s cannot be applied: %s. %s. ".formatted(name, entry.fault().description, obstacle)
-            + lastResort(entry.index());
-    open = new Open(offers ? entry.index() : 0, entry.firstNanos(), text);
+        "%s cannot be applied: %s. %s".formatted(name, entry.fault().description, obstacle);
+    open =
+        new Open(offers ? entry.index() : 0, offers ? 0 : entry.index(), entry.firstNanos(), text);
     if (lasting().isPresent()) {
       logOnce(text);
     }
@@ -74,18 +75,9 @@ final class StuckStatus {
         absent.isEmpty()
             ? "A member may be unable to store its vote; see the nodes' logs"
             : "These members do not answer: " + String.join(", ", absent);
-    String text =
-        "%s waits for a majority to confirm its result. %s. ".formatted(name, obstacle)
-            + lastResort(index);
-    open = new Open(0, System.nanoTime() - QUIET_NANOS, text);
+    String text = "%s waits for a majority to confirm its result. %s".formatted(name, obstacle);
+    open = new Open(0, 0, System.nanoTime() - QUIET_NANOS, text);
     logOnce(text);
-  }
-
-  private static String lastResort(long index) {
-    return "Skipping the entry loses the write, even if it was acknowledged. As a last resort, if"
-        + " no node has applied it, stop all, run 'lockstep recover --data DIR --skip-entry "
-        + index
-        + "' on each, and start them";
   }
 
   private static String remedy(EntryFault fault) {
@@ -121,6 +113,17 @@ final class StuckStatus {
   long offered() {
     Open now = open;
     return now == null ? 0 : now.offered();
+  }
+
+  /**
+   * Adds to a status the entry that this node cannot agree to fail. Whether only skipping it can
+   * help depends on all members, so that advice is left to {@code lockstep status}.
+   */
+  void describe(Map<String, String> values) {
+    Open now = open;
+    if (now != null && now.undecidable() > 0) {
+      values.put("stuck.undecidable", String.valueOf(now.undecidable()));
+    }
   }
 
   /** Returns the problem and its remedy if the members have not agreed promptly. */

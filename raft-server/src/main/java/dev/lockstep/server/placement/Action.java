@@ -19,6 +19,9 @@ public sealed interface Action {
   /** Delete this node's copy; with {@code ifJoining}, only if it has not become a member since. */
   record Delete(String id, boolean ifJoining) implements Action {}
 
+  /** Take this node's copy out of use and keep it, because it has another history. */
+  record SetAside(String id) implements Action {}
+
   /** Ask the leader to remove a member. */
   record Remove(String id, CopyReport leader, String node) implements Action {}
 

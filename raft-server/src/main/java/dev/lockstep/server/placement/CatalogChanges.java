@@ -60,7 +60,8 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
             pinned ? nodes.size() : NodeChoice.COPIES,
             "",
             origin,
-            ""));
+            "",
+            List.of()));
   }
 
   /** A copy whose row was lost in a recovery still serves, and would share the name's clients. */
@@ -71,7 +72,7 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
           throw refusal(
               SqlState.OBJECT_IN_USE,
               name,
-              "is not listed, but node %s has a copy: stop that node, and move node.databases/%s away"
+              "is not listed, but node %s has a copy: stop that node, and move node.databases/%s out of its data directory. Keep it, as it may be the only copy"
                   .formatted(copy.node(), copy.id()));
         }
       }

@@ -24,6 +24,10 @@ public final class Coordinator {
   static final long SILENCE_MILLIS_MAX = 10_000;
   static final long CREATION_MILLIS_MAX = 60_000;
   static final long HANDOVER_DELAY_MILLIS = 60_000;
+
+  /** How long a database waits for a node that is rejoining with an empty disk. */
+  static final long RETURN_MILLIS_MAX = 30_000;
+
   private static final long LAG_ENTRIES_MAX = 1_000;
 
   private final Supplier<String> newId;
@@ -48,21 +52,47 @@ public final class Coordinator {
     held = new HashMap<>();
     List<DatabaseEntry> changes = new ArrayList<>();
     List<Action> actions = new ArrayList<>();
+    Survey survey = choice.survey().within(choice.catalog());
     for (DatabaseEntry entry : choice.catalog().live()) {
+      Optional<DatabaseEntry> recovered = recovery(entry, choice.survey());
+      if (recovered.isPresent()) {
+        changes.add(recovered.get());
+        continue;
+      }
       NodeChoice current = changes.isEmpty() ? choice : choice.after(changes);
-      CopyReport leader = choice.survey().leader(entry.id()).orElse(null);
+      CopyReport leader = survey.leader(entry.id()).orElse(null);
       List<DatabaseEntry> changed =
           entry.state() == State.CREATING
               ? whileCreating(entry, leader, current)
               : whileServing(entry, leader, current);
       changes.addAll(changed);
       if (changed.isEmpty() && leader != null) {
-        removal(entry, leader, choice.survey())
-            .or(() -> handOver(entry, leader, choice.survey()))
+        removal(entry, leader, survey)
+            .or(() -> handOver(entry, leader, survey))
             .ifPresent(actions::add);
       }
     }
     return new Decisions(changes, actions);
+  }
+
+  /**
+   * Records the history of a recovered database. A recovery that does not descend from the recorded
+   * history is recorded only after no copy of that history has answered for some time.
+   */
+  private Optional<DatabaseEntry> recovery(DatabaseEntry entry, Survey survey) {
+    return survey
+        .only(
+            copy ->
+                !copy.history().equals(entry.history())
+                    && !entry.replacedHistories().contains(copy.history()))
+        .leader(entry.id())
+        .filter(
+            leader ->
+                survey.replaced().contains(entry.history())
+                    || (survey.copies(entry.id()).stream()
+                            .noneMatch(copy -> copy.history().equals(entry.history()))
+                        && hasLasted(entry, "silence of its history", SILENCE_MILLIS_MAX)))
+        .map(leader -> entry.recoveredAs(leader.history()));
   }
 
   private static boolean isPlaced(DatabaseEntry entry, CopyReport leader) {
@@ -119,13 +149,19 @@ public final class Coordinator {
     }
   }
 
-  private static List<DatabaseEntry> whileServing(
+  private List<DatabaseEntry> whileServing(
       DatabaseEntry entry, CopyReport leader, NodeChoice choice) {
     if (leader == null) {
       return List.of();
     }
     List<String> kept =
-        entry.nodes().stream().filter(node -> choice.member(node).isPresent()).toList();
+        entry.nodes().stream()
+            .filter(
+                node ->
+                    choice.member(node).isPresent()
+                        || (leader.group().members().containsKey(node)
+                            && !hasLasted(entry, "absence of " + node, RETURN_MILLIS_MAX)))
+            .toList();
     List<String> nodes = choice.filled(kept, entry.copies(), entry.avoided());
     if (!nodes.isEmpty() && !nodes.equals(entry.nodes())) {
       return List.of(entry.movingTo(choice.leaderFirst(nodes), entry.copies(), entry.avoided()));

@@ -54,6 +54,11 @@ public record CopyReport(
   public record Group(
       String clusterId, long term, long version, Map<String, String> members, Set<String> voters) {}
 
+  /** Returns the id of the copy's history. */
+  public String history() {
+    return group.clusterId();
+  }
+
   public boolean is(Flag flag) {
     return flags.contains(flag);
   }

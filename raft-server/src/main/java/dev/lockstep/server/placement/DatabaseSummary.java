@@ -56,7 +56,8 @@ public record DatabaseSummary(
 
   /** Lists the databases by name, given each answering node's status of the first database. */
   public static List<DatabaseSummary> ofStatuses(Collection<Map<String, String>> statuses) {
-    Survey survey = new Survey(statuses.stream().map(NodeReport::ofStatus).toList());
+    Survey survey =
+        new Survey(statuses.stream().map(NodeReport::ofStatus).toList()).only(copy -> true);
     Map<String, String> newest =
         statuses.stream()
             .max(Comparator.comparingLong(DatabaseSummary::catalogVersion))

@@ -1,5 +1,6 @@
 package dev.lockstep.server.placement;
 
+import com.google.common.collect.Sets;
 import dev.lockstep.server.placement.CopyReport.Flag;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
@@ -12,7 +13,8 @@ import java.util.Set;
 
 /**
  * What one node does about its own copies. The node's catalog may be outdated or empty, so a copy
- * that may hold data is deleted only for a tombstone or for its committed removal from the group.
+ * that may hold data is deleted only for a tombstone or for its committed removal from the group. A
+ * copy of another history is never deleted, but set aside.
  *
  * @param own this node's report, made while none of its actions for that database was running
  * @param founded the databases that this process has tried to found
@@ -26,18 +28,26 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
               CopyReport copy = own.copies().get(entry.id());
               return copy == null
                   ? isWanted(entry)
-                  : !isWanted(entry) || !copy.is(Flag.HEALTHY) || copy.is(Flag.JOINING);
+                  : !isWanted(entry)
+                      || !copy.is(Flag.HEALTHY)
+                      || copy.is(Flag.JOINING)
+                      || !copy.history().equals(entry.history());
             });
   }
 
   /** Returns at most one step for each database. */
-  public List<Action> next(Survey survey) {
+  public List<Action> next(Survey all) {
+    Survey survey = all.within(catalog);
     List<Action> actions = new ArrayList<>();
     for (CopyReport copy : own.copies().values()) {
-      catalog
-          .withId(copy.id())
-          .flatMap(entry -> withCopy(entry, copy, survey))
-          .ifPresent(actions::add);
+      if (isSuperseded(copy, all)) {
+        actions.add(new Action.SetAside(copy.id()));
+      } else {
+        catalog
+            .withId(copy.id())
+            .flatMap(entry -> withCopy(entry, copy, survey))
+            .ifPresent(actions::add);
+      }
     }
     boolean receives = own.copies().values().stream().anyMatch(copy -> isArriving(copy, survey));
     for (DatabaseEntry entry : catalog.live()) {
@@ -50,6 +60,28 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
       }
     }
     return actions;
+  }
+
+  /**
+   * Whether another history has taken the place of the copy's. Of two recoveries that know nothing
+   * of each other, the one in the catalog stays, if it has a leader.
+   */
+  public boolean isSuperseded(CopyReport copy, Survey survey) {
+    if (catalog.isDropped(copy.id())) {
+      return false;
+    }
+    Set<String> replaced = Sets.union(own.replaced(), survey.replaced());
+    return replaced.contains(copy.history())
+        || survey
+            .within(catalog)
+            .leader(copy.id())
+            .filter(
+                leader ->
+                    !leader.history().equals(copy.history())
+                        && !replaced.contains(leader.history()))
+            // A new recovery says what it replaces only when it has committed its members.
+            .filter(leader -> copy.group().version() > 0)
+            .isPresent();
   }
 
   private Optional<Action> withCopy(DatabaseEntry entry, CopyReport copy, Survey survey) {
@@ -69,7 +101,7 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
     if (copy.incarnation().equals(listed)) {
       // Even a member that is leaving may have to vote, so that its removal can complete.
       return false;
-    } else if (!copy.group().clusterId().equals(group.clusterId())) {
+    } else if (!copy.history().equals(group.clusterId())) {
       // After "lockstep recover" elsewhere, this copy may have rows that the new group lacks.
       return false;
     } else if (copy.is(Flag.JOINING)) {
@@ -103,7 +135,7 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
         && survey
             .leader(copy.id())
             .map(CopyReport::group)
-            .filter(group -> group.clusterId().equals(copy.group().clusterId()))
+            .filter(group -> group.clusterId().equals(copy.history()))
             .filter(group -> !group.voters().contains(own.node()))
             .isPresent();
   }

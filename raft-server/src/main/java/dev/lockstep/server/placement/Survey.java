@@ -1,13 +1,68 @@
 package dev.lockstep.server.placement;
 
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** The reports of the nodes that have answered. They were not made at the same instant. */
-public record Survey(List<NodeReport> reports) {
+/**
+ * The reports of the nodes that have answered. They were not made at the same instant.
+ *
+ * @param replaced the histories of which any node knows that a recovery has replaced them
+ */
+public record Survey(List<NodeReport> reports, Set<String> replaced) {
   public static final Survey NONE = new Survey(List.of());
+
+  public Survey(List<NodeReport> reports) {
+    this(reports, replacedIn(reports));
+  }
+
+  /** Returns the histories that these reports show to be replaced. */
+  public static Set<String> replacedIn(List<NodeReport> reports) {
+    Set<String> replaced = new HashSet<>();
+    for (NodeReport report : reports) {
+      replaced.addAll(report.replaced());
+      // All recoveries descend from the first history, also those that an older version has made.
+      report.copies().values().stream()
+          .filter(copy -> copy.group().version() > 0 && !copy.history().equals(copy.id()))
+          .forEach(copy -> replaced.add(copy.id()));
+    }
+    return replaced;
+  }
+
+  /** Leaves out the copies whose history is replaced, or is not the one in the catalog. */
+  Survey within(DatabaseCatalog catalog) {
+    return only(
+        copy ->
+            catalog
+                .withId(copy.id())
+                .map(DatabaseEntry::history)
+                .equals(Optional.of(copy.history())));
+  }
+
+  /** Leaves out the copies whose history is replaced, and those that fail the test. */
+  Survey only(Predicate<CopyReport> test) {
+    return new Survey(
+        reports.stream()
+            .map(
+                report -> {
+                  Map<String, CopyReport> copies = new TreeMap<>(report.copies());
+                  copies
+                      .values()
+                      .removeIf(copy -> replaced.contains(copy.history()) || !test.test(copy));
+                  return new NodeReport(
+                      report.node(), report.start(), copies, report.problems(), report.replaced());
+                })
+            .toList(),
+        replaced);
+  }
 
   public Optional<NodeReport> of(String node) {
     return reports.stream().filter(report -> report.node().equals(node)).findFirst();

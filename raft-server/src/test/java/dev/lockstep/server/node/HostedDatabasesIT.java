@@ -77,7 +77,7 @@ final class HostedDatabasesIT {
       assertThatThrownBy(() -> databases.found("billing", "id2", false, null))
           .hasMessageContaining("another database named billing");
 
-      databases.delete("id1");
+      databases.delete("id1", true);
       databases.found("billing", "id2", false, null);
 
       fill(node, "billing", 2);

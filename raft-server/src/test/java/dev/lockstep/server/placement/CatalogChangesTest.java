@@ -134,7 +134,8 @@ final class CatalogChangesTest {
     catalog = DatabaseCatalog.EMPTY;
     CatalogChanges rules =
         new CatalogChanges(
-            "main", choice(voter("n2", entry), new NodeReport("n3", "", Map.of(), Map.of())));
+            "main",
+            choice(voter("n2", entry), new NodeReport("n3", "", Map.of(), Map.of(), Set.of())));
     DatabaseCommand.Create again =
         new DatabaseCommand.Create(false, "billing", List.of("n3"), null, null);
 
@@ -158,7 +159,7 @@ final class CatalogChangesTest {
             700,
             0,
             100);
-    return new NodeReport(node, "", Map.of(entry.id(), copy), Map.of());
+    return new NodeReport(node, "", Map.of(entry.id(), copy), Map.of(), Set.of());
   }
 
   private NodeChoice choice(NodeReport... reports) {
@@ -167,7 +168,7 @@ final class CatalogChangesTest {
 
   private Map<String, String> status(CopyReport copy) {
     Map<String, String> status = new HashMap<>(Map.of("node", copy.node()));
-    new NodeReport(copy.node(), "", Map.of(copy.id(), copy), Map.of()).describe(status);
+    new NodeReport(copy.node(), "", Map.of(copy.id(), copy), Map.of(), Set.of()).describe(status);
     DatabaseSummary.describe(catalog, status);
     return status;
   }

@@ -176,7 +176,7 @@ final class SimulatedGroups {
                   0,
                   0));
         });
-    return new NodeReport(node.id, node.start, copies, Map.of());
+    return new NodeReport(node.id, node.start, copies, Map.of(), Set.of());
   }
 
   Survey survey() {

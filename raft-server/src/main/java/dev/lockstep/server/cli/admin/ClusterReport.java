@@ -1,5 +1,6 @@
 package dev.lockstep.server.cli.admin;
 
+import dev.lockstep.server.node.runtime.FirstDatabaseFence;
 import dev.lockstep.server.placement.DatabaseSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -210,7 +211,7 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
 
   /** Lists the problems, each with its remedy. */
   List<String> problems() {
-    List<String> problems = new ArrayList<>();
+    List<String> problems = new ArrayList<>(HistoryProblems.of(members));
     if (spare() < 0) {
       problems.add(
           "Only %d of %d nodes serve, and writes need %d. Start the others; nothing that was acknowledged is lost."
@@ -263,7 +264,28 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
   List<String> problemsOfMembers() {
     List<String> problems = new ArrayList<>();
     members.forEach(member -> problemsOf(member, problems));
+    lastResort().ifPresent(problems::add);
     return problems;
+  }
+
+  /**
+   * Advises skipping an entry only if all members wait for it, and one can never agree to fail it.
+   */
+  private Optional<String> lastResort() {
+    if (members.stream().anyMatch(member -> member.text("stuck").isEmpty())) {
+      return Optional.empty();
+    }
+    return members.stream()
+        .map(member -> member.number("stuck.undecidable"))
+        .filter(
+            index ->
+                index > 0
+                    && members.stream().allMatch(member -> member.number("applied.index") < index))
+        .findFirst()
+        .map(
+            index ->
+                "No node can apply the entry at index %1$d, and they cannot agree to fail it. Try the remedies above first: skipping the entry loses the write, even if it was acknowledged. As a last resort, stop all nodes, run 'lockstep recover --data DIR --skip-entry %1$d' on each, and start them."
+                    .formatted(index));
   }
 
   /**
@@ -288,6 +310,15 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
                 .formatted(newest, agreed, String.join(", ", holding)));
   }
 
+  /** Whether another node serves the member's history, so that a rebuild can succeed. */
+  private boolean hasDonor(Member member) {
+    return members.stream()
+        .anyMatch(
+            other ->
+                other.serves()
+                    && HistoryProblems.historyOf(other).mayBe(HistoryProblems.historyOf(member)));
+  }
+
   private void problemsOf(Member member, List<String> problems) {
     String id = member.id();
     if (!member.answers() && joins(member)) {
@@ -307,6 +338,10 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
               .formatted(id, member.address(), member.failure()));
       return;
     }
+    if (member.text("fault").startsWith(FirstDatabaseFence.REPLACED)) {
+      problems.add("%s is out of service: %s.".formatted(id, member.text("fault")));
+      return;
+    }
     if (!member.text("rebuild").isEmpty()) {
       problems.add(
           "%s is copying the state of another node: %s. It serves again afterwards."
@@ -317,8 +352,14 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
               .formatted(id, member.text("fault")));
     } else if (!member.serves() && !member.text("fault").equals(member.text("members.trouble"))) {
       problems.add(
-          "%s is out of service: %s. Its log has more details. If it does not recover, stop it, run 'lockstep rebuild', and start it again. Never rebuild all nodes."
-              .formatted(id, member.text("fault")));
+          "%s is out of service: %s. Its log has more details.%s"
+              .formatted(
+                  id,
+                  member.text("fault"),
+                  hasDonor(member)
+                      ? " If it does not recover, stop it, run 'lockstep rebuild', and start it"
+                            + " again. Never rebuild all nodes."
+                      : ""));
     }
     if (!member.text("checkpoint.unread").isEmpty()) {
       problems.add(

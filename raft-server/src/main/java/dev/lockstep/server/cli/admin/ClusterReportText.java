@@ -1,12 +1,14 @@
 package dev.lockstep.server.cli.admin;
 
 import dev.lockstep.server.cli.admin.ClusterReport.Member;
+import dev.lockstep.server.placement.AsideReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats a cluster report as text or JSON. */
 public final class ClusterReportText {
@@ -26,6 +28,7 @@ public final class ClusterReportText {
       lines.add("");
       lines.addAll(table(databases, DatabaseRow.HEADER.size()));
     }
+    lines.addAll(setAside(report));
     report.sqlMode().ifPresent(mode -> lines.addAll(List.of("", "SQL mode: " + mode)));
     report
         .passAgeMillis()
@@ -43,6 +46,27 @@ public final class ClusterReportText {
       problems.forEach(problem -> lines.add("! " + problem));
     }
     return lines;
+  }
+
+  private static List<String> setAside(ClusterReport report) {
+    List<List<String>> rows = new ArrayList<>();
+    for (Member member : report.members()) {
+      for (AsideReport copy : AsideReport.ofStatus(member.values())) {
+        rows.add(
+            List.of(
+                copy.directory(),
+                member.id(),
+                copy.database(),
+                copy.retention(),
+                copy.index() < 0 ? "" : grouped(copy.index()),
+                grouped((copy.bytes() + 999_999) / 1_000_000)));
+      }
+    }
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    rows.add(0, List.of("SET ASIDE", "NODE", "DATABASE", "RETENTION", "APPLIED", "MB"));
+    return Stream.concat(Stream.of(""), table(rows, 4).stream()).toList();
   }
 
   /** Aligns the first {@code textColumns} to the left, and the others to the right. */

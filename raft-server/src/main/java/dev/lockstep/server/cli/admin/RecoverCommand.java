@@ -92,13 +92,13 @@ public final class RecoverCommand implements Callable<Integer> {
         out.println(
             "from its next start the node serves "
                 + stored.name()
-                + " alone; give it further nodes with ALTER DATABASE, and restart its"
-                + " applications");
+                + " alone; nodes that return set their old copies aside and get new ones. Replace"
+                + " those that are gone with ALTER DATABASE");
         return ExitCodes.OK;
       }
       out.println(
-          "from its next start the node continues alone; start the others with empty data"
-              + " directories and --join, and restart the applications");
+          "from its next start the node continues alone; then start the others as they are: they"
+              + " set their old copies aside and join it");
       return ExitCodes.OK;
     } catch (NodeStartException e) {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
@@ -114,7 +114,8 @@ public final class RecoverCommand implements Callable<Integer> {
       return;
     }
     out.println(
-        "THESE DATABASES ARE NOT RECOVERED WITH IT; back them up before you empty any node:");
+        "THESE DATABASES ARE NOT RECOVERED WITH IT; use --database for each that has lost its"
+            + " majority:");
     survivor
         .further()
         .forEach(

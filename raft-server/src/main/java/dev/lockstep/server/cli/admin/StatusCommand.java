@@ -1,5 +1,6 @@
 package dev.lockstep.server.cli.admin;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
@@ -9,6 +10,7 @@ import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.placement.DatabaseSummary;
+import dev.lockstep.server.request.PeerStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -93,7 +95,9 @@ public final class StatusCommand implements Callable<Integer> {
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       try {
-        return print(DatabaseLocator.locate(login, nodes.get(i), database.chosen(), timeoutMillis));
+        return print(
+            DatabaseLocator.locate(login, nodes.get(i), database.chosen(), timeoutMillis),
+            nodes.subList(i + 1, nodes.size()));
       } catch (IOException e) {
         failures.add(addresses.get(i) + ": " + StatusProbe.reason(nodes.get(i), e));
       }
@@ -106,7 +110,7 @@ public final class StatusCommand implements Callable<Integer> {
     return ExitCodes.FAILED;
   }
 
-  private int print(DatabaseLocator.Located found) {
+  private int print(DatabaseLocator.Located found, List<InetSocketAddress> unasked) {
     PrintWriter out = spec.commandLine().getOut();
     if (raw) {
       Map<String, String> values = found.status();
@@ -116,7 +120,9 @@ public final class StatusCommand implements Callable<Integer> {
     }
     List<Topology.Member> members = found.welcome().topology().members();
     ClusterReport own = report(found.login(), members);
-    ClusterReport report = new ClusterReport(own.members(), problemsOfOtherDatabases(own, members));
+    List<String> problems = problemsOfOtherDatabases(own, members);
+    problems.addAll(strangers(found, unasked));
+    ClusterReport report = new ClusterReport(own.members(), problems);
     if (json) {
       out.println(ClusterReportText.json(report));
     } else {
@@ -124,6 +130,26 @@ public final class StatusCommand implements Callable<Integer> {
     }
     out.flush();
     return report.problems().isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
+  }
+
+  /** Names the given addresses at which a node that is no member serves another history. */
+  private List<String> strangers(DatabaseLocator.Located found, List<InetSocketAddress> given) {
+    List<Topology.Member> members = found.welcome().topology().members();
+    List<Topology.Member> unknown =
+        given.stream()
+            .map(address -> new Topology.Member("", address.getHostString(), address.getPort()))
+            .filter(
+                node ->
+                    members.stream()
+                        .noneMatch(
+                            member ->
+                                member.host().equals(node.host()) && member.port() == node.port()))
+            .toList();
+    History own = PeerStatus.parse(found.status()).history();
+    return report(found.login(), unknown).members().stream()
+        .filter(node -> node.answers() && !HistoryProblems.historyOf(node).mayBe(own))
+        .map(node -> HistoryProblems.stranger(node, own))
+        .toList();
   }
 
   /** Asks each further database's nodes, unless they have just failed to answer. */

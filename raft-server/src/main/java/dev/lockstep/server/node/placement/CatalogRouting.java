@@ -33,7 +33,7 @@ final class CatalogRouting implements Routing {
   @Override
   public CompletableFuture<Failure> prepare(Hello hello, HostedDatabase hosted) {
     DatabaseCatalog known = catalog.local();
-    if (knowsDropped(hello, known)
+    if (endOfKnown(hello, known).isPresent()
         || serves(hosted, known)
         || known.named(hello.database()).filter(DatabaseEntry::admitsClients).isPresent()) {
       return null;
@@ -50,9 +50,10 @@ final class CatalogRouting implements Routing {
   public Failure refusal(Hello hello, HostedDatabase hosted) {
     DatabaseCatalog known = catalog.local();
     DatabaseEntry entry = known.named(hello.database()).orElse(null);
-    if (knowsDropped(hello, known)) {
+    Optional<String> end = endOfKnown(hello, known);
+    if (end.isPresent()) {
       return Failures.statement(
-          SqlState.ADMIN_SHUTDOWN, subject(hello) + "was dropped; open a new connection");
+          SqlState.ADMIN_SHUTDOWN, subject(hello) + end.get() + "; open a new connection");
     } else if (serves(hosted, known)) {
       return null;
     } else if (entry != null) {
@@ -74,10 +75,26 @@ final class CatalogRouting implements Routing {
             + (known.live().isEmpty() ? "\"" : "\" and those in lockstep.all_databases"));
   }
 
-  /** Whether the client was connected to a database that has been dropped. */
-  private static boolean knowsDropped(Hello hello, DatabaseCatalog known) {
-    return known.isDropped(
-        Identity.clusterIdIn(hello.properties().getOrDefault(Hello.KNOWN_CLUSTER, "")));
+  /** Says what has ended the history to which the client was connected, if anything has. */
+  private static Optional<String> endOfKnown(Hello hello, DatabaseCatalog known) {
+    String history = Identity.clusterIdIn(hello.properties().getOrDefault(Hello.KNOWN_CLUSTER, ""));
+    DatabaseEntry entry = history.isEmpty() ? null : known.withHistory(history).orElse(null);
+    if (entry == null) {
+      return Optional.empty();
+    } else if (entry.state() == DatabaseEntry.State.DROPPED) {
+      return Optional.of("was dropped");
+    }
+    return entry.history().equals(history)
+        ? Optional.empty()
+        : Optional.of("was recovered, and may lack the latest writes");
+  }
+
+  /** Whether the copy has the catalog's history, or a later one that is not recorded yet. */
+  private static boolean hasHistory(HostedDatabase hosted, DatabaseEntry entry) {
+    Identity identity = hosted.members().identity();
+    return identity.clusterId().equals(entry.history())
+        || entry.recoveries().isEmpty()
+        || identity.formerIds().contains(entry.history());
   }
 
   private boolean serves(HostedDatabase hosted, DatabaseCatalog known) {
@@ -87,7 +104,7 @@ final class CatalogRouting implements Routing {
     Optional<DatabaseEntry> entry = known.withId(hosted.id()).filter(DatabaseEntry::admitsClients);
     if (entry.isEmpty()) {
       return copies.isAdmitted(hosted);
-    } else if (hosted.current().isEmpty()) {
+    } else if (hosted.current().isEmpty() || !hasHistory(hosted, entry.get())) {
       return false;
     }
     // A copy that is left over from a move knows only former members, and former passwords.

@@ -16,15 +16,18 @@ import dev.lockstep.server.placement.NodeChoice;
 import dev.lockstep.server.placement.NodeReport;
 import dev.lockstep.server.placement.Survey;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /** Reads and writes the catalog in the first database, and surveys the nodes. Thread-safe. */
 final class ClusterCatalog {
@@ -68,40 +71,49 @@ final class ClusterCatalog {
 
   /** Returns the statuses of the nodes that answer within a second, this node's first. */
   List<Map<String, String>> statuses() {
-    return statuses(peers);
+    return statuses(ask(peers));
   }
 
-  private List<Map<String, String>> statuses(PeerStatuses asked) {
+  /**
+   * Returns the statuses of the other nodes that answer within a second, whatever their history.
+   */
+  Map<String, PeerStatus> ask() {
+    return ask(peers);
+  }
+
+  private static Map<String, PeerStatus> ask(PeerStatuses asked) {
+    Map<String, PeerStatus> answers = new LinkedHashMap<>();
+    Blocking.run(() -> answers.putAll(asked.ask()));
+    return answers;
+  }
+
+  private List<Map<String, String>> statuses(Map<String, PeerStatus> answers) {
     List<Map<String, String>> statuses = new ArrayList<>();
-    Blocking.run(
-        () ->
-            asked
-                .ask()
-                .forEach(
-                    (node, status) -> {
-                      if (status.isFrom(node, first.members().identity().clusterId())) {
-                        statuses.add(status.values());
-                      }
-                    }));
+    answers.forEach(
+        (node, status) -> {
+          if (status.isFrom(node, first.members().identity().clusterId())) {
+            statuses.add(status.values());
+          }
+        });
     statuses.add(0, first.latest().status().values());
     return statuses;
   }
 
   Survey survey() {
-    return survey(peers);
+    return survey(ask(peers));
   }
 
-  private Survey survey(PeerStatuses asked) {
-    return new Survey(statuses(asked).stream().map(NodeReport::ofStatus).toList());
+  /** A node with another history of the first database tells only which histories are replaced. */
+  Survey survey(Map<String, PeerStatus> answers) {
+    List<NodeReport> reports = statuses(answers).stream().map(NodeReport::ofStatus).toList();
+    Stream<NodeReport> all =
+        answers.values().stream().map(status -> NodeReport.ofStatus(status.values()));
+    return new Survey(reports, Survey.replacedIn(Stream.concat(reports.stream(), all).toList()));
   }
 
   /** Reads the catalog, and then surveys the nodes. */
-  NodeChoice choice() {
-    return new NodeChoice(local(), first.members().list().members(), survey());
-  }
-
   NodeChoice patientChoice() {
-    return new NodeChoice(local(), first.members().list().members(), survey(patientPeers));
+    return new NodeChoice(local(), first.members().list().members(), survey(ask(patientPeers)));
   }
 
   void lock() {

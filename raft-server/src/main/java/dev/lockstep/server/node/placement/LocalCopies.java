@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -65,14 +66,23 @@ final class LocalCopies {
 
   NodePlan plan(DatabaseCatalog catalog) {
     problems.keySet().removeIf(catalog::isDropped);
-    return new NodePlan(catalog, report(), Set.copyOf(founded));
+    return new NodePlan(catalog, report(catalog), Set.copyOf(founded));
   }
 
-  NodeReport report() {
+  NodeReport report(DatabaseCatalog catalog) {
     Map<String, CopyReport> copies = new TreeMap<>();
-    further().forEach(copy -> copies.put(copy.id(), report(copy)));
+    Set<String> replaced = new TreeSet<>();
+    catalog.live().forEach(entry -> replaced.addAll(entry.replacedHistories()));
+    for (HostedDatabase copy : further()) {
+      CopyReport report = report(copy);
+      copies.put(copy.id(), report);
+      // A recovery that cannot even start replaces nothing.
+      if (report.group().version() > 0) {
+        replaced.addAll(copy.members().identity().formerIds());
+      }
+    }
     return new NodeReport(
-        first.config().node(), first.members().start(), copies, Map.copyOf(problems));
+        first.config().node(), first.members().start(), copies, Map.copyOf(problems), replaced);
   }
 
   private CopyReport report(HostedDatabase copy) {
@@ -168,9 +178,12 @@ final class LocalCopies {
     } else if (action instanceof Action.Delete delete) {
       HostedDatabase copy = databases.withId(id).orElseThrow();
       if (!delete.ifJoining() || isJoining(copy, copy.members().list())) {
-        databases.delete(id);
+        databases.delete(id, first.latest().replica().databases().isDropped(id));
         admitted.remove(id);
       }
+    } else if (action instanceof Action.SetAside) {
+      databases.setAside(id, "lockstep recover has continued the database without this copy");
+      admitted.remove(id);
     } else if (action instanceof Action.Remove remove) {
       ask(remove.leader(), ClientMessage.ChangeMember.Change.REMOVE, remove.node());
     } else if (action instanceof Action.HandOver handOver) {

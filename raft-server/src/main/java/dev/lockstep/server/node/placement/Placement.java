@@ -6,9 +6,13 @@ import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.node.runtime.Database;
 import dev.lockstep.server.node.runtime.Databases;
+import dev.lockstep.server.placement.Action;
 import dev.lockstep.server.placement.CatalogChanges;
+import dev.lockstep.server.placement.CopyReport;
 import dev.lockstep.server.placement.DatabaseSummary;
 import dev.lockstep.server.placement.NodeChoice;
+import dev.lockstep.server.placement.NodePlan;
+import dev.lockstep.server.placement.Survey;
 import dev.lockstep.server.request.ClusterDatabases;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.RefusedException;
@@ -18,23 +22,30 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import dev.lockstep.sql.syntax.DatabaseCommand;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's part in creating, moving and dropping the cluster's databases. Thread-safe. */
 public final class Placement implements ClusterDatabases, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Placement.class);
+
+  private final Databases databases;
   private final ClusterCatalog catalog;
   private final LocalCopies copies;
   private final PlacementReconciler reconciler;
 
   private Placement(Databases databases) {
+    this.databases = databases;
     this.catalog = new ClusterCatalog(databases.first());
     this.copies = new LocalCopies(databases);
-    this.reconciler = new PlacementReconciler(catalog, copies);
+    this.reconciler = new PlacementReconciler(databases.first(), catalog, copies);
   }
 
   /** Call once the first database is open, and before the node accepts clients. */
@@ -42,8 +53,24 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
     Placement placement = new Placement(databases);
     databases.belongTo(placement);
     databases.route(new CatalogRouting(placement.catalog, placement.copies));
+    placement.setAsideSuperseded();
     databases.onOpen(placement::watch);
     return placement;
+  }
+
+  /** Acts on what the other nodes have said at the start, before an old copy can serve anybody. */
+  private void setAsideSuperseded() {
+    Survey survey = catalog.survey(databases.peersAtStart());
+    NodePlan plan = copies.plan(catalog.local());
+    for (CopyReport copy : plan.own().copies().values()) {
+      try {
+        if (plan.isSuperseded(copy, survey)) {
+          copies.carryOut(new Action.SetAside(copy.id()));
+        }
+      } catch (IOException e) {
+        LOG.error("the old copy of database {} is closed, but not set aside yet", copy.name(), e);
+      }
+    }
   }
 
   private void watch(Database database) {
@@ -130,6 +157,17 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
     throw busy(MOVING_OFF + node + ": " + String.join(", ", left));
   }
 
+  /** Returns the further databases that have a copy on the node, and no leader. */
+  public List<String> leaderlessOn(String node) {
+    NodeChoice choice = catalog.patientChoice();
+    return new CatalogChanges(catalog.first().name(), choice)
+        .dependingOn(node).stream()
+            .filter(DatabaseEntry::admitsClients)
+            .filter(entry -> choice.survey().leader(entry.id()).isEmpty())
+            .map(DatabaseEntry::name)
+            .toList();
+  }
+
   private static MemberChangeException busy(String why) {
     return new MemberChangeException(new LogFailure(LogFailure.Kind.BUSY, why));
   }
@@ -147,8 +185,9 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
             .collect(Collectors.joining(" ")));
     if (first) {
       DatabaseSummary.describe(known, status);
-      copies.report().describe(status);
+      copies.report(known).describe(status);
     }
+    AsideCopies.describe(databases, first ? "" : status.get("database"), status);
   }
 
   @Override

@@ -1,13 +1,18 @@
 package dev.lockstep.server.node.placement;
 
+import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.node.membership.PollBackoff;
+import dev.lockstep.server.node.runtime.FirstDatabaseFence;
+import dev.lockstep.server.node.runtime.HostedDatabase;
 import dev.lockstep.server.placement.Action;
 import dev.lockstep.server.placement.Coordinator;
 import dev.lockstep.server.placement.NodeChoice;
 import dev.lockstep.server.placement.NodePlan;
 import dev.lockstep.server.placement.Survey;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.io.IOException;
 import java.util.HashSet;
@@ -22,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link NodePlan} in rounds, and on the first database's leader the {@link Coordinator}.
- * One thread plans. Each action has a thread of its own, so a large file delays no other database.
+ * The rounds also show whether a recovery has replaced a copy's history. One thread plans. Each
+ * action has a thread of its own, so a large file delays no other database.
  */
 final class PlacementReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PlacementReconciler.class);
@@ -32,6 +38,7 @@ final class PlacementReconciler implements AutoCloseable {
   private static final long RETRY_MILLIS = 500;
   private static final String CATALOG = "the catalog";
 
+  private final HostedDatabase first;
   private final ClusterCatalog catalog;
   private final LocalCopies copies;
   private final PollBackoff backoff = new PollBackoff(BRISK_MILLIS);
@@ -47,15 +54,16 @@ final class PlacementReconciler implements AutoCloseable {
 
   private boolean started;
 
-  PlacementReconciler(ClusterCatalog catalog, LocalCopies copies) {
+  PlacementReconciler(HostedDatabase first, ClusterCatalog catalog, LocalCopies copies) {
+    this.first = first;
     this.catalog = catalog;
     this.copies = copies;
   }
 
-  /** Begins a round soon. A cluster that has only ever had one database needs no thread. */
+  /** Begins a round soon. A lone node that has only ever had one database needs no thread. */
   synchronized void wake() {
     backoff.stir();
-    if (!started && catalog.local().version() > 0) {
+    if (!started && (catalog.local().version() > 0 || !first.members().isAlone())) {
       started = true;
       DaemonThreads.create("lockstep-placement", this::run).start();
     }
@@ -66,7 +74,7 @@ final class PlacementReconciler implements AutoCloseable {
     do {
       try {
         pauseMillis = round();
-      } catch (RuntimeException | OutOfMemoryError e) {
+      } catch (IOException | RuntimeException | OutOfMemoryError e) {
         if (!backoff.isClosed()) {
           LOG.error("could not reconcile the placement of databases", e);
         }
@@ -76,7 +84,7 @@ final class PlacementReconciler implements AutoCloseable {
   }
 
   /** Returns how long to wait for the next round. */
-  private long round() {
+  private long round() throws IOException {
     // An action that ends during the round outdates what the round knows of its database.
     Set<String> skipped = new HashSet<>(running);
     NodePlan plan = copies.plan(catalog.local());
@@ -84,13 +92,21 @@ final class PlacementReconciler implements AutoCloseable {
     List<DatabaseEntry> live = plan.catalog().live();
     if (!catalog.first().leads() || live.isEmpty()) {
       coordinator = null;
-      if (!plan.needsSurvey()) {
+      // A follower relies on its leader to look out for a recovery.
+      if (!plan.needsSurvey() && follows()) {
         return IDLE_MILLIS;
       }
     } else if (coordinator == null) {
       coordinator = new Coordinator(() -> UUID.randomUUID().toString());
     }
-    NodeChoice choice = catalog.choice();
+    DatabaseCatalog known = catalog.local();
+    Map<String, PeerStatus> answers = catalog.ask();
+    if (backoff.isClosed()) {
+      return IDLE_MILLIS;
+    }
+    FirstDatabaseFence.check(first, answers.values());
+    NodeChoice choice =
+        new NodeChoice(known, first.members().list().members(), catalog.survey(answers));
     if (plan.catalog().version() != catalog.local().version()) {
       return BRISK_MILLIS;
     }
@@ -105,6 +121,11 @@ final class PlacementReconciler implements AutoCloseable {
     return live.stream().allMatch(entry -> entry.state() == DatabaseEntry.State.READY)
         ? IDLE_MILLIS
         : BUSY_MILLIS;
+  }
+
+  private boolean follows() {
+    LogStatus status = catalog.first().log().status();
+    return !status.leads() && !status.leader().isEmpty() && catalog.first().unavailable() == null;
   }
 
   private void coordinate(NodeChoice choice, Set<String> skipped) {

@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.runtime;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.disk.NativeLibraries;
 import dev.lockstep.server.disk.TemporaryFiles;
 import dev.lockstep.server.metrics.Measurements;
@@ -8,15 +9,19 @@ import dev.lockstep.server.net.ClientListener;
 import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.node.membership.ClockSkewMonitor;
 import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.membership.PeerStatuses;
 import dev.lockstep.server.request.ClusterDatabases;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.file.PlainFileMode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -64,12 +69,15 @@ public final class Databases {
 
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CloseStack monitors = new CloseStack();
+  private final AsideDirectory aside;
   private volatile HostedDatabase first;
+  private volatile Map<String, PeerStatus> peersAtStart = Map.of();
 
   private Databases(
       NodeConfig config, Function<Members, LogFactory> logs, Measurements measurements) {
     this.config = config;
     this.directories = new DatabaseDirectories(config.dataDirectory());
+    this.aside = new AsideDirectory(config.dataDirectory(), new FileOperations());
     this.node = new NodeResources(config, logs, measurements, router);
   }
 
@@ -97,6 +105,7 @@ public final class Databases {
     try {
       NativeLibraries.load(first.directory().libraries());
       TemporaryFiles.fallBackTo(config.dataDirectory());
+      rejoinIfReplaced();
       directories.removePartial();
       for (Path directory : directories.all()) {
         try {
@@ -112,6 +121,23 @@ public final class Databases {
           e);
     }
     first.open();
+  }
+
+  private void rejoinIfReplaced() throws IOException, NodeStartException {
+    if (first.members().list().version() > 0) {
+      peersAtStart = new PeerStatuses(first.members(), config).ask();
+    }
+    if (FirstDatabaseFence.rejoin(first, peersAtStart.values())) {
+      DataDirectory directory = first.directory();
+      first =
+          new HostedDatabase(
+              config, directory, Members.load(config, directory), node, this::announce);
+    }
+  }
+
+  /** Returns what the other members said before this node opened any database. */
+  public Map<String, PeerStatus> peersAtStart() {
+    return peersAtStart;
   }
 
   /** Accepts clients, and opens the additional databases. One that fails is tried again later. */
@@ -254,8 +280,46 @@ public final class Databases {
     }
   }
 
-  /** Disconnects the clients of an additional database, and deletes this node's copy, if any. */
-  public void delete(String id) throws IOException {
+  /**
+   * Disconnects the clients of an additional database, and deletes this node's copy, if any.
+   *
+   * @param dropped whether the database is dropped. Otherwise, condemned states that may hold the
+   *     only copy of a write are kept.
+   */
+  public void delete(String id, boolean dropped) throws IOException {
+    Optional<HostedDatabase> hosted = withId(id);
+    remove(
+        id,
+        () -> {
+          if (hosted.isPresent() && !dropped) {
+            aside.takeStates(hosted.get().directory().condemnedOf(hosted.get().name()));
+          }
+          directories.delete(id);
+        });
+    hosted.ifPresent(
+        each ->
+            LOG.info("node {} has deleted its copy of database {}", config.node(), each.name()));
+  }
+
+  /** Disconnects the clients of an additional database, and sets this node's copy aside. */
+  public void setAside(String id, String reason) throws IOException {
+    HostedDatabase hosted = withId(id).orElseThrow();
+    Path directory = hosted.config().dataDirectory();
+    remove(
+        id,
+        () -> {
+          if (Files.exists(directory)) {
+            aside.takeCopy(directory, hosted.name(), hosted.members().history().name(), reason);
+          }
+        });
+  }
+
+  /** Takes the files of a closed copy away. */
+  private interface Disposal {
+    void run() throws IOException;
+  }
+
+  private void remove(String id, Disposal disposal) throws IOException {
     Optional<HostedDatabase> hosted = withId(id);
     String name = hosted.map(HostedDatabase::name).orElse(id);
     beginChange(name);
@@ -265,12 +329,11 @@ public final class Databases {
             each.stop(Database::kill);
             unlock(each.directory());
           });
-      directories.delete(id);
+      disposal.run();
       if (hosted.isPresent() && additional.remove(name, hosted.get())) {
         synchronized (openListeners) {
           announced.remove(name);
         }
-        LOG.info("node {} has deleted its copy of database {}", config.node(), name);
       }
     } finally {
       endChange(name);

@@ -15,6 +15,7 @@ import dev.lockstep.server.node.repair.Rebuild;
 import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.node.repair.StateReceiver;
 import dev.lockstep.server.state.NewerFormatException;
+import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
@@ -23,6 +24,7 @@ import java.net.BindException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -55,6 +57,9 @@ public final class HostedDatabase {
   private volatile String problem = "it is being opened";
 
   private volatile boolean stopping;
+
+  /** Guarded by this object's lock. */
+  private boolean fenced;
 
   HostedDatabase(
       NodeConfig config,
@@ -153,6 +158,20 @@ public final class HostedDatabase {
   /** Begins to replace the state with another member's, unless the database is closed. */
   public void rebuild(String reason) {
     current().ifPresent(open -> open.replica().condemn(reason));
+  }
+
+  /** Returns the states that repairs have set aside. */
+  public List<SetAside.Copy> condemnedStates() throws IOException {
+    return new SetAside(directory.condemnedOf(name()), new FileOperations()).list();
+  }
+
+  /** Stops serving and voting until the node restarts. The status stays available. Idempotent. */
+  synchronized void fence(String reason) {
+    if (!fenced && !stopping) {
+      fenced = true;
+      latest.replica().suspend(reason);
+      latest.log().close();
+    }
   }
 
   /**

@@ -29,6 +29,13 @@ public final class DatabaseCatalog {
 
   private static final String STORE = "INSERT OR REPLACE INTO " + TABLE + " ";
 
+  /**
+   * Begins an entry's recoveries, which take the place of the upload's token once the database
+   * exists. SQLite cannot add a column to an internal table, and nodes of format 4 leave this one
+   * as it is.
+   */
+  private static final String RECOVERED = "recovered ";
+
   private final long version;
   private final Map<String, DatabaseEntry> byId = new LinkedHashMap<>();
   private final Map<String, DatabaseEntry> liveByName = new TreeMap<>();
@@ -64,6 +71,16 @@ public final class DatabaseCatalog {
 
   public boolean isDropped(String id) {
     return byId.containsKey(id) && byId.get(id).state() == DatabaseEntry.State.DROPPED;
+  }
+
+  /** Finds the database, or the tombstone, that has or had this history. */
+  public Optional<DatabaseEntry> withHistory(String history) {
+    return withId(history)
+        .or(
+            () ->
+                byId.values().stream()
+                    .filter(entry -> entry.recoveries().contains(history))
+                    .findFirst());
   }
 
   public Optional<DatabaseEntry> lastTombstone(String name) {
@@ -110,7 +127,9 @@ public final class DatabaseCatalog {
             origin.founderStart(),
             origin.pinned(),
             origin.standardMode(),
-            origin.upload(),
+            entry.recoveries().isEmpty()
+                ? origin.upload()
+                : RECOVERED + String.join(" ", entry.recoveries()),
             entry.problem(),
             version + 1)
         .map(value -> value instanceof String text ? Coercion.literal(text) : value.toString())
@@ -152,6 +171,8 @@ public final class DatabaseCatalog {
   }
 
   private static DatabaseEntry entry(ResultSet row) throws SQLException {
+    String upload = row.getString("upload");
+    boolean recovered = upload.startsWith(RECOVERED);
     return new DatabaseEntry(
         row.getString("id"),
         row.getString("name"),
@@ -164,7 +185,8 @@ public final class DatabaseCatalog {
             row.getString("founder_start"),
             row.getBoolean("pinned"),
             row.getBoolean("standard_mode"),
-            row.getString("upload")),
-        row.getString("problem"));
+            recovered ? "" : upload),
+        row.getString("problem"),
+        recovered ? List.of(upload.substring(RECOVERED.length()).split(" ")) : List.of());
   }
 }

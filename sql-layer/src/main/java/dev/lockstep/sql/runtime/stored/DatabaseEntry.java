@@ -1,6 +1,7 @@
 package dev.lockstep.sql.runtime.stored;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A row of the {@link DatabaseCatalog}.
@@ -10,6 +11,8 @@ import java.util.List;
  * @param copies how many nodes the database gets, as soon as the cluster has enough
  * @param avoided the incarnation of a node that is being removed and must not be chosen, or ""
  * @param problem why the creation was given up, or ""
+ * @param recoveries the histories that {@code lockstep recover} has begun, the oldest first. The
+ *     database's first history has the database's id.
  */
 public record DatabaseEntry(
     String id,
@@ -19,9 +22,11 @@ public record DatabaseEntry(
     int copies,
     String avoided,
     Origin origin,
-    String problem) {
+    String problem,
+    List<String> recoveries) {
   public DatabaseEntry {
     nodes = List.copyOf(nodes);
+    recoveries = List.copyOf(recoveries);
   }
 
   /** Where a database is in its life. */
@@ -51,17 +56,34 @@ public record DatabaseEntry(
     return state == State.READY || state == State.MOVING;
   }
 
+  /** Returns the id of the history that clients are to meet. */
+  public String history() {
+    return recoveries.isEmpty() ? id : recoveries.get(recoveries.size() - 1);
+  }
+
+  /** Returns the ids of the histories that must not serve again. */
+  public List<String> replacedHistories() {
+    return Stream.concat(Stream.of(id), recoveries.stream()).limit(recoveries.size()).toList();
+  }
+
+  /** Returns the entry with another history, which replaces the present one. */
+  public DatabaseEntry recoveredAs(String history) {
+    List<String> all = Stream.concat(recoveries.stream(), Stream.of(history)).toList();
+    return new DatabaseEntry(id, name, state, nodes, copies, avoided, origin, problem, all);
+  }
+
   public DatabaseEntry in(State next) {
-    return new DatabaseEntry(id, name, next, nodes, copies, avoided, origin, problem);
+    return new DatabaseEntry(id, name, next, nodes, copies, avoided, origin, problem, recoveries);
   }
 
   public DatabaseEntry movingTo(List<String> wanted, int wantedCopies, String newAvoided) {
     return new DatabaseEntry(
-        id, name, State.MOVING, wanted, wantedCopies, newAvoided, origin, problem);
+        id, name, State.MOVING, wanted, wantedCopies, newAvoided, origin, problem, recoveries);
   }
 
   /** Returns the tombstone of a creation that has failed. */
   public DatabaseEntry abandoned(String why) {
-    return new DatabaseEntry(id, name, State.DROPPED, nodes, copies, avoided, origin, why);
+    return new DatabaseEntry(
+        id, name, State.DROPPED, nodes, copies, avoided, origin, why, recoveries);
   }
 }

@@ -1,0 +1,114 @@
+package dev.lockstep.server.node.directory;
+
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.state.SetAside;
+import dev.lockstep.server.state.SetAside.Retention;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The directory {@code node.aside}, which keeps whole copies of databases that a node must no
+ * longer use. Each has the layout of a data directory, and only an operator deletes it.
+ */
+public final class AsideDirectory {
+  private static final String NAME = "node.aside";
+
+  /** Collects the files of the first database, so that they get their number by one rename. */
+  private static final String UNFINISHED = "unfinished";
+
+  private static final Set<String> STAYING =
+      Set.of(NAME, DataDirectory.LOCK_FILE, DataDirectory.LIBRARIES, "lost+found");
+
+  private final Path data;
+  private final FileOperations disk;
+  private final SetAside aside;
+
+  /** Refers to the directory in a node's data directory. */
+  public AsideDirectory(Path data, FileOperations disk) {
+    this.data = data;
+    this.disk = disk;
+    this.aside = new SetAside(data.resolve(NAME), disk);
+  }
+
+  public List<SetAside.Copy> list() throws IOException {
+    return aside.list();
+  }
+
+  /** Takes the closed data directory of an additional database. */
+  public void takeCopy(Path directory, String database, String history, String reason)
+      throws IOException {
+    long index = StateQuarantine.appliedIndexIn(directory.resolve(database).resolve("state"));
+    aside.keep(directory, new SetAside.Note(database, history, index, reason, Retention.EXAMINE));
+  }
+
+  /** Takes the condemned states that must outlive the copy of a database in which they lie. */
+  public void takeStates(Path condemned) throws IOException {
+    for (SetAside.Copy state : new SetAside(condemned, disk).list()) {
+      if (state.note().retention() != Retention.EXPENDABLE) {
+        aside.keep(state.directory(), state.note());
+      }
+    }
+  }
+
+  /**
+   * Takes the closed first database, and leaves the identity and the additional databases. The node
+   * must not start with that identity again. Safe to repeat after a crash.
+   */
+  public void takeFirst(String database, String history, String reason) throws IOException {
+    if (Files.exists(data.resolve(database))) {
+      Path identity = unfinished().resolve(DataDirectory.IDENTITY_FILE);
+      Files.copy(
+          data.resolve(DataDirectory.IDENTITY_FILE), identity, StandardCopyOption.REPLACE_EXISTING);
+      disk.force(identity);
+      collect(data.resolve(database));
+    }
+    if (Files.exists(data.resolve(NAME).resolve(UNFINISHED))) {
+      takeCopy(unfinished(), database, history, reason);
+    }
+  }
+
+  /**
+   * Takes all data of a stopped node, whose directory then counts as empty. Safe to repeat after a
+   * crash, and until then the node refuses to start.
+   */
+  public void takeAll(String reason) throws IOException, NodeStartException {
+    Path identity = data.resolve(DataDirectory.IDENTITY_FILE);
+    if (Files.exists(identity)) {
+      // An identity without its log would vote as if it had never acknowledged anything.
+      collect(identity);
+    }
+    try (Stream<Path> entries = Files.list(data)) {
+      for (Path entry : entries.toList()) {
+        if (!STAYING.contains(entry.getFileName().toString())) {
+          collect(entry);
+        }
+      }
+    }
+    Identity owner = DataDirectory.identityIn(unfinished());
+    String database = DataDirectory.databaseIn(unfinished());
+    takeCopy(
+        unfinished(),
+        database == null ? "" : database,
+        owner == null ? "" : owner.history().name(),
+        reason);
+  }
+
+  private void collect(Path entry) throws IOException {
+    disk.rename(entry, unfinished().resolve(entry.getFileName()));
+    disk.force(unfinished());
+    disk.force(data);
+  }
+
+  private Path unfinished() throws IOException {
+    Path unfinished = Files.createDirectories(data.resolve(NAME).resolve(UNFINISHED));
+    disk.force(unfinished.getParent());
+    return unfinished;
+  }
+}
