@@ -214,9 +214,11 @@ public final class Cluster {
     switch (history.greeted(address, welcome)) {
       case SAME -> {}
       case CHOSEN -> {
+        if (!clusterId.isEmpty()) {
+          topology = Topology.UNKNOWN;
+          reachedAt.clear();
+        }
         clusterId = welcome.clusterId();
-        topology = Topology.UNKNOWN;
-        reachedAt.clear();
       }
       case RETIRED -> throw new IOException(has + ", which has been replaced");
       case SUCCESSOR -> {
@@ -242,6 +244,16 @@ public final class Cluster {
     lock.lock();
     try {
       history.silent(address);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Records that a search has heard all nodes that answer. */
+  void heardAll() {
+    lock.lock();
+    try {
+      history.heardAll();
     } finally {
       lock.unlock();
     }

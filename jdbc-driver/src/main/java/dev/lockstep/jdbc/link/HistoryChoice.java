@@ -26,6 +26,7 @@ final class HistoryChoice {
   private boolean serves;
 
   private boolean used;
+  private boolean heardAll;
 
   /**
    * Another history.
@@ -106,9 +107,13 @@ final class HistoryChoice {
     return strangers.keySet().stream().filter(address -> strangers.get(address).rival()).toList();
   }
 
+  void heardAll() {
+    heardAll = true;
+  }
+
   /** Whether all nodes should be heard before a link is used. */
   boolean isDoubtful() {
-    return !rivals().isEmpty() || !(used || (chosen != null && memory.wasUsed(chosen)));
+    return !rivals().isEmpty() || !(used || heardAll || (chosen != null && memory.wasUsed(chosen)));
   }
 
   /** Says why the node at this address must not be used, if a rival history serves too. */

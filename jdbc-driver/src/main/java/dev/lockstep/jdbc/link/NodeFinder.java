@@ -266,6 +266,9 @@ public final class NodeFinder {
       Optional<Link> link = round.run(candidates, deadline);
       Map<NodeAddress, IOException> failures = round.failures();
       if (link.isEmpty()) {
+        if (round.wasWelcomed()) {
+          cluster.heardAll();
+        }
         boolean allFailed = !round.wasWelcomed() && failures.keySet().containsAll(candidates);
         throwIfFinal(failures.values(), allFailed);
         if (!patient) {

@@ -9,13 +9,10 @@ import org.junit.jupiter.api.Test;
 /** What an operator is told to do about an entry without a verdict. */
 final class StuckStatusTest {
   @Test
-  void harmlessRemedyAndWarningComeBeforeTheSkip() {
-    assertThat(advice(EntryFault.FULL))
-        .containsSubsequence("free some space", "acknowledged", "--skip-entry 7");
-    assertThat(advice(EntryFault.MEMORY))
-        .containsSubsequence("more memory", "acknowledged", "--skip-entry 7");
-    assertThat(advice(EntryFault.DEATH))
-        .containsSubsequence("state.applying", "acknowledged", "--skip-entry 7");
+  void oneNodeAdvisesOnlyWhatLosesNothing() {
+    assertThat(advice(EntryFault.FULL)).contains("free some space").doesNotContain("--skip-entry");
+    assertThat(advice(EntryFault.MEMORY)).contains("more memory").doesNotContain("--skip-entry");
+    assertThat(advice(EntryFault.DEATH)).contains("state.applying").doesNotContain("--skip-entry");
   }
 
   private static String advice(EntryFault fault) {

@@ -51,8 +51,8 @@ final class VoidedWriteIT {
       CompletableFuture<String> author = CompletableFuture.supplyAsync(() -> outcome(url, FATAL));
       await().atMost(PATIENCE).until(() -> value(cluster, "n1", "stuck").contains("agree: n3"));
       assertThat(value(cluster, "n1", "stuck"))
-          .contains("INSERT OR IGNORE INTO tag", "--skip-entry")
-          .doesNotContain("secret");
+          .contains("INSERT OR IGNORE INTO tag")
+          .doesNotContain("secret", "--skip-entry");
       assertThat(author).isNotDone();
       cluster.stop("n1");
       cluster.kill("n2");

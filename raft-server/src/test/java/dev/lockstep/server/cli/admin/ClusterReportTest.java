@@ -234,6 +234,54 @@ final class ClusterReportTest {
         .contains("\"answers\":false,\"failure\":\"Connection refused\"}");
   }
 
+  @Test
+  void twoLeadersAreAProblem() {
+    assertThat(report(LEADER, member("n2", "role", "LEADER", "term", "1")).problems())
+        .singleElement()
+        .asString()
+        .startsWith("Several nodes lead: n1, n2.");
+  }
+
+  @Test
+  void lastCopyOfAnotherHistoryIsNamedWithoutAdviceThatDestroysIt() {
+    Member empty = member("n1", "role", "LEADER", "cluster.id", "new");
+    Member last = member("n3", "cluster.id", "old", "fault", "it has other data");
+
+    assertThat(report(empty, member("n2", "cluster.id", "new"), last).problems())
+        .anyMatch(problem -> problem.contains("new on n1, n2; old on n3"))
+        .noneMatch(problem -> problem.contains("lockstep rebuild"));
+  }
+
+  @Test
+  void copyThatIsSetAsideIsListedAndFailsOnlyIfWritesMayBeMissing() {
+    Member kept = member("n2", "aside.1", "shop\th1\t7\t10\tkeep\t/data/1\tit was set back");
+    Member lost = member("n2", "aside.1", "shop\th1\t7\t10\texamine\t/data/1\tit was replaced");
+
+    assertThat(report(LEADER, kept).problems()).isEmpty();
+    assertThat(ClusterReportText.forPeople(report(LEADER, kept)))
+        .anyMatch(line -> line.contains("/data/1"));
+    assertThat(report(LEADER, lost).problems())
+        .singleElement()
+        .asString()
+        .contains("acknowledged writes", "/data/1");
+  }
+
+  @Test
+  void skippingAnEntryIsAdvisedOnlyIfWaitingCannotHelp() {
+    Member waiting = member("n1", "role", "LEADER", "stuck", "it waits");
+    Member unable = member("n2", "stuck", "it cannot agree", "stuck.undecidable", "20001");
+
+    assertThat(String.join(" ", report(waiting, unable).problems()))
+        .containsSubsequence("it cannot agree", "acknowledged", "--skip-entry 20001");
+    for (ClusterReport mayHeal :
+        List.of(
+            report(waiting, member("n2", "stuck", "it waits")),
+            report(LEADER, unable),
+            report(waiting, unable, GONE))) {
+      assertThat(mayHeal.problems()).noneMatch(problem -> problem.contains("--skip-entry"));
+    }
+  }
+
   private static ClusterReport report(Member... members) {
     return new ClusterReport(List.of(members));
   }
