@@ -123,7 +123,7 @@ final class ApplyLoop {
     List<PendingCommand> tried = withSameVoters(commands.subList(0, isShort ? 1 : count));
     try {
       confirmations.apply(tried);
-    } catch (ReplicaFault | OutOfMemoryError e) {
+    } catch (RuntimeException | Error e) {
       tried.get(0).setInPlace(null);
       if (!stuck.failed(e, tried)) {
         throw e;

@@ -1,7 +1,9 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.state.StateException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import java.io.UncheckedIOException;
 import java.sql.SQLException;
 
 /** A failure of which one node cannot tell whether the entry or the node has caused it. */
@@ -9,6 +11,7 @@ enum EntryFault {
   FULL("SQLite reports a full database, disk or temporary directory"),
   MEMORY("it runs out of memory"),
   DAMAGE("SQLite reports damaged data"),
+  DEFECT("it meets a bug in Lockstep, which the log of the process shows"),
   DEATH("the process ends while it runs"),
   OTHER_RESULT("it does not give the result that the members have voted for"),
   EARLIER("it failed on all members before this node restarted");
@@ -24,13 +27,38 @@ enum EntryFault {
 
   /** Returns null for a failure that is surely the node's, such as an I/O error. */
   static EntryFault of(Throwable failure) {
-    if (ResourceShortage.lacksMemory(failure)) {
+    if (failure instanceof OutOfMemoryError) {
       return MEMORY;
     }
-    if (((ReplicaFault) failure).isDiskFull()) {
+    if (!(failure instanceof ReplicaFault fault)) {
+      return isDefect(failure) ? DEFECT : null;
+    }
+    if (fault.isNoMemory()) {
+      return MEMORY;
+    }
+    if (fault.isDiskFull()) {
       return FULL;
     }
-    return SqlErrors.isDamage(failure.getCause()) ? DAMAGE : null;
+    if (SqlErrors.isDamage(fault.getCause())) {
+      return DAMAGE;
+    }
+    return isMisuse(fault.getCause()) ? DEFECT : null;
+  }
+
+  /** Whether sqlite-jdbc itself has refused a call, such as one on a closed result. */
+  private static boolean isMisuse(Throwable cause) {
+    return cause != null && cause.getClass() == SQLException.class && cause.getCause() == null;
+  }
+
+  private static boolean isDefect(Throwable failure) {
+    if (failure instanceof RuntimeException) {
+      return !(failure instanceof ApplyAbandoned
+          || failure instanceof StateException
+          || failure instanceof UncheckedIOException);
+    }
+    return failure instanceof StackOverflowError
+        || failure instanceof AssertionError
+        || failure instanceof LinkageError;
   }
 
   /**

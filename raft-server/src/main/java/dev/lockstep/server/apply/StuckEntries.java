@@ -322,8 +322,13 @@ public final class StuckEntries {
     if (fault == null || peers == null || writer.format() < VoidedWrite.FORMAT) {
       return false;
     }
-    // Only the reopened file tells whether the failure came after a commit.
-    if (fault == EntryFault.DAMAGE) {
+    if (fault == EntryFault.DEFECT && failing == null) {
+      LOG.error(
+          "applying the entries from index {} threw an exception", tried.get(0).index(), failure);
+    }
+    // Only the reopened file tells whether the failure came after a commit. Reopening also discards
+    // the caches, which a bug may have left half changed.
+    if (fault == EntryFault.DAMAGE || fault == EntryFault.DEFECT) {
       writer.reopen();
     }
     PendingCommand last = tried.get(tried.size() - 1);

@@ -17,6 +17,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.command.VoidedWrite;
+import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.state.ApplyingMark;
@@ -24,6 +25,7 @@ import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.SkippedEntries;
 import dev.lockstep.sql.runtime.failure.NoHeapException;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -34,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -200,6 +203,51 @@ final class StuckEntriesTest {
     answers.add(promising(NEXT));
     assertThat(test.applyOne(execute(2, "INSERT INTO t (v) VALUES (greedy())")))
         .isEqualTo(VoidedWrite.RESULT);
+  }
+
+  @Test
+  void entryThatMeetsABugOnAllMembersIsVoided() throws Exception {
+    plantBug(NEXT + 1, () -> !answers.isEmpty());
+    answers.add(promising(NEXT + 1));
+
+    List<CommandResult> results =
+        test.apply(
+            execute(2, HARMLESS),
+            execute(3, "INSERT INTO t (v) VALUES ('bug')"),
+            execute(4, "INSERT INTO t (v) VALUES ('d')"));
+
+    assertThat(results.get(1)).isEqualTo(VoidedWrite.RESULT);
+    assertThat(test.query("SELECT id || v FROM t ORDER BY id")).containsExactly("1a", "2c", "3d");
+  }
+
+  @Test
+  void bugThatAnotherMemberDoesNotMeetStopsThisOne() {
+    plantBug(NEXT, () -> true);
+    answers.add(past());
+
+    assertThatThrownBy(() -> test.applyOne(execute(2, HARMLESS)))
+        .isInstanceOf(NullPointerException.class);
+    assertThat(answers).isEmpty();
+    assertThat(test.replica.appliedIndex()).isEqualTo(NEXT - 1);
+  }
+
+  /** Breaks the open connection's runner before each batch with this entry. */
+  private void plantBug(long index, BooleanSupplier active) {
+    test.replica.addListener(
+        new ReplicaListener() {
+          @Override
+          public void applying(CommittedEntry entry, Command command) {
+            if (entry.index() == index && active.getAsBoolean()) {
+              try {
+                Field statements = ScriptRunner.class.getDeclaredField("statements");
+                statements.setAccessible(true);
+                statements.set(test.replica.access().runner(), null);
+              } catch (ReflectiveOperationException e) {
+                throw new LinkageError("the bug cannot be planted", e);
+              }
+            }
+          }
+        });
   }
 
   @Test
