@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.jraft.LogCluster.Running;
 import dev.lockstep.server.log.jraft.internals.RaftNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,6 +55,27 @@ final class ReadLeaseIT {
                     cluster.running().stream()
                         .allMatch(member -> member.log().status().term() > term));
       }
+    }
+  }
+
+  /** The two others could have elected a leader, since they never got the change. */
+  @Test
+  void majorityOfTheNewVotersAloneConfirmsNoRead() throws Exception {
+    try (LogCluster cluster = new LogCluster(root, 3).startAll()) {
+      cluster.write("a", 1);
+      Running leader = cluster.leader();
+      RaftNode engine = engineOf(cluster, leader);
+      for (Running member : List.copyOf(cluster.running())) {
+        if (!member.id().equals(leader.id())) {
+          cluster.kill(member);
+        }
+      }
+
+      engine.changePeers(new Configuration(List.of(engine.getServerId())), status -> {});
+      CompletableFuture<LogFailure> refusal = new CompletableFuture<>();
+      leader.log().readIndex((index, failure) -> refusal.complete(failure));
+
+      assertThat(refusal).succeedsWithin(LogCluster.PATIENCE).isNotNull();
     }
   }
 

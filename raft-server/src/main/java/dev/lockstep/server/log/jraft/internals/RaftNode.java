@@ -4,12 +4,14 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.BallotBox;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReplicatorType;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -75,6 +77,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   private static final VarHandle LOG_MANAGER =
       EngineFields.find(NodeImpl.class, "logManager", LogManager.class);
+
+  private static final VarHandle CONFIGURATION =
+      EngineFields.find(NodeImpl.class, "conf", ConfigurationEntry.class);
 
   private final ReadIndexRequest ownRead;
   private final ReadLease lease = new ReadLease(System::nanoTime, System::currentTimeMillis);
@@ -281,6 +286,26 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
       Thread.onSpinWait();
     }
     return false;
+  }
+
+  /**
+   * Refuses a read until a joint configuration is committed. SOFAJRaft would ask only a majority of
+   * the new voters, while a majority of the old ones can still elect another leader.
+   */
+  @Override
+  public void handleReadIndexRequest(
+      ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> answer) {
+    readLock.lock();
+    try {
+      if (isLeader(false)
+          && !((ConfigurationEntry) CONFIGURATION.get((NodeImpl) this)).isStable()) {
+        answer.run(new Status(RaftError.EAGAIN, "the voters are changing"));
+      } else {
+        super.handleReadIndexRequest(request, answer);
+      }
+    } finally {
+      readLock.unlock();
+    }
   }
 
   @Override
