@@ -100,10 +100,20 @@ public final class Proposals {
       proposer.notDone(request, refusal);
       return false;
     }
-    PendingWrite write =
-        new PendingWrite(
-            request, entry, admission, database::topology, room, proposer, measurements);
-    room.add(write);
+    PendingWrite write = null;
+    try {
+      write =
+          new PendingWrite(
+              request, entry, admission, database::topology, room, proposer, measurements);
+      room.add(write);
+    } catch (OutOfMemoryError e) {
+      admission.release(entry.length);
+      if (write != null) {
+        room.ended(write);
+      }
+      proposer.notDone(request, Failures.NO_MEMORY);
+      return false;
+    }
     database.log().propose(status.term(), write);
     return true;
   }
