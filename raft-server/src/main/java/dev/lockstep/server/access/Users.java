@@ -24,6 +24,7 @@ public final class Users {
 
   private final List<Entry> entries;
   private final Map<String, Entry> users = new TreeMap<>();
+  private final Map<String, String> ids = new HashMap<>();
   private final Map<String, List<Entry>> byGrantee = new HashMap<>();
 
   /** The effective rights by user, computed lazily because there may be many users. */
@@ -38,11 +39,12 @@ public final class Users {
   /**
    * A row of the table of users and rights.
    *
-   * @param kind {@code user}, {@code role}, {@code database}, {@code table}, {@code secret} or
-   *     {@link #CLUSTER}
+   * @param kind {@code user}, {@code id}, {@code role}, {@code database}, {@code table}, {@code
+   *     secret} or {@link #CLUSTER}
    * @param object the role that the grantee has, or the table that the rights are for
    * @param rights a set of {@link Privilege}s
-   * @param verifier the user's password verifier, or null if there is no password
+   * @param verifier the user's password verifier, or null if there is no password; for the kinds
+   *     {@code id} and {@code secret}, their random value
    */
   public record Entry(String grantee, String kind, String object, int rights, String verifier) {
     /** Omits the password verifier. */
@@ -59,6 +61,8 @@ public final class Users {
       byGrantee.computeIfAbsent(entry.grantee(), grantee -> new ArrayList<>()).add(entry);
       if (entry.kind().equals("user")) {
         users.put(entry.grantee(), entry);
+      } else if (entry.kind().equals("id")) {
+        ids.put(entry.grantee(), entry.verifier());
       } else if (entry.kind().equals("secret")) {
         unknown = entry.verifier();
       }
@@ -95,6 +99,14 @@ public final class Users {
   /** Returns the user's effective rights, or null if there is no such user. */
   public Rights rightsOf(String user) {
     return users.containsKey(user) ? rights.computeIfAbsent(user, this::find) : null;
+  }
+
+  /**
+   * Returns what tells a user from earlier and later users of the same name. It is empty for a user
+   * that version 0.3.0 or an older one has created.
+   */
+  public String idOf(String user) {
+    return ids.getOrDefault(user, "");
   }
 
   /**

@@ -150,6 +150,7 @@ final class Logins {
     private LoginDelays delays;
 
     private int failuresBefore;
+    private String userId;
     private ScramVerifier verifier;
     private ScramServer scram;
 
@@ -207,7 +208,9 @@ final class Logins {
       delays = delaysOf(hello.user());
       failuresBefore = delays.failures(connection.address(), hello.user());
       SSLSession tls = connection.tls();
-      verifier = isUser() ? users().verifierOf(hello.user()) : options.clusterSecret();
+      Users known = users();
+      userId = known.idOf(hello.user());
+      verifier = isUser() ? known.verifierOf(hello.user()) : options.clusterSecret();
       scram =
           new ScramServer(
               verifier, tls == null ? null : ChannelBinding.of(options.tls().ownCertificate(tls)));
@@ -254,7 +257,7 @@ final class Logins {
             hello.user(), Audit.origin(connection.peer(), database), connection.tls() != null);
       }
       return entrance.apply(
-          isUser() ? new Caller(caller.kind(), caller.user(), verifier) : caller, proof);
+          isUser() ? new Caller(caller.kind(), caller.user(), userId, verifier) : caller, proof);
     }
   }
 }

@@ -6,13 +6,14 @@ import dev.lockstep.protocol.scram.ScramVerifier;
  * The identity of a connection's client.
  *
  * @param user the name; empty for {@link Kind#ANYBODY}
+ * @param userId the id that the user had at the login; null without such a login
  * @param verifier the verifier that a login by user and password has matched; otherwise null
  */
-public record Caller(Kind kind, String user, ScramVerifier verifier) {
+public record Caller(Kind kind, String user, String userId, ScramVerifier verifier) {
   public static final Caller NODE = new Caller(Kind.NODE, "node");
 
   public Caller(Kind kind, String user) {
-    this(kind, user, null);
+    this(kind, user, null, null);
   }
 
   public enum Kind {

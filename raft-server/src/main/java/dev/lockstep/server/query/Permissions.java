@@ -37,7 +37,7 @@ public final class Permissions {
 
   /** The requests that reach beyond one database. Diagnostics contain the log of the process. */
   private static final Set<MessageType> OF_THE_CLUSTER =
-      EnumSet.of(MessageType.DIAGNOSE, MessageType.CHANGE_MEMBER);
+      EnumSet.of(MessageType.DIAGNOSE, MessageType.CHANGE_MEMBER, MessageType.UPLOAD);
 
   private final ServedDatabase database;
   private final Caller caller;
@@ -74,10 +74,17 @@ public final class Permissions {
     return switch (caller.kind()) {
       case NODE -> Rights.ALL;
       case ANYBODY -> database.loginRequired() ? null : Rights.ALL;
-      case USER -> users().rightsOf(caller.user());
-      case CLUSTER_ADMINISTRATOR ->
-          database.first().isAdministrator(caller.user()) ? Rights.ALL : null;
+      case USER -> rightsIn(users());
+      case CLUSTER_ADMINISTRATOR -> {
+        Rights rights = rightsIn(database.first().users().orElse(Users.NONE));
+        yield rights != null && rights.isSuperuser() ? Rights.ALL : null;
+      }
     };
+  }
+
+  /** Returns null if the client's user was dropped, even if another user has its name now. */
+  private Rights rightsIn(Users users) {
+    return users.idOf(caller.user()).equals(caller.userId()) ? users.rightsOf(caller.user()) : null;
   }
 
   /** Returns all users and rights. Each change yields a new instance. */

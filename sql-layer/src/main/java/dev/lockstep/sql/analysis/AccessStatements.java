@@ -172,9 +172,18 @@ public final class AccessStatements {
             + " (SELECT 1 FROM "
             + TABLE
             + " WHERE kind = 'secret')"
+            + rowOfId(name)
             + (user.ifNotExists() ? " ON CONFLICT DO NOTHING" : "");
     String summary = "CREATE USER " + name + user.options();
     return statement(sql, new AccessChange(summary, name, user.options().password(), false));
+  }
+
+  /** Gives a new user a random id, which tells it from a dropped user of the same name. */
+  private static String rowOfId(String name) {
+    return " UNION ALL SELECT "
+        + literal(name)
+        + ", 'id', '', 0, hex(randomblob(16)) WHERE NOT EXISTS "
+        + existing(name);
   }
 
   private static AnalyzedStatement alter(String name, AccessCommand.UserOptions options)

@@ -78,7 +78,7 @@ class AccessStatementsTest {
         ResultSet row =
             statement.executeQuery(
                 "SELECT grantee, kind, object, rights, verifier FROM sqlite_lockstep_access"
-                    + " WHERE kind <> 'secret'")) {
+                    + " WHERE kind NOT IN ('secret', 'id')")) {
       while (row.next()) {
         rows.add(
             row.getString(1)

@@ -272,6 +272,21 @@ final class DatabaseIsolationIT {
   }
 
   @Test
+  void droppedAdministratorStaysOutWhenItsNameReturns() throws Exception {
+    execute("shop", "CREATE USER chief SUPERUSER PASSWORD 'chief-word'");
+    try (AdminClient client = open(configs.get(0), "mail", "chief")) {
+      assertThat(client.status()).containsKey("file");
+
+      execute("shop", "DROP USER chief; CREATE USER chief SUPERUSER PASSWORD 'second-word'");
+
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () -> assertThatThrownBy(client::status).hasMessageContaining("log in again"));
+    }
+  }
+
+  @Test
   void oneDatabaseCannotTakeAllConnections() throws Exception {
     List<AdminClient> clients = new ArrayList<>();
     try {
