@@ -79,7 +79,8 @@ final class ReplicaReads {
    * sent to a node instead.
    */
   Execution execute(ExecutionRequest request) {
-    if (!request.looksLikeQuery()) {
+    // Once its database is dropped or replaced, the connection fails as it looks for a node.
+    if (!request.looksLikeQuery() || client.cluster().isDropped()) {
       return null;
     }
     try (Snapshot snapshot = replica.snapshot()) {
@@ -97,7 +98,10 @@ final class ReplicaReads {
    */
   Execution executeStep(ExecutionRequest request, boolean first, boolean follower)
       throws SQLException {
-    if (first && request.readOnly() && !shared.moves().beginsAtNode(request.text())) {
+    if (first
+        && request.readOnly()
+        && !client.cluster().isDropped()
+        && !shared.moves().beginsAtNode(request.text())) {
       local = new ReplicaTransaction(replica.snapshot());
     }
     ReplicaTransaction transaction = local;
