@@ -49,10 +49,10 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   private final boolean readsFollowers;
   private final ExplicitTransaction explicit;
   private final Savepoints savepoints = new Savepoints(this);
+  private final LazySideConnection side = new LazySideConnection(this);
   private final ClientInfo clientInfo;
   private volatile boolean autoCommit = true;
   private volatile boolean readOnly;
-  private volatile LockstepStatement active;
   private SQLWarning warnings;
 
   LockstepConnection(ConnectionSettings settings, ClusterClient client) {
@@ -145,7 +145,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   // ---- statements
 
   /** Runs a statement's request in the current transaction, or in autocommit mode. */
-  Execution execute(LockstepStatement statement, ExecutionRequest request) throws SQLException {
+  Execution execute(ExecutionRequest request) throws SQLException {
     checkOpen();
     TransactionControl control =
         request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
@@ -154,13 +154,11 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     }
     explicit.checkNotLost();
     return request.calls().size() == 1
-        ? ForeignKeysPragma.execute(client, request, part -> executeNow(statement, part))
-        : executeNow(statement, request);
+        ? ForeignKeysPragma.execute(client, request, this::executeNow)
+        : executeNow(request);
   }
 
-  private Execution executeNow(LockstepStatement statement, ExecutionRequest request)
-      throws SQLException {
-    active = statement;
+  private Execution executeNow(ExecutionRequest request) throws SQLException {
     boolean follower = readOnly && readsFollowers;
     try {
       for (int attempt = 1; ; attempt++) {
@@ -175,7 +173,6 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
         }
       }
     } finally {
-      active = null;
       explicit.executed();
     }
   }
@@ -216,21 +213,6 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       savepoints.transactionEnded();
     }
     explicit.control(control, !autoCommit);
-  }
-
-  boolean isExecuting(LockstepStatement statement) {
-    return active == statement;
-  }
-
-  /**
-   * Cancels the connection's running request on behalf of {@code statement}. Does nothing if a
-   * different statement is executing.
-   */
-  void cancel(LockstepStatement statement) throws SQLException {
-    LockstepStatement working = active;
-    if (working == null || working == statement) {
-      client.cancel();
-    }
   }
 
   @Override
@@ -448,6 +430,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public void close() {
     client.close();
+    side.close();
   }
 
   @Override
@@ -470,6 +453,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     }
     // Aborting does not block, so the executor is not needed.
     client.abort();
+    side.abort();
   }
 
   @Override
@@ -548,9 +532,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       throw DriverSqlState.INVALID_ARGUMENT.exception(
           "an array needs the name of its elements' type");
     }
-    return elements == null
-        ? null
-        : new LockstepArray(this, typeName, ArrayLiteral.format(elements, moments));
+    return elements == null ? null : LockstepArray.of(this, typeName, elements);
   }
 
   @Override
@@ -624,6 +606,8 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   public <T> T unwrap(Class<T> type) throws SQLException {
     if (isReplica(type)) {
       return type.cast(client.replica());
+    } else if (type == SideConnection.class) {
+      return type.cast(side);
     }
     return type == RawConnection.class
         ? type.cast(new LockstepRawConnection(this))
@@ -632,7 +616,10 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   @Override
   public boolean isWrapperFor(Class<?> type) {
-    return type == RawConnection.class || isReplica(type) || SelfWrapper.super.isWrapperFor(type);
+    return type == RawConnection.class
+        || type == SideConnection.class
+        || isReplica(type)
+        || SelfWrapper.super.isWrapperFor(type);
   }
 
   private boolean isReplica(Class<?> type) {

@@ -1,14 +1,17 @@
 package dev.lockstep.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.jdbc.fake.Reaction;
+import dev.lockstep.protocol.ClientMessage.Cancel;
 import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.ClientMessage.Outcome;
 import dev.lockstep.protocol.ClientMessage.Rollback;
 import dev.lockstep.protocol.FailureKind;
@@ -36,6 +39,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 final class WriteOutcomeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  /** A query to the driver, and a write to the nodes. */
+  private static final String PAYMENT = "WITH a AS (SELECT 5 AS n) SELECT pay(n) FROM a";
 
   private FakeCluster cluster;
   private Connection connection;
@@ -199,6 +205,57 @@ final class WriteOutcomeIT {
     assertThat(cluster.received(Outcome.class)).isEmpty();
   }
 
+  /**
+   * Makes {@link #PAYMENT} a write, whose attempts without the read-only flag get this reaction.
+   */
+  private void paymentsGet(Reaction reaction) {
+    cluster.intercept(
+        message -> {
+          if (!(message instanceof Execute execute)) {
+            return null;
+          }
+          return execute.readOnly() ? Reaction.fail(FailureKind.STATEMENT, "25006") : reaction;
+        });
+  }
+
+  @Test
+  void aQueryThatWritesIsAskedForAfterItsTimeout() throws SQLException {
+    paymentsGet(Reaction.doAndFail(FailureKind.STATEMENT, "57014"));
+    assertThat(write(PAYMENT)).isEqualTo(1);
+    paymentsGet(Reaction.fail(FailureKind.STATEMENT, "57014"));
+    assertState(() -> write(PAYMENT), "57014");
+
+    assertThat(cluster.applied()).containsExactly("INSERT 0", PAYMENT);
+    assertThat(cluster.received(Outcome.class)).hasSize(2);
+    assertThat(cluster.received(Execute.class)).filteredOn(Execute::readOnly).hasSize(1);
+  }
+
+  @Test
+  void aQueryThatWritesIsNotRepeatedInANewSession() {
+    cluster.next(Execute.class, Reaction.fail(FailureKind.STATEMENT, "25006"));
+    cluster.next(Execute.class, Reaction.doAndCut(cluster::forgetSessions));
+    assertState(() -> write(PAYMENT), "08007");
+    assertThat(cluster.applied()).containsExactly("INSERT 0", PAYMENT);
+  }
+
+  @Test
+  void aQueryThatWritesIsInDoubtAfterTheNetworkTimeout() throws SQLException {
+    cluster.next(Execute.class, Reaction.fail(FailureKind.STATEMENT, "25006"));
+    cluster.next(Execute.class, Reaction.fail(FailureKind.STATEMENT, "23505"));
+    assertState(() -> write(PAYMENT), "23505");
+    connection.setNetworkTimeout(Runnable::run, 100);
+    cluster.next(Execute.class, Reaction.hang());
+    assertState(() -> write(PAYMENT), "08007");
+  }
+
+  @Test
+  void aQueryCannotHaveWrittenAfterTheNetworkTimeout() throws SQLException {
+    connection.setNetworkTimeout(Runnable::run, 100);
+    cluster.next(Execute.class, Reaction.hang());
+    assertState(() -> write("SELECT 1"), "08006");
+    await().until(() -> cluster.received(Execute.class).stream().anyMatch(Execute::readOnly));
+  }
+
   @Test
   void toCancelTheQuestionDoesNotAnswerIt() throws SQLException {
     cluster.next(Execute.class, Reaction.doAndCut(() -> {}));
@@ -231,13 +288,49 @@ final class WriteOutcomeIT {
   }
 
   @Test
+  void cancellingAFinishedStatementLeavesTheCommitAlone() throws SQLException {
+    connection.setAutoCommit(false);
+    try (Statement finished = connection.createStatement()) {
+      finished.executeUpdate("INSERT 1");
+      cluster.next(
+          Commit.class,
+          (client, requestId, normal) -> {
+            assertThatCode(finished::cancel).doesNotThrowAnyException();
+            return normal.carryOut();
+          });
+      connection.commit();
+    }
+    assertThat(cluster.received(Cancel.class)).isEmpty();
+    assertThat(cluster.applied()).containsExactly("INSERT 0", "INSERT 1");
+  }
+
+  @Test
+  void onlyItsOwnStatementCancelsAFetch() throws Exception {
+    cluster.lay("SELECT 1", List.of(new Object[] {1L, ""}, new Object[] {2L, ""}));
+    try (Statement idle = connection.createStatement();
+        Statement reading = connection.createStatement()) {
+      reading.setFetchSize(1);
+      ResultSet rows = reading.executeQuery("SELECT 1");
+      assertThat(rows.next()).isTrue();
+      cluster.next(Fetch.class, Reaction.hang());
+      CompletableFuture<SQLException> failure =
+          CompletableFuture.supplyAsync(() -> failureOf(rows::next));
+      await().atMost(PATIENCE).until(() -> !cluster.received(Fetch.class).isEmpty());
+      idle.cancel();
+      assertThat(cluster.received(Cancel.class)).isEmpty();
+      reading.cancel();
+      assertThat(failure.get().getSQLState()).isEqualTo("57014");
+    }
+  }
+
+  @Test
   void aCancelledCommitIsRolledBackAtItsNode() throws Exception {
     connection.setAutoCommit(false);
     try (Statement statement = connection.createStatement()) {
       statement.executeUpdate("INSERT 1");
       cluster.next(Commit.class, Reaction.hang());
       CompletableFuture<SQLException> failure =
-          CompletableFuture.supplyAsync(() -> failureOf(connection::commit));
+          CompletableFuture.supplyAsync(() -> failureOf(() -> statement.execute("COMMIT")));
       await().atMost(PATIENCE).until(() -> !cluster.received(Commit.class).isEmpty());
       statement.cancel();
       assertThat(failure.get().getSQLState()).isEqualTo("57014");

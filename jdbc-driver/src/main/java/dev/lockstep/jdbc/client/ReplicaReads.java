@@ -79,7 +79,8 @@ final class ReplicaReads {
    * sent to a node instead.
    */
   Execution execute(ExecutionRequest request) {
-    if (!request.onlyReads()) {
+    // Once its database is dropped or replaced, the connection fails as it looks for a node.
+    if (!request.looksLikeQuery() || client.cluster().isDropped()) {
       return null;
     }
     try (Snapshot snapshot = replica.snapshot()) {
@@ -97,12 +98,15 @@ final class ReplicaReads {
    */
   Execution executeStep(ExecutionRequest request, boolean first, boolean follower)
       throws SQLException {
-    if (first && request.readOnly() && !shared.moves().beginsAtNode(request.text())) {
+    if (first
+        && request.readOnly()
+        && !client.cluster().isDropped()
+        && !shared.moves().beginsAtNode(request.text())) {
       local = new ReplicaTransaction(replica.snapshot());
     }
     ReplicaTransaction transaction = local;
     if (transaction == null) {
-      return request.onlyReads() ? remote(RemoteReason.TRANSACTION) : null;
+      return request.looksLikeQuery() ? remote(RemoteReason.TRANSACTION) : null;
     }
     Execution execution =
         transaction.isFull()
