@@ -9,8 +9,6 @@ import dev.lockstep.server.backup.ArchiveOptions;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -239,9 +237,8 @@ final class ClusterRestoreIT {
   }
 
   private String sql(String database, String script) {
-    StringWriter out = new StringWriter();
-    run(0, out, new StringWriter(), "sql", node + "/" + database, "--format", "csv", "-c", script);
-    return out.toString();
+    return ProgramRun.expecting(0, "sql", node + "/" + database, "--format", "csv", "-c", script)
+        .out();
   }
 
   private String as(String user, String password, String... args) throws IOException {
@@ -256,16 +253,8 @@ final class ClusterRestoreIT {
   }
 
   private static String run(int expectedExitCode, String... args) {
-    StringWriter both = new StringWriter();
-    run(expectedExitCode, both, both, args);
-    return both.toString();
-  }
-
-  private static void run(
-      int expectedExitCode, StringWriter out, StringWriter err, String... args) {
-    int exitCode =
-        Main.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(args);
-    assertThat(exitCode).as("%s%n%s%s", List.of(args), out, err).isEqualTo(expectedExitCode);
+    ProgramRun run = ProgramRun.expecting(expectedExitCode, args);
+    return run.out() + run.err();
   }
 
   private static void eventually(Runnable assertion) {

@@ -176,13 +176,31 @@ final class DatabaseCommandsIT {
         beforeDrop,
         "--into",
         n1 + "/earlier");
-    run(0, "restore", "--archive", archive, "--database", "reused", "--into", n1 + "/latest");
-    assertThat(run(0, "restore", "--archive", archive, "--into", n1 + "/unnamed").err())
-        .contains(NOTICE);
+    List<String> listed =
+        run(1, "restore", "--archive", archive, "--database", "reused", "--into", n1 + "/latest")
+            .err()
+            .lines()
+            .filter(line -> line.contains("reused of cluster"))
+            .toList();
+    assertThat(listed).hasSize(2);
+    String newer = listed.get(1).strip().split(" ")[0];
+    run(
+        0,
+        "restore",
+        "--archive",
+        archive,
+        "--history",
+        newer,
+        "--into",
+        n1 + "/latest",
+        "--database",
+        "reused");
+    assertThat(run(1, "restore", "--archive", archive, "--into", n1 + "/unnamed").err())
+        .contains("shop of cluster", "billing of cluster", "choose one with --database");
 
-    assertThat(List.of("earlier", "latest", "unnamed"))
+    assertThat(List.of("earlier", "latest"))
         .extracting(DatabaseCommandsIT::valueIn)
-        .containsExactly("old", "new", "shop");
+        .containsExactly("old", "new");
     assertThat(run(0, "restore", "--archive", archive, "--verify", "--database", "reused").out())
         .contains("database reused")
         .doesNotContain("billing");

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.cli.Main;
+import dev.lockstep.cli.ProgramRun;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.StoreLocation;
 import dev.lockstep.testkit.FreePorts;
 import dev.lockstep.testkit.TestAuthority;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,8 +125,8 @@ final class AllMachinesLostIT {
                 "start",
                 "--config",
                 settings.toString(),
-                "--election-timeout",
-                "5s")
+                "--election-timeout-millis",
+                "3000")
             .redirectErrorStream(true)
             .redirectOutput(
                 ProcessBuilder.Redirect.appendTo(
@@ -213,15 +212,7 @@ final class AllMachinesLostIT {
             .replaceAll("s3://\\S+", "$0?endpoint=" + endpoint);
     List<String> arguments = new ArrayList<>(List.of(local.split(" +")));
     arguments.addAll(List.of(more));
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int exitCode =
-        Main.commandLine()
-            .setOut(new PrintWriter(out))
-            .setErr(new PrintWriter(err))
-            .execute(arguments.toArray(String[]::new));
-    assertThat(exitCode).as("%s%n%s%s", local, out, err).isZero();
-    return out.toString();
+    return ProgramRun.expecting(0, arguments.toArray(String[]::new)).out();
   }
 
   private String withFreePorts(String text) {

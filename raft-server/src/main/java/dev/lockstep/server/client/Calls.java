@@ -364,8 +364,8 @@ final class Calls {
       }
       case RESTORE -> {
         ClientMessage.Restore restore = (ClientMessage.Restore) message;
-        yield new RestoreInPlace(request, database)
-            .run(upload.whole(restore.token()), restore.setBack());
+        new RestoreInPlace(request, database).run(upload.whole(restore.token()), restore.setBack());
+        yield ANSWERED_ELSEWHERE;
       }
       case READ_CONTENT -> {
         awaitAsAdministrator(request, ((ReadContent) message).fixedIndex());

@@ -50,8 +50,16 @@ final class RestoreInPlace {
     this.token = database.nextSeed();
   }
 
-  /** Uses up the uploaded file, and returns when this node has the new content. */
-  ServerMessage run(Path upload, boolean setBack) throws RefusedException {
+  /** Uses up the uploaded file, and answers the request when this node has the new content. */
+  void run(Path upload, boolean setBack) {
+    try {
+      request.outcome().decide(restore(upload, setBack));
+    } catch (RefusedException e) {
+      request.outcome().decide(e.failure());
+    }
+  }
+
+  private ServerMessage restore(Path upload, boolean setBack) throws RefusedException {
     database.requireLeader();
     if (database.replica().members().history().isEmpty()) {
       return Failures.busy(database.name() + " has not recorded its history yet; try again");

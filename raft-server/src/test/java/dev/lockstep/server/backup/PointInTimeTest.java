@@ -3,6 +3,7 @@ package dev.lockstep.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.backup.BackupManifest.Form;
 import dev.lockstep.server.backup.PointInTime.Target;
@@ -13,12 +14,20 @@ import dev.lockstep.server.state.AppliedState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class PointInTimeTest {
+  private static final History ORIGINAL = History.of("h1");
+
   @TempDir Path directory;
   private String cluster = "c1";
+
+  /** What the next base backups record; null as in versions up to 0.3.0. */
+  private History history;
 
   @Test
   void archiveThatGoesFarthestComesFirst() throws Exception {
@@ -31,13 +40,79 @@ final class PointInTimeTest {
   }
 
   @Test
-  void clusterWithTheNewestBaseCountsHoweverFarAFormerOneWent() throws Exception {
+  void archivesWithoutIdsThatShareNoEntryAreNotGuessedAt() throws Exception {
     archive("former", 1, 9);
     base("former", 8, Instant.EPOCH);
     archive("n1", 100, 5);
     base("n1", 2, Instant.EPOCH.plusSeconds(10));
 
-    assertThat(nodes()).containsExactly("n1");
+    assertThatThrownBy(this::nodes)
+        .hasMessageContaining("former  shop of cluster c1, 1970-01-01T00:00:00Z to")
+        .hasMessageContaining("up to index 9, last base backup 0.00 MiB")
+        .hasMessageContaining("n1  shop of cluster c1, 1970-01-01T00:00:10Z to")
+        .hasMessageContaining("--history");
+    assertThat(nodes(new HistoryChoice(List.of("for"), ""))).containsExactly("former");
+  }
+
+  @Test
+  void briefMemberDoesNotHideLaterWrites() throws Exception {
+    history = ORIGINAL;
+    archive("n1", 1, 9);
+    base("n1", 2, Instant.EPOCH);
+    base("brief", 5, Instant.EPOCH.plusSeconds(10));
+
+    assertThat(nodes()).containsExactly("n1", "brief");
+  }
+
+  @Test
+  void onlyARecordedReplacementRetiresAHistory() throws Exception {
+    history = ORIGINAL;
+    base("original", 8, Instant.EPOCH);
+    history = ORIGINAL.restored("copy", 10_000, 8, false);
+    base("restored", 9, Instant.EPOCH.plusSeconds(10));
+    assertThatThrownBy(this::nodes).hasMessageContaining("several histories");
+    assertThat(nodes(new HistoryChoice(List.of(), "copy"))).containsExactly("original");
+
+    history = history.withAncestor(ORIGINAL, 8, true);
+    base("restored", 10, Instant.EPOCH.plusSeconds(20));
+
+    assertThat(nodes()).containsExactly("restored");
+    assertThat(nodes(Target.time(Instant.EPOCH.plusSeconds(9)))).containsExactly("original");
+    assertThat(nodes(new HistoryChoice(List.of("h1"), ""))).containsExactly("original");
+    assertThat(ArchivedHistories.earlier(root(), directory.getFileName().toString(), "copy"))
+        .isEmpty();
+    assertThat(ArchivedHistories.earlier(root(), directory.getFileName().toString(), "new"))
+        .singleElement()
+        .asString()
+        .startsWith("copy  shop");
+  }
+
+  @Test
+  void survivorOfARecoveryHasTwoHistoriesInOneDirectory() throws Exception {
+    history = ORIGINAL;
+    archive("lost", 1, 7);
+    base("lost", 2, Instant.EPOCH);
+    archive("survivor", 1, 9);
+    base("survivor", 2, Instant.EPOCH);
+    history = ORIGINAL.recovered("alone", 10_000).branchedAt(4);
+    base("survivor", 6, Instant.EPOCH.plusSeconds(10));
+
+    assertThat(nodes()).containsExactly("survivor");
+    assertThat(nodes(new HistoryChoice(List.of("h1"), ""))).containsExactly("lost", "survivor");
+  }
+
+  @Test
+  void archiveThatSpansTheUpgradeIsOneHistory() throws Exception {
+    archive("gone", 1, 3);
+    base("gone", 1, Instant.EPOCH);
+    archive("n1", 1, 9);
+    base("n1", 2, Instant.EPOCH.plusSeconds(1));
+    history = ORIGINAL;
+    base("n1", 6, Instant.EPOCH.plusSeconds(10));
+    base("joined", 7, Instant.EPOCH.plusSeconds(20));
+
+    assertThat(nodes()).containsExactly("n1", "joined", "gone");
+    assertThat(nodes(Target.index(3))).containsExactly("n1", "gone");
   }
 
   /** The later one may be one that somebody has founded with empty nodes, by mistake. */
@@ -49,7 +124,8 @@ final class PointInTimeTest {
     base("n1", 2, Instant.EPOCH.plusSeconds(10));
 
     assertThat(nodes(Target.time(Instant.EPOCH.plusSeconds(9)))).containsExactly("former");
-    assertThat(nodes(Target.time(Instant.EPOCH.plusSeconds(10)))).containsExactly("n1");
+    assertThatThrownBy(() -> nodes(Target.time(Instant.EPOCH.plusSeconds(10))))
+        .hasMessageContaining("several histories");
   }
 
   @Test
@@ -61,13 +137,24 @@ final class PointInTimeTest {
 
     assertThatThrownBy(this::nodes)
         .isInstanceOf(BackupException.class)
-        .hasMessageContaining("several clusters, shop, staff: give the directory of one of them")
-        .hasMessageContaining(directory.resolve("shop").toString());
+        .hasMessageContaining("shop of cluster shop")
+        .hasMessageContaining("shop of cluster staff");
     assertThat(nodes(directory.resolve("shop"), Target.LATEST)).containsExactly("shop/n1");
   }
 
   private Iterable<String> nodes() throws Exception {
     return nodes(Target.LATEST);
+  }
+
+  private ArchiveOptions root() {
+    return ArchiveOptions.of(directory.getParent().toString(), 1, 1);
+  }
+
+  private Iterable<String> nodes(HistoryChoice choice) throws Exception {
+    ArchivedHistory chosen =
+        new ArchivedDatabases(directory, FileFetcher.NONE).named("", choice, Target.LATEST);
+    return new PointInTime(directory, FileFetcher.NONE, Target.LATEST, state -> {})
+        .bases(chosen).stream().map(base -> base.manifest().node()).toList();
   }
 
   private Iterable<String> nodes(Target target) throws Exception {
@@ -106,7 +193,9 @@ final class PointInTimeTest {
             0,
             "0".repeat(64),
             "3",
-            "1")
+            "1",
+            Map.of(),
+            Optional.ofNullable(history))
         .write(BackupManifest.pathFor(file));
   }
 }
