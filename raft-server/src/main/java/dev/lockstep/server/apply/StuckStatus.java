@@ -85,7 +85,7 @@ final class StuckStatus {
       case FULL -> "; free some space, and it tries again";
       case MEMORY -> "; restart it with more memory";
       case DEATH -> "; to try again, stop it, delete DIR/DATABASE/state.applying, and start it";
-      case DAMAGE, OTHER_RESULT, EARLIER -> "";
+      case DAMAGE, DEFECT, OTHER_RESULT, EARLIER -> "";
     };
   }
 
