@@ -59,6 +59,11 @@ public record CopyReport(
     return group.clusterId();
   }
 
+  /** Whether the copy is open or has had members. A recovery that cannot start replaces nothing. */
+  public boolean hasStarted() {
+    return group.term() > 0 || group.version() > 0;
+  }
+
   public boolean is(Flag flag) {
     return flags.contains(flag);
   }

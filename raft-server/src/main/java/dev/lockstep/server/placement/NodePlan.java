@@ -79,8 +79,8 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
                 leader ->
                     !leader.history().equals(copy.history())
                         && !replaced.contains(leader.history()))
-            // A new recovery says what it replaces only when it has committed its members.
-            .filter(leader -> copy.group().version() > 0)
+            // A recovery says what it replaces only once it has started.
+            .filter(leader -> copy.hasStarted())
             .isPresent();
   }
 

@@ -31,7 +31,7 @@ public record Survey(List<NodeReport> reports, Set<String> replaced) {
       replaced.addAll(report.replaced());
       // All recoveries descend from the first history, also those that an older version has made.
       report.copies().values().stream()
-          .filter(copy -> copy.group().version() > 0 && !copy.history().equals(copy.id()))
+          .filter(copy -> copy.hasStarted() && !copy.history().equals(copy.id()))
           .forEach(copy -> replaced.add(copy.id()));
     }
     return replaced;

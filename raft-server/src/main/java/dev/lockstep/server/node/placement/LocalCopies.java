@@ -76,8 +76,7 @@ final class LocalCopies {
     for (HostedDatabase copy : further()) {
       CopyReport report = report(copy);
       copies.put(copy.id(), report);
-      // A recovery that cannot even start replaces nothing.
-      if (report.group().version() > 0) {
+      if (report.hasStarted()) {
         replaced.addAll(copy.members().identity().formerIds());
       }
     }
