@@ -47,7 +47,7 @@ final class HistoryProblems {
       for (AsideReport copy : AsideReport.ofStatus(member.values())) {
         if (copy.needsExamination()) {
           problems.add(
-              "%s has set aside a copy of %s that may hold acknowledged writes which the other nodes lack: %s. Repeat the writes that are missing ('Examine a copy that is set aside' in OPERATIONS.md), and then delete %s."
+              "%s has set aside a copy of %s that may hold acknowledged writes which the other nodes lack: %s. Repeat the writes that are missing ('Copies that are set aside' in MONITORING.md), and then delete %s."
                   .formatted(member.id(), copy.database(), copy.reason(), copy.directory()));
         }
       }

@@ -253,16 +253,10 @@ final class MemberCommandIT {
     await().atMost(PATIENCE).until(() -> member("list", at(first)).exitCode() == 0);
     await().atMost(PATIENCE).until(() -> !member("list", at(first)).out().contains("n2"));
     nodes.add(LockstepNode.start(KnownCluster.stored(directory.resolve("n2"))));
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                nodes
-                    .get(3)
-                    .status()
-                    .values()
-                    .get("members.trouble")
-                    .contains("n1 continued without this node"));
-    assertThat(nodes.get(2).status().leads()).isTrue();
+    assertThat(directory.resolve("n2/node.aside/1").resolve(database()).resolve("log"))
+        .isDirectory();
+    await().atMost(PATIENCE).until(() -> member("list", at(first)).out().contains("n2"));
+    assertThat(nodes.get(3).status().values().get("cluster.id"))
+        .isEqualTo(nodes.get(2).status().values().get("cluster.id"));
   }
 }
