@@ -28,6 +28,10 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
    */
   private static final long BEHIND_MAX = 10_000;
 
+  private static final String REBUILD =
+      " If it does not recover, stop it, run 'lockstep rebuild', and start it again. Never rebuild"
+          + " all nodes.";
+
   private static final long MB = 1_000_000;
   private static final long ARCHIVE_LAG_MILLIS_MAX = 60_000;
 
@@ -353,13 +357,7 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
     } else if (!member.serves() && !member.text("fault").equals(member.text("members.trouble"))) {
       problems.add(
           "%s is out of service: %s. Its log has more details.%s"
-              .formatted(
-                  id,
-                  member.text("fault"),
-                  hasDonor(member)
-                      ? " If it does not recover, stop it, run 'lockstep rebuild', and start it"
-                            + " again. Never rebuild all nodes."
-                      : ""));
+              .formatted(id, member.text("fault"), hasDonor(member) ? REBUILD : ""));
     }
     if (!member.text("checkpoint.unread").isEmpty()) {
       problems.add(
