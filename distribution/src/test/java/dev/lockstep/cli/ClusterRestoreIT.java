@@ -85,7 +85,7 @@ final class ClusterRestoreIT {
     found(3);
     sql("shop", "CREATE TABLE large AS SELECT randomblob(2500000) AS b");
     fill("shop", "billing");
-    sql("shop", "CREATE FEED changes ON t");
+    sql("shop", "CREATE FEED changes ON t KEEP 3 DAYS");
     String backup = directory + "/shop.db";
     run(0, "backup", node, backup);
     sql("shop", "UPDATE t SET v = 'wrong'; CREATE TABLE later (a)");

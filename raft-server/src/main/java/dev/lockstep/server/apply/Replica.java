@@ -619,6 +619,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     while (batch.hasNext()) {
       EntryBatch taken = EntryBatch.take(batch);
       givenIndex = Math.max(givenIndex, taken.lastIndex());
+      taken.lossOf(applied()).ifPresent(this::condemn);
       loop.apply(taken);
     }
   }
@@ -668,6 +669,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     snapshotStatus.describe(values);
     counters.describe(values);
     stuck.describe(values);
+    stuck.status().describe(values);
     values.put("entries.confirmed", String.valueOf(confirmations.count()));
   }
 

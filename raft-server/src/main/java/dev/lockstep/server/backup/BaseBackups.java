@@ -5,6 +5,7 @@ import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.BackupManifest.Form;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.PrivateFiles;
+import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.snapshot.InitialState;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
@@ -34,6 +35,9 @@ final class BaseBackups implements AutoCloseable {
 
   /** The interval between checks whether a base backup is due. */
   private static final long POLL_MILLIS = 1_000;
+
+  /** How long the first base backup waits for an id. A cluster with old nodes draws none. */
+  private static final int HISTORY_POLLS_MAX = 15;
 
   private static final long RETRY_MILLIS = 30_000;
 
@@ -71,6 +75,7 @@ final class BaseBackups implements AutoCloseable {
   private BackupManifest newest;
   private String failure = "";
   private boolean closed;
+  private int pollsWithoutHistory;
 
   /** Identifies the source of the base backups in their manifests. */
   record Origin(
@@ -207,6 +212,7 @@ final class BaseBackups implements AutoCloseable {
   private synchronized boolean isDue() {
     return replica.isTrusted()
         && replica.appliedIndex() >= Math.max(1, indexMin)
+        && !(newest == null && awaitsHistory())
         && (newest == null
             || newest.state().index() < indexMin
             || lacksHistory(newest)
@@ -215,6 +221,18 @@ final class BaseBackups implements AutoCloseable {
             // backup, a restore would mistake its stale data for the newest state.
             || (replica.appliedIndex() > Math.max(startIndex, newest.state().index())
                 && isOutdated(newest)));
+  }
+
+  /**
+   * Whether the first base backup should wait, because the history of a new cluster is about to get
+   * its id. A restore could not tell to which history a backup without one belongs.
+   */
+  private boolean awaitsHistory() {
+    MemberList members = replica.members();
+    return members.version() > 0
+        && members.history().isEmpty()
+        && History.of(members.clusterId()).id().isEmpty()
+        && ++pollsWithoutHistory <= HISTORY_POLLS_MAX;
   }
 
   /** A restore learns from the manifests which history an archive has, and what that replaces. */

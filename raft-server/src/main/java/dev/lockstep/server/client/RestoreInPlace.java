@@ -52,10 +52,15 @@ final class RestoreInPlace {
 
   /** Uses up the uploaded file, and answers the request when this node has the new content. */
   void run(Path upload, boolean setBack) {
+    ServerMessage answer;
     try {
-      request.outcome().decide(restore(upload, setBack));
+      answer = restore(upload, setBack);
     } catch (RefusedException e) {
-      request.outcome().decide(e.failure());
+      answer = e.failure();
+    }
+    // The request is claimed once its last entry is proposed.
+    if (!request.outcome().decide(answer)) {
+      request.answer(answer);
     }
   }
 
