@@ -33,12 +33,12 @@ final class AllMachinesLostIT {
   private static final List<String> DATABASES = List.of("shop", "billing", "crm", "stock", "wiki");
   private static final String TIMEOUTS = "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
 
-  /** The ports that {@code init} gives to three nodes on one machine. */
-  private static final Pattern PORT = Pattern.compile("(?<=[: ])74([0189])([012])\\b");
+  /** Three nodes on one machine use ports up to 92 above the first. */
+  private static final int PORTS = 93;
 
   @TempDir private Path directory;
   private final List<Process> nodes = new ArrayList<>();
-  private List<Integer> ports;
+  private int port;
   private String endpoint;
 
   @AfterEach
@@ -51,7 +51,7 @@ final class AllMachinesLostIT {
 
   @Test
   void oneCommandBringsEverythingBackFromTheBucket() throws Exception {
-    ports = FreePorts.find(12);
+    port = FreePorts.find(PORTS).get(0);
     try (SeaweedServer store =
             SeaweedServer.start(directory, new TestAuthority("stores").node(directory, "store"));
         Credentials credentials = new Credentials(S3Server.KEY, S3Server.SECRET)) {
@@ -92,27 +92,17 @@ final class AllMachinesLostIT {
     }
   }
 
-  /** Runs {@code init}, and the commands that it prints for starting the cluster. */
+  /** On one machine, {@code init} also founds the cluster. */
   private void install() throws IOException {
-    String steps =
-        run(
-            runbook("init").replace("db1 db2 db3", "localhost localhost localhost")
-                + " --dir "
-                + directory.resolve("cluster"));
+    run(runbook("init").replace("db1 db2 db3", hosts()) + " --dir " + directory.resolve("cluster"));
     for (String node : List.of("n1", "n2", "n3")) {
       start(directory.resolve("cluster").resolve(node));
     }
-    steps
-        .lines()
-        .map(String::strip)
-        .filter(line -> line.startsWith("lockstep found "))
-        .forEach(line -> eventually(() -> run(line.substring("lockstep ".length()))));
-    eventually(() -> run(runbook("status")));
+    eventually(() -> assertThat(run(runbook("status"))).contains("one node may fail"));
   }
 
   private void start(Path node) throws IOException {
     Path settings = node.resolve("lockstep.properties");
-    Files.writeString(settings, withFreePorts(Files.readString(settings)));
     ProcessBuilder builder =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -207,7 +197,8 @@ final class AllMachinesLostIT {
 
   private String run(String command, String... more) {
     String local =
-        withFreePorts(command.replace("db1:", "localhost:"))
+        command
+            .replace("db1:7400", "localhost:" + port)
             .replace("@cluster/", "@" + directory.resolve("cluster") + "/")
             .replaceAll("s3://\\S+", "$0?endpoint=" + endpoint);
     List<String> arguments = new ArrayList<>(List.of(local.split(" +")));
@@ -215,12 +206,8 @@ final class AllMachinesLostIT {
     return ProgramRun.expecting(0, arguments.toArray(String[]::new)).out();
   }
 
-  private String withFreePorts(String text) {
-    return PORT.matcher(text)
-        .replaceAll(
-            port ->
-                String.valueOf(
-                    ports.get(3 * "0189".indexOf(port.group(1)) + "012".indexOf(port.group(2)))));
+  private String hosts() {
+    return "localhost:%d localhost:%d localhost:%d".formatted(port, port + 1, port + 2);
   }
 
   private static void eventually(Runnable assertion) {

@@ -42,8 +42,13 @@ public record HistoryChoice(List<String> named, String destination) {
                               other.canReach(target) && other.replaces(history, target.time())));
     }
     if (left.size() > 1) {
+      boolean tooEarly = left.stream().noneMatch(history -> history.existedAt(target.time()));
       throw new BackupException(
-          "the archive has several histories that could be meant:"
+          "the archive "
+              + (tooEarly
+                  ? "begins at " + left.get(0).begin() + ", after " + target.time() + ", and "
+                  : "")
+              + "has several histories that could be meant:"
               + list(left, fetcher)
               + "choose one with --history ID");
     }

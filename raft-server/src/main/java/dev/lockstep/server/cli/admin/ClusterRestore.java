@@ -74,7 +74,10 @@ record ClusterRestore(
   private Part partOf(RestoreSource source) {
     return new Part(
         source.manifest().database(),
-        directory -> source.restore(directory.file(), replacesOriginal));
+        directory -> {
+          source.check();
+          return source.restore(directory.file(), replacesOriginal);
+        });
   }
 
   private void requireKnown(List<String> names) throws BackupException {

@@ -66,6 +66,7 @@ record DatabaseRestore(
     if (!config.database().equals(former)) {
       progress.tell("restoring " + former + " under the name " + config.database());
     }
+    source.check();
     AtomicReference<Restored> restored = new AtomicReference<>();
     try {
       NewCluster.create(
@@ -77,7 +78,8 @@ record DatabaseRestore(
           });
     } catch (NewerFormatException e) {
       throw new BackupException(
-          "the backup was made by Lockstep "
+          source.file()
+              + " was made by Lockstep "
               + source.manifest().lockstepVersion()
               + ": "
               + e.getMessage(),
@@ -104,6 +106,7 @@ record DatabaseRestore(
               .formatted(former, name, former));
     }
     destination.requireFree(name);
+    source.check();
     try (RestoreDirectory directory = new RestoreDirectory()) {
       progress.done(destination.put(source.restore(directory.file(), replacesOriginal), name));
     }

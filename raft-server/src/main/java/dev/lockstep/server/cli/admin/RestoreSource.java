@@ -20,7 +20,13 @@ interface RestoreSource {
   /** Returns the manifest of the backup, or of the base backup. */
   BackupManifest manifest();
 
-  /** Creates the file, and returns its position in the original's log. */
+  /** Returns the file of the backup, or of the base backup. */
+  Path file();
+
+  /** Checks what can be checked before anything is created. */
+  void check() throws IOException;
+
+  /** Creates the file, after {@link #check}, and returns its position in the original's log. */
   AppliedState write(Path file) throws IOException, SQLException;
 
   /**
@@ -74,7 +80,13 @@ interface RestoreSource {
       return backup.file() + " is whole" + upTo(manifest().state());
     }
 
-    private void check() throws IOException {
+    @Override
+    public Path file() {
+      return backup.file();
+    }
+
+    @Override
+    public void check() throws IOException {
       progress.at("checking the backup", "");
       fetcher.fetch(backup.file());
       backup.verify();
@@ -82,7 +94,6 @@ interface RestoreSource {
 
     @Override
     public AppliedState write(Path file) throws IOException, SQLException {
-      check();
       backup.copyTo(file);
       fetcher.release(backup.file());
       return manifest().state();
@@ -95,6 +106,16 @@ interface RestoreSource {
     @Override
     public BackupManifest manifest() {
       return bases.get(0).manifest();
+    }
+
+    @Override
+    public Path file() {
+      return bases.get(0).file();
+    }
+
+    @Override
+    public void check() {
+      // The replay checks each file that it reads, and passes over damaged ones.
     }
 
     @Override
