@@ -42,6 +42,7 @@ public sealed interface ClientMessage extends Message {
           case GET_CONNECTIONS -> GetConnections.decode(in);
           case GET_HISTORY -> GetHistory.decode(in);
           case UPLOAD -> Upload.decode(in);
+          case RESTORE -> Restore.decode(in);
           case GET_MEMBERS -> new GetMembers();
           case CHANGE_MEMBER -> ChangeMember.decode(in);
           case CONFIGURE -> Configure.decode(in);
@@ -929,6 +930,30 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
+   * Replaces the content of the connection's database by the file that this connection has
+   * uploaded. Only the leader does it. Answered by {@code Done}.
+   *
+   * @param setBack whether a database that is not empty may be replaced
+   */
+  record Restore(UUID token, boolean setBack) implements ClientMessage {
+    @Override
+    public MessageType type() {
+      return MessageType.RESTORE;
+    }
+
+    @Override
+    public void encode(WireWriter out) {
+      out.writeLong(token.getMostSignificantBits());
+      out.writeLong(token.getLeastSignificantBits());
+      out.writeBoolean(setBack);
+    }
+
+    static Restore decode(WireReader in) {
+      return new Restore(new UUID(in.readLong(), in.readLong()), in.readBoolean());
+    }
+  }
+
+  /**
    * Requests the cluster's members. The connection need not name a database. Answered by {@code
    * Members}.
    */
@@ -964,7 +989,17 @@ public sealed interface ClientMessage extends Message {
       /** Changes the member's address. */
       MOVE,
       /** Transfers leadership to the member, or to any other member if the id is empty. */
-      LEAD;
+      LEAD,
+      /**
+       * Removes the member with this incarnation, whose node has lost its disk and will join again.
+       * Its databases are not moved away. Since version 5.
+       */
+      REPLACE,
+      /**
+       * Tells a node that the member's cluster may have it as a member too. The node asks that
+       * member, and stops serving if so. Since version 5.
+       */
+      CLAIM;
 
       private static final Change[] VALUES = values();
     }

@@ -15,12 +15,14 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.RecordHistory;
 import dev.lockstep.server.command.RenewSession;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
+import dev.lockstep.server.command.UploadPart;
 import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.compare.EntryEffects;
 import dev.lockstep.server.confirm.Votes;
@@ -39,6 +41,7 @@ import dev.lockstep.server.state.Session;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.server.state.StoredVoids;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -196,6 +199,18 @@ final class CommandApplier {
             .writeMembers(new MemberList(set.clusterId(), pending.index(), set.members()));
         yield Done.INSTANCE;
       }
+      case RECORD_HISTORY -> {
+        connection.recordHistory(((RecordHistory) command).history());
+        runner.schemaMayHaveChanged();
+        yield Done.INSTANCE;
+      }
+      case UPLOAD_PART -> {
+        StoredUpload.add(connection, (UploadPart) command);
+        runner.schemaMayHaveChanged();
+        yield Done.INSTANCE;
+      }
+      // StateWriter carries out a restore itself, and passes on only a refused one.
+      case RESTORE_UPLOAD -> pending.outcome();
       case RAISE_FORMAT -> {
         RaiseFormat raise = (RaiseFormat) command;
         connection.raiseFormat(raise.agreed(), raise.randomKey());

@@ -19,7 +19,10 @@ public enum CommandType {
   SET_CLOCK(10),
   TRIM_FEED(11),
   RESTART_FEEDS(12),
-  VOIDED_WRITE(13);
+  VOIDED_WRITE(13),
+  RECORD_HISTORY(14),
+  UPLOAD_PART(15),
+  RESTORE_UPLOAD(16);
 
   private static final CommandType[] VALUES = values();
 

@@ -54,6 +54,16 @@ public record CopyReport(
   public record Group(
       String clusterId, long term, long version, Map<String, String> members, Set<String> voters) {}
 
+  /** Returns the id of the copy's history. */
+  public String history() {
+    return group.clusterId();
+  }
+
+  /** Whether the copy is open or has had members. A recovery that cannot start replaces nothing. */
+  public boolean hasStarted() {
+    return group.term() > 0 || group.version() > 0;
+  }
+
   public boolean is(Flag flag) {
     return flags.contains(flag);
   }

@@ -228,7 +228,16 @@ final class UnappliedWrites {
           ((TransactionCommand) command)
               .steps().stream().flatMap(step -> step.statements().stream()).toList();
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, CHECKPOINT, FIX_CONTENT -> List.of();
-      case SET_MEMBERS, RAISE_FORMAT, SET_CLOCK, TRIM_FEED, RESTART_FEEDS, VOIDED_WRITE -> null;
+      case SET_MEMBERS,
+          RECORD_HISTORY,
+          UPLOAD_PART,
+          RESTORE_UPLOAD,
+          RAISE_FORMAT,
+          SET_CLOCK,
+          TRIM_FEED,
+          RESTART_FEEDS,
+          VOIDED_WRITE ->
+          null;
     };
   }
 

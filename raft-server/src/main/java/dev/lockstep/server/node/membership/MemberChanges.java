@@ -3,6 +3,7 @@ package dev.lockstep.server.node.membership;
 import dev.lockstep.protocol.ClientMessage.ChangeMember;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.log.LogFailure;
@@ -38,6 +39,7 @@ public final class MemberChanges implements Membership {
   private final PeerStatuses statuses;
   private final Successors successors;
   private final FirstDatabase first;
+  private final Claims claims;
 
   public MemberChanges(
       NodeConfig config,
@@ -46,7 +48,8 @@ public final class MemberChanges implements Membership {
       MembershipProposer ledger,
       PeerStatuses statuses,
       Successors successors,
-      FirstDatabase first) {
+      FirstDatabase first,
+      Claims claims) {
     this.config = config;
     this.members = members;
     this.log = log;
@@ -54,11 +57,17 @@ public final class MemberChanges implements Membership {
     this.statuses = statuses;
     this.successors = successors;
     this.first = first;
+    this.claims = claims;
   }
 
   @Override
   public long version() {
     return members.list().version();
+  }
+
+  @Override
+  public History history() {
+    return members.history();
   }
 
   @Override
@@ -76,7 +85,8 @@ public final class MemberChanges implements Membership {
         members.list().version(),
         status.leader(),
         status.leads() && members.isSettled(status.term()),
-        members.withOwnAddress());
+        members.withOwnAddress(),
+        members.history());
   }
 
   @Override
@@ -106,6 +116,35 @@ public final class MemberChanges implements Membership {
       case PROMOTE -> ledger.write(clusterId, list -> promote(list, member.id()));
       case MOVE -> move(member);
       case LEAD -> lead(member.id());
+      case REPLACE -> removeLost(member);
+      case CLAIM -> checkClaim(member);
+    }
+  }
+
+  /**
+   * Removes a member whose node has come back with an empty disk. No person has decided this, so it
+   * is refused if the lost disk might be needed: a volume may merely not be mounted.
+   */
+  private void removeLost(ClusterMember lost) throws MemberChangeException {
+    if (statusOf(lost).isFrom(lost.id(), members.identity().clusterId())) {
+      throw new MemberChangeException(
+          lost.id() + " still runs at " + lost.host() + ":" + lost.clientPort());
+    }
+    // LEADERLESS
+    ledger.write(
+        members.identity().clusterId(),
+        list ->
+            required(list, lost.id()).incarnation().equals(lost.incarnation())
+                ? remove(list, lost.id(), false)
+                : null);
+  }
+
+  private void checkClaim(ClusterMember claimant) throws MemberChangeException {
+    try {
+      claims.checkWith(claimant.host(), claimant.clientPort());
+    } catch (IOException e) {
+      throw new MemberChangeException(
+          "the claim of " + claimant.id() + " was not checked: " + e.getMessage());
     }
   }
 

@@ -3,6 +3,7 @@ package dev.lockstep.server.node.membership;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.apply.ReplicaListener;
@@ -15,6 +16,7 @@ import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.NodeStartException.Reason;
 import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.directory.ClaimMark;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.node.directory.MembersFile;
@@ -52,7 +54,7 @@ public final class Members implements ReplicaListener {
   private volatile Settled settled = new Settled(0, 0);
 
   private volatile MemberList list;
-  private final Lineage lineage = new Lineage(() -> list);
+  private final Lineage lineage = new Lineage(() -> list, this::history);
 
   /** Whether this node has ever appeared in a committed member list. */
   private volatile boolean seen;
@@ -117,6 +119,10 @@ public final class Members implements ReplicaListener {
   }
 
   private void read() throws IOException, NodeStartException {
+    Optional<ClaimMark.Claim> claim = new ClaimMark(config.dataDirectory()).read();
+    if (claim.isPresent()) {
+      throw new NodeStartException(Reason.FOREIGN_DATA_DIRECTORY, claim.get().reason());
+    }
     MembersFile.Content known = file.read();
     boolean begins = false;
     if (identity().alone()) {
@@ -182,7 +188,7 @@ public final class Members implements ReplicaListener {
     for (ServerMessage.Members answer : answers(config.members())) {
       // Ignore uncommitted lists, and lists from an earlier cluster with the same name and
       // addresses.
-      if (answer.version() > 0 && lineage.mayInclude(answer.version(), answer.members())) {
+      if (answer.version() > 0 && lineage.mayInclude(answer)) {
         lists.add(answer.members());
       }
     }
@@ -204,16 +210,7 @@ public final class Members implements ReplicaListener {
                 + " is not a member of it: start it with --join");
       }
       if (!former.isEmpty() && !former.equals(identity().incarnation())) {
-        return Optional.of(
-            "node "
-                + config.node()
-                + " is a member of cluster "
-                + config.cluster()
-                + " already, and what it had is not in "
-                + config.dataDirectory()
-                + "; if it is lost: lockstep member remove "
-                + config.node()
-                + ", then start it with an empty data directory and --join");
+        return Optional.of(Advice.lostData(identity(), config.dataDirectory()));
       }
     }
     return Optional.empty();
@@ -267,12 +264,17 @@ public final class Members implements ReplicaListener {
     return directory.identity();
   }
 
+  /** Returns the database's history, as far as this node knows it. */
+  public History history() {
+    return identity().history();
+  }
+
   public Lineage lineage() {
     return lineage;
   }
 
   /** Describes this node with its current address. */
-  private ClusterMember own(Role role) {
+  ClusterMember own(Role role) {
     Member self = config.self();
     return new ClusterMember(
         self.id(), self.host(), self.raftPort(), clientPort, role, identity().incarnation());
@@ -288,16 +290,8 @@ public final class Members implements ReplicaListener {
       return null;
     }
     return config.databaseId().isEmpty()
-        ? removedText(identity())
+        ? Advice.removed(identity())
         : "database " + config.database() + " has moved off node " + config.node();
-  }
-
-  static String removedText(Identity removed) {
-    return "node "
-        + removed.node()
-        + " was removed from cluster "
-        + removed.cluster()
-        + "; to have it back, start it with an empty data directory and --join";
   }
 
   private Optional<ClusterMember> rowIn(MemberList any) {
@@ -308,9 +302,26 @@ public final class Members implements ReplicaListener {
 
   @Override
   public void membersChanged(MemberList changed) {
+    changed.history().ifPresent(this::adopt);
     if (update(changed)) {
       listener.run();
     }
+  }
+
+  /** Copies the history that the log has recorded into the data directory, if it is this one. */
+  void adopt(History recorded) {
+    try {
+      directory.change(own -> own.history().mayBe(recorded) ? own.withHistory(recorded) : own);
+    } catch (IOException e) {
+      // The next start reads the history from the state again.
+      LOG.warn("the history of {} could not be saved to disk", config.database(), e);
+    }
+  }
+
+  /** Completes a recovered history with the last entry that this node had of its ancestor. */
+  void branchedAt(long lastIndex) throws IOException {
+    directory.change(
+        own -> own.alone() ? own.withHistory(own.history().branchedAt(lastIndex)) : own);
   }
 
   /**
@@ -443,7 +454,7 @@ public final class Members implements ReplicaListener {
   /** Ends this node's time as a newcomer, for good, if the list in its own state includes it. */
   void arriveIfListedIn(MemberList applied) throws IOException {
     if (isNewcomer() && rowIn(applied).isPresent()) {
-      directory.become(identity().arrived());
+      directory.change(Identity::arrived);
     }
   }
 
@@ -552,7 +563,7 @@ public final class Members implements ReplicaListener {
    */
   void settleAlone() throws IOException {
     if (identity().alone()) {
-      directory.become(identity().settled());
+      directory.change(Identity::settled);
     }
   }
 }

@@ -15,6 +15,7 @@ import dev.lockstep.server.node.repair.Rebuild;
 import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.node.repair.StateReceiver;
 import dev.lockstep.server.state.NewerFormatException;
+import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
@@ -23,6 +24,7 @@ import java.net.BindException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,6 +58,9 @@ public final class HostedDatabase {
 
   private volatile boolean stopping;
 
+  /** Guarded by this object's lock. */
+  private boolean fenced;
+
   HostedDatabase(
       NodeConfig config,
       DataDirectory directory,
@@ -75,6 +80,8 @@ public final class HostedDatabase {
         new StateQuarantine(
             directory.condemnedOf(config.database()),
             directory.stateOf(config.database()),
+            config.database(),
+            () -> members.history().name(),
             new FileOperations());
     this.rebuild =
         new Rebuild(
@@ -88,6 +95,7 @@ public final class HostedDatabase {
                 directory.logOf(config.database()),
                 ComponentOptions.state(config, directory),
                 quarantine,
+                mark,
                 new StateOrigin(directory.originOf(config.database()), config.node())),
             mark,
             this::replaceState);
@@ -150,6 +158,20 @@ public final class HostedDatabase {
   /** Begins to replace the state with another member's, unless the database is closed. */
   public void rebuild(String reason) {
     current().ifPresent(open -> open.replica().condemn(reason));
+  }
+
+  /** Returns the states that repairs have set aside. */
+  public List<SetAside.Copy> condemnedStates() throws IOException {
+    return new SetAside(directory.condemnedOf(name()), new FileOperations()).list();
+  }
+
+  /** Stops serving and voting until the node restarts. The status stays available. Idempotent. */
+  synchronized void fence(String reason) {
+    if (!fenced && !stopping) {
+      fenced = true;
+      latest.replica().suspend(reason);
+      latest.log().close();
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.jraft.JRaftLog;
@@ -12,12 +13,14 @@ import dev.lockstep.server.node.directory.MembersFile;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.snapshot.InitialState;
+import dev.lockstep.server.state.snapshot.Provenance;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,8 +67,19 @@ public final class NewCluster {
     try (DataDirectory directory = DataDirectory.openNew(config.dataDirectory())) {
       boolean complete = false;
       try {
-        AppliedState state = fill(config, directory, content);
+        Path received = Files.createDirectories(directory.receivedOf(config.database()));
+        content.write(StateCopy.fileIn(received));
+        Optional<Provenance> provenance = Provenance.takeFrom(StateCopy.fileIn(received));
+        Optional<History> source = InitialState.historyOf(StateCopy.fileIn(received));
+        AppliedState state = install(config, directory, received);
         Identity identity = Identity.of(config);
+        String id = identity.clusterId();
+        long now = System.currentTimeMillis();
+        if (provenance.isPresent()) {
+          identity = identity.withHistory(provenance.get().begin(id, now));
+        } else if (source.isPresent()) {
+          identity = identity.withHistory(source.get().restored(id, now, state.index(), false));
+        }
         writeMember(config, directory, identity);
         directory.become(identity);
         complete = true;
@@ -78,10 +92,8 @@ public final class NewCluster {
     }
   }
 
-  private static AppliedState fill(NodeConfig config, DataDirectory directory, Content content)
+  private static AppliedState install(NodeConfig config, DataDirectory directory, Path received)
       throws IOException, SQLException {
-    Path received = Files.createDirectories(directory.receivedOf(config.database()));
-    content.write(StateCopy.fileIn(received));
     StateCopy copy =
         InitialState.found(
             received, ComponentOptions.state(config, directory), !config.databaseId().isEmpty());
