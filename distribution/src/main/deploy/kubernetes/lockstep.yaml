@@ -86,6 +86,8 @@ spec:
               value: "lockstep-0.lockstep-nodes:7400,\
                 lockstep-1.lockstep-nodes:7400,\
                 lockstep-2.lockstep-nodes:7400"
+            # The image would found a single node.
+            - {name: LOCKSTEP_MEMBERS, value: ""}
             - {name: LOCKSTEP_ADMIN_PASSWORD_FILE, value: /secrets/admin-password}
             - {name: LOCKSTEP_CLUSTER_SECRET_FILE, value: /secrets/cluster-secret}
             - {name: LOCKSTEP_HTTP_PORT, value: "7480"}

@@ -26,6 +26,14 @@ final class DeployedFilesIT {
     check(".ci/manifest", "distribution/src/main/deploy/kubernetes/lockstep.yaml");
   }
 
+  @Test
+  void noSettingOfTheManifestOrItsImageFoundsACluster() {
+    assertThat(ToolProgram.ROOT.resolve("distribution/src/main/deploy/kubernetes/lockstep.yaml"))
+        .content()
+        .contains("LOCKSTEP_JOIN", "{name: LOCKSTEP_MEMBERS, value: \"\"}")
+        .doesNotContain("LOCKSTEP_BOOTSTRAP");
+  }
+
   /** Its certificate may be renewed a minute later, or the clock be set. */
   @Test
   void systemdLeavesNodesAloneOnlyWhereSettingsAreWrong() throws Exception {

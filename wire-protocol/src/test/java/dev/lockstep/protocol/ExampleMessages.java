@@ -177,6 +177,7 @@ final class ExampleMessages {
             new ClientMessage.ResetClock(),
             new ClientMessage.ReadContent(300, new byte[0], 0, false),
             new ClientMessage.ReadContent(300, new byte[] {1, 2, (byte) 0xFF}, 1, true),
+            new ClientMessage.Restore(new UUID(1, 2), true),
             new ClientMessage.GetMembers(),
             new ClientMessage.ChangeMember(
                 "c-1", ClientMessage.ChangeMember.Change.ADD, MEMBER, false),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.RowBatch;
@@ -112,6 +113,14 @@ final class CommandTest {
     check(
         new ExecuteCommand("shop", SESSION, 5, 1_000, -2, false, true, List.of(INSERT)),
         "01 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 02 01 " + INSERT_HEX);
+  }
+
+  @Test
+  void commandsOfFormat5HaveFixedBytes() {
+    check(
+        new RecordHistory("shop", History.founded("a", 7)),
+        "05 0e 04 73686f70 0d 612c612c666f756e6465642c37");
+    check(new RestoreUpload("shop", 7, 5, true, 9), "05 10 04 73686f70 0000000000000007 05 01 09");
   }
 
   @Test

@@ -2,11 +2,13 @@ package dev.lockstep.server.cli.start;
 
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.cli.common.Addresses;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeConfig.Origin;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.directory.ClaimMark;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.membership.Admission;
@@ -168,7 +170,8 @@ final class MemberFlags {
           new Admission(login, claim.nodes(), known.self(), false, false)
               .await(data, this::checkJoined, () -> false)
               .orElseThrow();
-      // ASIDE
+      new AsideDirectory(data, new FileOperations())
+          .takeAll("node " + directory.identity().node() + " had founded a second cluster");
       return joining;
     } catch (IOException e) {
       throw new NodeStartException(

@@ -147,17 +147,23 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Checks that a node could start with this directory, which has no cluster yet.
+   * Checks that a node could start with this directory, which has no cluster yet. Changes nothing.
    *
    * @throws NodeStartException if it cannot be written, or has files that are not a node's
    */
   public static void checkUsable(Path path) throws NodeStartException {
     try {
-      createDirectories(path);
-      if (!Files.isWritable(path)) {
-        throw new AccessDeniedException(path.toString());
+      Path existing = path.toAbsolutePath();
+      while (!Files.exists(existing)) {
+        existing = existing.getParent();
       }
-      if (!Files.exists(path.resolve(IDENTITY_FILE))) {
+      if (!Files.isDirectory(existing)) {
+        throw new NodeStartException(Reason.FAILED, "data directory " + existing + " is a file");
+      }
+      if (!Files.isWritable(existing)) {
+        throw new AccessDeniedException(existing.toString());
+      }
+      if (Files.exists(path) && !Files.exists(path.resolve(IDENTITY_FILE))) {
         checkEmpty(path);
       }
     } catch (IOException e) {

@@ -74,12 +74,13 @@ public record Identity(
     return history.clusterId();
   }
 
-  /** Returns the cluster ids of the histories that this one replaces. */
+  /** Returns the cluster ids of the histories that this one replaces, the oldest first. */
   public List<String> formerIds() {
-    return history.ancestors().stream()
+    List<String> ids = new ArrayList<>();
+    history.ancestors().stream()
         .filter(Ancestor::replaced)
-        .map(Ancestor::clusterId)
-        .toList();
+        .forEach(ancestor -> ids.add(0, ancestor.clusterId()));
+    return ids;
   }
 
   public Identity withHistory(History newHistory) {

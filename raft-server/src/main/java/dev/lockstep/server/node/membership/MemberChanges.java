@@ -130,7 +130,16 @@ public final class MemberChanges implements Membership {
       throw new MemberChangeException(
           lost.id() + " still runs at " + lost.host() + ":" + lost.clientPort());
     }
-    // LEADERLESS
+    List<String> needing =
+        first.cluster().hasFurther() ? first.cluster().leaderlessOn(lost.id()) : List.of();
+    if (!needing.isEmpty()) {
+      throw new MemberChangeException(
+          "database "
+              + String.join(", ", needing)
+              + " has no leader without the data of "
+              + lost.id()
+              + "; start its other nodes, and check that all volumes are mounted");
+    }
     ledger.write(
         members.identity().clusterId(),
         list ->

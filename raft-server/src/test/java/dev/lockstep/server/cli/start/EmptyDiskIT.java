@@ -1,0 +1,293 @@
+package dev.lockstep.server.cli.start;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.History;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.ProtocolClient;
+import dev.lockstep.server.cli.CommandRun;
+import dev.lockstep.server.node.LockstepNode;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.TestNodes;
+import dev.lockstep.server.node.directory.ClaimMark;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.membership.KnownCluster;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Nodes that start with an empty data directory, and the settings that they have always had. */
+final class EmptyDiskIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  @TempDir private Path directory;
+  private List<Member> members;
+  private final Map<Integer, LockstepNode> nodes = new ConcurrentHashMap<>();
+  private final ExecutorService starts = Executors.newCachedThreadPool();
+
+  @BeforeEach
+  void chooseAddresses() throws IOException {
+    members = TestNodes.firstOf(directory, 3).members();
+  }
+
+  @AfterEach
+  void stopAll() throws InterruptedException {
+    starts.shutdownNow();
+    assertThat(starts.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    nodes.values().forEach(LockstepNode::kill);
+  }
+
+  @Test
+  void foundedClusterTakesItsFirstNodeBackAfterTheLossOfItsDisk() throws Exception {
+    foundWithJoin();
+    execute("CREATE TABLE orders (id INT)", "INSERT INTO orders VALUES (1)");
+    History history = historyOf(1);
+    String former = incarnationOf(1);
+
+    loseDisk(1);
+    assertThat(found(1).err()).contains("have the cluster test already");
+    start(1, joining(1));
+
+    awaitThreeVoters();
+    assertThat(incarnationOf(1)).isNotEqualTo(former);
+    await().atMost(PATIENCE).until(() -> historyOf(1).equals(history));
+    assertThat(ordersOn(1)).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void twoEmptyDisksOfThreeFoundNothingAndTheirDataMayComeBack() throws Exception {
+    foundWithJoin();
+    execute("CREATE TABLE orders (id INT)", "INSERT INTO orders VALUES (1)");
+    String former = incarnationOf(2);
+    Stream.of(1, 2).forEach(n -> nodes.remove(n).kill());
+    Files.move(data(1), directory.resolve("volume1"));
+    Files.move(data(2), directory.resolve("volume2"));
+    await().atMost(PATIENCE).until(() -> nodes.get(3).status().leader().isEmpty());
+
+    Future<?> first = start(1, joining(1));
+    Future<?> second = start(2, listing());
+
+    await().during(Duration.ofSeconds(2)).until(() -> !first.isDone() && !second.isDone());
+    Files.move(directory.resolve("volume2"), data(2));
+    awaitThreeVoters();
+    assertThat(incarnationOf(2)).isEqualTo(former);
+    assertThat(ordersOn(1)).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void listedMemberReturnsWithItsFurtherDatabase() throws Exception {
+    Stream.of(1, 2, 3).forEach(n -> start(n, listing()));
+    awaitThreeVoters();
+    execute("CREATE DATABASE billing");
+    await().atMost(PATIENCE).until(() -> !historyOf(3).id().isEmpty());
+    History history = historyOf(3);
+    assertThat(history.id()).isNotEqualTo(history.clusterId());
+
+    loseDisk(3);
+    start(3, listing());
+
+    awaitThreeVoters();
+    await().atMost(PATIENCE).until(() -> historyOf(3).equals(history));
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                CommandRun.of("member", "list", clientAddress(1), "--database", "billing")
+                        .out()
+                        .matches("(?s).*n3 +voter.*")
+                    && nodes.get(3).databases().all().size() == 2);
+  }
+
+  @Test
+  @Tag("slow")
+  void diskThatAFurtherDatabaseNeedsIsNotGivenUp() throws Exception {
+    foundWithJoin();
+    execute("CREATE DATABASE billing ON NODES (n3)");
+    String former = incarnationOf(3);
+    nodes.remove(3).kill();
+    Files.move(data(3), directory.resolve("volume"));
+    await().atMost(PATIENCE).until(() -> leader() != null);
+
+    Future<?> third = start(3, joining(3));
+
+    await().during(Duration.ofSeconds(5)).until(() -> !third.isDone());
+    Files.move(directory.resolve("volume"), data(3));
+    awaitThreeVoters();
+    assertThat(incarnationOf(3)).isEqualTo(former);
+  }
+
+  @Test
+  @Tag("slow")
+  void firstNodeThatHasFoundedASecondClusterIsClaimedAndKeepsThatData() throws Exception {
+    String[] alone = {"--members", "n1=" + address(1)};
+    start(1, alone);
+    Stream.of(2, 3).forEach(n -> start(n, joining(n)));
+    awaitThreeVoters();
+    execute("CREATE TABLE orders (id INT)", "INSERT INTO orders VALUES (1)");
+    await().atMost(PATIENCE).until(() -> !historyOf(2).id().isEmpty());
+
+    loseDisk(1);
+    start(1, alone).get();
+
+    await().atMost(PATIENCE).until(new ClaimMark(data(1))::exists);
+    assertThat(nodes.get(1).status().fault()).contains("has founded a second cluster");
+    nodes.remove(1).kill();
+    assertThatThrownBy(() -> LockstepNode.start(KnownCluster.stored(data(1))))
+        .hasMessageContaining("has founded a second cluster");
+
+    start(1, alone);
+    awaitThreeVoters();
+    assertThat(ordersOn(1)).isEqualTo(1);
+    try (Stream<Path> kept = Files.walk(data(1).resolve("node.aside"))) {
+      assertThat(kept).anyMatch(file -> file.endsWith("data.db"));
+    }
+  }
+
+  @Test
+  void foundingIsNotRepeated() throws Exception {
+    assertThat(found(1).exitCode()).isZero();
+    History first = historyOf(1);
+
+    CommandRun again = found(1);
+
+    assertThat(again.exitCode()).isEqualTo(4);
+    assertThat(again.err()).contains("has a cluster already");
+    assertThat(historyOf(1)).isEqualTo(first);
+  }
+
+  private void foundWithJoin() throws Exception {
+    Stream.of(1, 2, 3).forEach(n -> start(n, joining(n)));
+    assertThat(found(1).exitCode()).isZero();
+    awaitThreeVoters();
+  }
+
+  private CommandRun found(int n) throws IOException {
+    Path settings = directory.resolve("settings");
+    Files.write(
+        settings,
+        List.of(
+            "cluster = test",
+            "node = n" + n,
+            "data = " + data(n),
+            "address = " + address(n),
+            "join = " + joining(n)[3]));
+    return CommandRun.of("found", "--config", settings.toString());
+  }
+
+  /** Does what {@code lockstep start} does, in the background. */
+  private Future<?> start(int n, String... membership) {
+    List<String> args = new ArrayList<>(List.of("--cluster", "test", "--node", "n" + n));
+    args.addAll(List.of(membership));
+    MemberFlags flags = new MemberFlags();
+    CommandLine commandLine = new CommandLine(flags);
+    commandLine.parseArgs(args.toArray(String[]::new));
+    return starts.submit(
+        () -> {
+          NodeConfig config = flags.node(commandLine, data(n), PeerLogin.NOBODY);
+          return nodes.put(n, LockstepNode.start(config));
+        });
+  }
+
+  private String[] joining(int n) {
+    String all = Stream.of(1, 2, 3).map(this::clientAddress).collect(Collectors.joining(","));
+    return new String[] {"--address", address(n), "--join", all};
+  }
+
+  private String[] listing() {
+    return new String[] {
+      "--members",
+      Stream.of(1, 2, 3).map(n -> "n" + n + "=" + address(n)).collect(Collectors.joining(","))
+    };
+  }
+
+  private void loseDisk(int n) throws IOException {
+    nodes.remove(n).kill();
+    StateCopy.remove(data(n));
+  }
+
+  /** Waits until all three run and vote, and the cluster knows the data directory of each. */
+  private void awaitThreeVoters() {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(
+            () -> {
+              try (ProtocolClient client = ProtocolClient.connect(leader().clientPort(), "")) {
+                ServerMessage.Members said =
+                    (ServerMessage.Members) client.ask(new ClientMessage.GetMembers());
+                return nodes.size() == 3
+                    && said.settled()
+                    && said.members().stream()
+                        .map(member -> member.incarnation())
+                        .collect(Collectors.toSet())
+                        .equals(Set.of(incarnationOf(1), incarnationOf(2), incarnationOf(3)));
+              }
+            });
+  }
+
+  private LockstepNode leader() {
+    return nodes.values().stream().filter(node -> node.status().leads()).findFirst().orElse(null);
+  }
+
+  private void execute(String... statements) throws IOException {
+    try (ProtocolClient client = ProtocolClient.connect(leader().clientPort(), "shop")) {
+      client.openSession();
+      for (String sql : statements) {
+        assertThat(client.execute(sql)).isInstanceOf(ServerMessage.Executed.class);
+      }
+    }
+  }
+
+  private long ordersOn(int n) throws IOException {
+    try (ProtocolClient client = ProtocolClient.connect(nodes.get(n).clientPort(), "shop")) {
+      return (Long) client.query("SELECT count(*) FROM orders").get(0).get(0);
+    }
+  }
+
+  private History historyOf(int n) throws Exception {
+    return DataDirectory.identityIn(data(n)).history();
+  }
+
+  private String incarnationOf(int n) throws Exception {
+    return DataDirectory.identityIn(data(n)).incarnation();
+  }
+
+  private Path data(int n) {
+    return directory.resolve("n" + n);
+  }
+
+  private String address(int n) {
+    Member member = members.get(n - 1);
+    return member.host() + ":" + member.raftPort() + ":" + member.clientPort();
+  }
+
+  private String clientAddress(int n) {
+    return members.get(n - 1).host() + ":" + members.get(n - 1).clientPort();
+  }
+}
