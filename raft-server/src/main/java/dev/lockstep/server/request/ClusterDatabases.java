@@ -27,7 +27,7 @@ public interface ClusterDatabases {
   void evacuate(String node) throws MemberChangeException;
 
   /** Returns the further databases that have a copy on the node, and no leader. Blocks. */
-  List<String> leaderlessOn(String node) throws MemberChangeException;
+  List<String> leaderlessOn(String node);
 
   /** Adds the databases' names to a status, and to that of the first also their placement. */
   void describe(boolean first, Map<String, String> status);
