@@ -20,12 +20,16 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.system.SystemTable;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.StatementSplitter;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -332,14 +336,36 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public Analysis analyzeWith(SqliteWriter writer, String sql)
       throws StatementException, SQLException {
-    return analyzeBatchWith(writer, List.of(sql)).get(0);
+    return analyzeBatchOn(writer.connection(), List.of(sql)).get(0);
   }
 
-  /** Combines {@link #analyzeBatch} and {@link #analyzeWith}. */
-  public List<Analysis> analyzeBatchWith(SqliteWriter writer, List<String> texts)
+  /**
+   * Like {@link #analyzeBatch}, but uncached and with the schema that a connection sees. The caller
+   * must have exclusive use of the connection.
+   */
+  public List<Analysis> analyzeBatchOn(Connection connection, List<String> texts)
       throws StatementException, SQLException {
-    StatementCompiler compiler = new StatementCompiler(writer.connection(), pool.warnings);
-    return TextAnalysis.ofBatch(texts, writer.connection(), compiler, Cancellation.ENDLESS);
+    if (!hasSystemTables(connection)) {
+      StatementCompiler compiler = new StatementCompiler(connection, pool.warnings);
+      return TextAnalysis.ofBatch(texts, connection, compiler, Cancellation.ENDLESS);
+    }
+    // Attached system tables would pass for the user's tables.
+    try (SchemaCopy copy = SchemaCopy.of(connection)) {
+      copy.list();
+      return analyzeBatchOn(copy.connection(), texts);
+    }
+  }
+
+  private static boolean hasSystemTables(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet schemas = statement.executeQuery("PRAGMA database_list")) {
+      while (schemas.next()) {
+        if (schemas.getString("name").equals(SystemTable.SCHEMA)) {
+          return true;
+        }
+      }
+      return false;
+    }
   }
 
   /**
