@@ -36,13 +36,14 @@ final class Advice {
   }
 
   static String formerCluster(String node) {
-    return ("%s has the data of a former cluster with the same name and members, and takes no part."
-                + " That may be the only copy of this data: keep it. If the other nodes were"
-                + " started without their volumes, stop them and mount those. If their disks are"
-                + " lost, stop all nodes, move the others' data directories aside, run 'lockstep"
-                + " recover' on %s, and start it first. If the new cluster is the right one, take"
-                + " %s: %s")
-        .formatted(node, node, node, REJOIN);
+    return """
+    %1$s has the data of a former cluster with the same name and members, and takes no part. \
+    That may be the only copy of this data: keep it. If the other nodes were started without \
+    their volumes, stop them and mount those. If their disks are lost, stop all nodes, move the \
+    others' data directories aside, run 'lockstep recover' on %1$s, and start it first. If the \
+    new cluster is the right one, take %1$s: %2$s\
+    """
+        .formatted(node, REJOIN);
   }
 
   /**
