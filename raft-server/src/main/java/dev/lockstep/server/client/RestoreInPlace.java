@@ -14,8 +14,8 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.StateException;
-import dev.lockstep.server.state.snapshot.RestoredState;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.state.snapshot.UploadedState;
 import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,7 +78,7 @@ final class RestoreInPlace {
           FURTHER_COPIES * Files.size(file) + database.replica().storedBytes(),
           "the restore");
       BackupFile.checkIntegrity(file);
-      RestoredState.prepare(directory, database.replica().currentFile(), database.isFirst());
+      UploadedState.prepare(directory, database.replica().currentFile(), database.isFirst());
       return send(file, setBack);
     } catch (DiskFullException e) {
       return Failures.diskFull(e.getMessage());

@@ -10,8 +10,8 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.RestoreUpload;
 import dev.lockstep.server.command.UploadPart;
-import dev.lockstep.server.state.snapshot.RestoredState;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.state.snapshot.UploadedState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -47,7 +47,7 @@ final class RestoreApplierTest {
       statement.execute("PRAGMA page_size = 1024");
       statement.execute("CREATE TABLE t AS SELECT 'restored' AS v");
     }
-    RestoredState.prepare(file.getParent(), node.replica.currentFile(), true);
+    UploadedState.prepare(file.getParent(), node.replica.currentFile(), true);
     backup = Files.readAllBytes(file);
   }
 

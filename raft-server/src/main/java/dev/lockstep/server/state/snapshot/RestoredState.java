@@ -2,7 +2,6 @@ package dev.lockstep.server.state.snapshot;
 
 import dev.lockstep.protocol.History;
 import dev.lockstep.server.access.Users;
-import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
@@ -13,7 +12,6 @@ import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -50,44 +48,12 @@ public final class RestoredState {
 
   private RestoredState() {}
 
-  /**
-   * Converts a backup into a state that fits the running database. The leader does this before the
-   * file enters the log, so that a file which is unfit stops no replica.
-   *
-   * @param directory contains only the file named by {@link StateCopy#fileIn}
-   */
-  public static void prepare(Path directory, Path running, boolean first)
-      throws IOException, SQLException {
-    try (Connection reader = Connections.reader(running);
-        SqliteWriter backup = SqliteWriter.open(StateCopy.fileIn(directory))) {
-      // SQLite cannot change the page size of a file in WAL mode.
-      long pageBytes = number(reader, "PRAGMA page_size");
-      if (pageBytes != number(backup.connection(), "PRAGMA page_size")) {
-        execute(backup, "PRAGMA journal_mode = DELETE");
-        execute(backup, "PRAGMA page_size = " + pageBytes);
-        execute(backup, "VACUUM");
-      }
-    }
-    // Read the provenance as the replicas will, and put it back for them.
-    Optional<Provenance> provenance = Provenance.takeFrom(StateCopy.fileIn(directory));
-    try (Connection reader = Connections.reader(running)) {
-      int format = StateConnection.readFormat(reader);
-      InitialState.found(
-          directory,
-          new StateOptions(directory, "", "", SnapshotRules.DEFAULT_BYTES_PER_SECOND, format),
-          !first);
-    }
-    if (provenance.isPresent()) {
-      provenance.get().writeTo(StateCopy.fileIn(directory));
-    }
-  }
-
   /** Whether a database has no table, view or other object of its users. */
   public static boolean isEmpty(Connection connection) throws SQLException {
     return number(connection, "SELECT EXISTS (" + ANY_OBJECT + ")") == 0;
   }
 
-  /** Completes a {@linkplain #prepare prepared} file with what the running database keeps. */
+  /** Completes a {@linkplain UploadedState prepared} file with what the running database keeps. */
   public static void merge(
       Path file, StateConnection running, AppliedState applied, StateOptions options)
       throws SQLException {
@@ -205,7 +171,7 @@ public final class RestoredState {
     }
   }
 
-  private static long number(Connection connection, String sql) throws SQLException {
+  static long number(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(sql)) {
       row.next();
@@ -213,7 +179,7 @@ public final class RestoredState {
     }
   }
 
-  private static void execute(SqliteWriter writer, String sql) throws SQLException {
+  static void execute(SqliteWriter writer, String sql) throws SQLException {
     try (Statement statement = writer.connection().createStatement()) {
       statement.execute(sql);
     }
