@@ -157,7 +157,7 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
     throw busy(MOVING_OFF + node + ": " + String.join(", ", left));
   }
 
-  /** Returns the further databases that have a copy on the node, and no leader. */
+  @Override
   public List<String> leaderlessOn(String node) {
     NodeChoice choice = catalog.patientChoice();
     return new CatalogChanges(catalog.first().name(), choice)
