@@ -56,8 +56,7 @@ public record DatabaseSummary(
 
   /** Lists the databases by name, given each answering node's status of the first database. */
   public static List<DatabaseSummary> ofStatuses(Collection<Map<String, String>> statuses) {
-    Survey survey =
-        new Survey(statuses.stream().map(NodeReport::ofStatus).toList()).only(copy -> true);
+    Survey survey = surveyOf(statuses);
     Map<String, String> newest =
         statuses.stream()
             .max(Comparator.comparingLong(DatabaseSummary::catalogVersion))
@@ -70,6 +69,30 @@ public record DatabaseSummary(
               summaries.add(of(name, fields[0], fields[1], List.of(fields[2].split(",")), survey));
             });
     return summaries;
+  }
+
+  /**
+   * Returns how many more voters may fail before this database takes no writes.
+   *
+   * @param statuses each answering node's status of the first database
+   */
+  public long spareVoters(Collection<Map<String, String>> statuses) {
+    Survey survey = surveyOf(statuses);
+    Optional<CopyReport.Group> group = survey.leader(id).map(CopyReport::group);
+    if (group.isEmpty()) {
+      return 0;
+    }
+    Set<String> voters = group.get().voters();
+    long healthy =
+        survey.copies(id).stream()
+            .filter(copy -> voters.contains(copy.node()) && copy.is(CopyReport.Flag.HEALTHY))
+            .filter(copy -> copy.incarnation().equals(group.get().members().get(copy.node())))
+            .count();
+    return Math.max(0, healthy - (voters.size() / 2 + 1));
+  }
+
+  private static Survey surveyOf(Collection<Map<String, String>> statuses) {
+    return new Survey(statuses.stream().map(NodeReport::ofStatus).toList()).only(copy -> true);
   }
 
   private static DatabaseSummary of(

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A cluster's health, with advice for the operator, derived from each member's status.
@@ -75,8 +77,11 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
 
   /** Returns the databases other than the first. Only the first database's report has them. */
   List<DatabaseSummary> otherDatabases() {
-    return DatabaseSummary.ofStatuses(
-        members.stream().filter(Member::answers).map(Member::values).toList());
+    return DatabaseSummary.ofStatuses(statuses());
+  }
+
+  private List<Map<String, String>> statuses() {
+    return members.stream().filter(Member::answers).map(Member::values).toList();
   }
 
   /** Returns the member that leads in the latest term. */
@@ -165,6 +170,17 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
     return voters().stream().filter(Member::serves).count() - majority();
   }
 
+  /** Returns how many more nodes may fail before any database takes no writes. */
+  long nodesThatMayFail() {
+    return createdDatabases()
+        .mapToLong(other -> other.spareVoters(statuses()))
+        .reduce(Math.max(0, spare()), Math::min);
+  }
+
+  private Stream<DatabaseSummary> createdDatabases() {
+    return otherDatabases().stream().filter(other -> !other.state().equals("creating"));
+  }
+
   boolean takesWrites() {
     return voters().stream().filter(Member::canStore).count() >= majority()
         && leader().filter(Member::canStore).isPresent();
@@ -200,7 +216,7 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
       return name() + ": takes no writes";
     }
     String leads = name() + ": takes writes, " + leader().orElseThrow().id() + " leads; ";
-    long spare = spare();
+    long spare = nodesThatMayFail();
     StringBuilder summary =
         new StringBuilder(leads)
             .append(
@@ -209,6 +225,13 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
                   case 1 -> "one node may fail";
                   default -> spare + " nodes may fail";
                 });
+    if (spare < spare()) {
+      summary.append(
+          createdDatabases()
+              .filter(other -> other.spareVoters(statuses()) == spare)
+              .map(DatabaseSummary::name)
+              .collect(Collectors.joining(", ", ", because of ", "")));
+    }
     joining().forEach((id, bytes) -> summary.append("; ").append(joins(id, bytes)));
     return summary.toString();
   }
@@ -254,8 +277,8 @@ public record ClusterReport(List<Member> members, List<String> otherProblems) {
         .distinct()
         .map(reason -> "A statement is refused for up to ten minutes, because " + reason)
         .forEach(problems::add);
-    for (DatabaseSummary other : otherDatabases()) {
-      if (other.leader().isEmpty() && !other.state().equals("creating")) {
+    for (DatabaseSummary other : createdDatabases().toList()) {
+      if (other.leader().isEmpty()) {
         problems.add(
             "Database %1$s has no leader; 'lockstep status --database %1$s' says why."
                 .formatted(other.name()));

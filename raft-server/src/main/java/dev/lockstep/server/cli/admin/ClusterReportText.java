@@ -125,7 +125,7 @@ public final class ClusterReportText {
         + ",\"leader\":"
         + report.leader().map(leader -> quoted(leader.id())).orElse("null")
         + ",\"nodesThatMayFail\":"
-        + Math.max(0, report.spare())
+        + report.nodesThatMayFail()
         + ",\"problems\":"
         + report.problems().stream()
             .map(ClusterReportText::quoted)

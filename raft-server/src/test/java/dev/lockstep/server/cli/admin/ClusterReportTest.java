@@ -282,6 +282,35 @@ final class ClusterReportTest {
     }
   }
 
+  @Test
+  void noNodeMayFailUntilAnEmptiedNodeHasItsFurtherDatabasesBack() {
+    ClusterReport copying = withBilling("moving", "n1,n2", "c", "HEALTHY");
+
+    assertThat(copying.summary()).endsWith("n1 leads; no node may fail, because of billing");
+    assertThat(ClusterReportText.json(copying)).contains("\"nodesThatMayFail\":0");
+    assertThat(withBilling("ready", "n1,n2,n3", "new", "HEALTHY").nodesThatMayFail()).isZero();
+    assertThat(withBilling("ready", "n1,n2,n3", "c", "").nodesThatMayFail()).isZero();
+    assertThat(withBilling("ready", "n1,n2,n3", "c", "HEALTHY").summary())
+        .endsWith("one node may fail");
+    assertThat(withBilling("creating", "n1", "c", "").summary()).endsWith("one node may fail");
+  }
+
+  /** Returns three healthy nodes with a further database, whose copy on n3 is as given. */
+  private static ClusterReport withBilling(
+      String state, String voters, String incarnation, String flags) {
+    String entry = "placement.database.billing";
+    String wanted = "7 " + state + " n1,n2,n3";
+    String key = "placement.copy.7";
+    String copy =
+        "name=billing incarnation=%s flags=%s cluster=7 term=1 version=1 members=n1:a,n2:b,n3:c"
+            + " voters=%s applied=9 bytes=9 clients=0 percent=100";
+    String leading = copy.formatted("a", "HEALTHY,LEADS", voters);
+    return report(
+        member("n1", "node", "n1", entry, wanted, key, leading, "role", "LEADER"),
+        member("n2", "node", "n2", entry, wanted, key, copy.formatted("b", "HEALTHY", "")),
+        member("n3", "node", "n3", entry, wanted, key, copy.formatted(incarnation, flags, "")));
+  }
+
   private static ClusterReport report(Member... members) {
     return new ClusterReport(List.of(members));
   }
