@@ -20,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A database of a running cluster whose content a restore may replace, through its leader. */
 public final class RunningDatabase {
   private static final int ANSWER_MILLIS = 30_000;
+  private static final int ATTEMPTS_MAX = 3;
 
   /** The answer to a restore waits until the whole file has passed through the log. */
   private static final int RESTORE_MILLIS = (int) TimeUnit.HOURS.toMillis(24);
@@ -57,11 +58,27 @@ public final class RunningDatabase {
   }
 
   /**
-   * Replaces the content by that of a file, and returns when clients see it.
+   * Replaces the content by that of a file, and returns when clients see it. Starts over if the
+   * leader has changed before the content was replaced.
    *
    * @param setBack whether the database may have content, which its nodes then set aside
    */
   public void restore(Path file, boolean setBack, ClusterBackup.Progress progress)
+      throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        restoreAtLeader(file, setBack, progress);
+        return;
+      } catch (IOException e) {
+        if (attempt == ATTEMPTS_MAX || !isRefusal(e.getCause(), FailureKind.NOT_LEADER)) {
+          throw e;
+        }
+        progress.at("the leader has changed; starting over", 0, 0);
+      }
+    }
+  }
+
+  private void restoreAtLeader(Path file, boolean setBack, ClusterBackup.Progress progress)
       throws IOException {
     UUID token = UUID.randomUUID();
     try (AdminClient client = open(leader(), RESTORE_MILLIS)) {
@@ -75,18 +92,22 @@ public final class RunningDatabase {
       try {
         client.ask(ServerMessage.Done.class, new ClientMessage.Restore(token, setBack));
       } catch (IOException e) {
-        boolean refused =
-            e instanceof AdminClient.RefusedException refusal
-                && refusal.failure().kind() == FailureKind.STATEMENT;
+        boolean unchanged =
+            isRefusal(e, FailureKind.STATEMENT) || isRefusal(e, FailureKind.NOT_LEADER);
         throw new IOException(
             name
-                + (refused
+                + (unchanged
                     ? " is unchanged: "
                     : " is either restored or unchanged; run this again: ")
                 + DatabaseUpload.reason(e),
             e);
       }
     }
+  }
+
+  private static boolean isRefusal(Throwable failure, FailureKind kind) {
+    return failure instanceof AdminClient.RefusedException refusal
+        && refusal.failure().kind() == kind;
   }
 
   private AdminClient open(Located leader, int timeoutMillis) throws IOException {
