@@ -63,6 +63,22 @@ final class InstallScriptIT {
   }
 
   @Test
+  void onlyTheFirstInstallationOfTheFirstNodeAsksForAFounding() throws Exception {
+    Path request = file("var/lib/lockstep/node.founding");
+    run(0, INSTALL + ARCHIVE);
+    assertThat(request).exists();
+    Files.delete(request);
+
+    run(0, INSTALL);
+    run(
+        0,
+        "scp -r cluster/db2 lockstep-1.tar.gz db2:; ssh -t db2 sudo sh db2/install.sh " + ARCHIVE);
+
+    assertThat(request).doesNotExist();
+    assertThat(machines.file("db2", "var/lib/lockstep")).doesNotExist();
+  }
+
+  @Test
   void anotherNodesMachineIsLeftAlone() throws Exception {
     run(0, INSTALL + ARCHIVE);
 

@@ -107,6 +107,8 @@ public record History(
       all.add(new Ancestor(older.clusterId, older.id, older.lastIndex, replaces && older.replaced));
     }
     all.addAll(ancestors);
+    // The parent may descend from this history, which must not retire itself.
+    all.removeIf(ancestor -> ancestor.clusterId.equals(clusterId) && ancestor.id.equals(id));
     return new History(clusterId, id, beginning, beganMillis, all);
   }
 
@@ -154,9 +156,13 @@ public record History(
     return ancestors.stream().anyMatch(ancestor -> ancestor.is(other));
   }
 
-  /** Whether this history has retired {@code other}, directly or through its ancestors. */
+  /**
+   * Whether this history has retired {@code other}, directly or through its ancestors. It never
+   * retires what may be itself, such as a new member that does not know the history's id yet.
+   */
   public boolean replaces(History other) {
-    return ancestors.stream().anyMatch(ancestor -> ancestor.replaced && ancestor.is(other));
+    return !mayBe(other)
+        && ancestors.stream().anyMatch(ancestor -> ancestor.replaced && ancestor.is(other));
   }
 
   /** Returns the history as one line, which files, manifests, messages and the status share. */

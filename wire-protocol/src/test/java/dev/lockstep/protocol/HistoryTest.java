@@ -43,6 +43,25 @@ final class HistoryTest {
   }
 
   @Test
+  void historyThatTakesItsOwnSuccessorsDataDoesNotRetireItself() {
+    History setBack = FIRST.withAncestor(FIRST.restored("b", 2, 9, true), 12, true);
+
+    assertThat(setBack.replaces(setBack)).isFalse();
+    assertThat(setBack.ancestors()).extracting(History.Ancestor::id).containsExactly("b");
+  }
+
+  @Test
+  void clusterThatReplacesOneWithTheSameMemberListDoesNotRetireItsNewMembers() {
+    History joiner = History.of(DERIVED);
+    History lost = joiner.completed("one", 1);
+
+    History refounded = joiner.completed("two", 2).withAncestor(lost, 9, true);
+
+    assertThat(refounded.replaces(lost)).isTrue();
+    assertThat(refounded.replaces(joiner)).isFalse();
+  }
+
+  @Test
   void textIsFixed() {
     History history = FIRST.restored("b", 2, 9, false).recovered("c", 3).branchedAt(12);
 

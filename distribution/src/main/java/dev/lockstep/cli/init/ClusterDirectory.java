@@ -3,8 +3,10 @@ package dev.lockstep.cli.init;
 import dev.lockstep.server.disk.AtomicFile;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.directory.FoundingRequest;
 import dev.lockstep.server.node.membership.Founding;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -26,7 +28,8 @@ import java.util.Map;
 record ClusterDirectory(Path path, Instant now, Duration lifetime) {
   /**
    * Creates the directory, with the first nodes. If they run on this machine, their data
-   * directories are in it, and the cluster is founded at once.
+   * directories are in it, and the cluster is founded at once. Otherwise the first node gets a
+   * {@link FoundingRequest}.
    */
   List<NodeDirectory> create(SharedSettings shared, List<String> hosts)
       throws IOException, GeneralSecurityException {
@@ -43,8 +46,12 @@ record ClusterDirectory(Path path, Instant now, Duration lifetime) {
         try (StagedDirectory nodeOut = new StagedDirectory(target)) {
           writeCredentials(nodeOut, directory.node(), credentials);
           directory.writeConfiguration(nodeOut, shared, nodes);
-          if (directory.node().equals(nodes.get(0)) && Hosts.isLocal(directory.node())) {
-            found(shared, directory.node(), nodeOut.resolve(NodeDirectory.DATA));
+          if (directory.node().equals(nodes.get(0))) {
+            if (Hosts.isLocal(directory.node())) {
+              found(shared, directory.node(), nodeOut.resolve(NodeDirectory.DATA));
+            } else {
+              nodeOut.write(FoundingRequest.NAME, "");
+            }
           }
           nodeOut.commit();
         }
@@ -71,6 +78,14 @@ record ClusterDirectory(Path path, Instant now, Duration lifetime) {
     List<NodeDirectory> added = nodes.stream().map(this::directoryOf).toList();
     for (NodeDirectory directory : added) {
       StagedDirectory.requireAbsent(directory.path());
+    }
+    // A first node that is installed again must not found a cluster while these nodes have one.
+    for (NodeDirectory directory : existing.directories()) {
+      Path request = directory.path().resolve(FoundingRequest.NAME);
+      if (Files.exists(request)) {
+        String lines = Hosts.clientAddresses(nodes).replace(',', '\n') + "\n";
+        AtomicFile.write(request, Path.of(request + ".new"), Files.readString(request) + lines);
+      }
     }
     for (NodeDirectory directory : added) {
       try (StagedDirectory out = new StagedDirectory(directory.path())) {

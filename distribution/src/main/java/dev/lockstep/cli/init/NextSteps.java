@@ -30,11 +30,7 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
     }
     printStart(created);
     if (!Hosts.isLocal(first)) {
-      out.printf("%nFound the cluster, once. The nodes wait for that:%n");
-      out.printf(
-          "  ssh -t %s sudo -u lockstep /opt/lockstep/bin/lockstep found --config"
-              + " /etc/lockstep/%s%n",
-          first.host(), NodeDirectory.SETTINGS);
+      out.printf("When all nodes run, %s founds the cluster.%n", first.host());
     }
     printStatus(first);
     out.printf("%nCreate the users app and migrations:%n");
@@ -59,8 +55,8 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
     printStart(added);
     printStatus(added.get(0).node());
     out.printf(
-        "%nOn the other nodes, append this to the setting join, if they have it. A node that has"
-            + " lost%nits disk finds the cluster only through that list:%n");
+        "%nOn the other nodes, append this to the setting join, if they have it. It helps a node%n"
+            + "that has lost its disk to find the cluster:%n");
     out.printf("  ,%s%n", Hosts.clientAddresses(added.stream().map(NodeDirectory::node).toList()));
   }
 

@@ -29,7 +29,7 @@ record NodeDirectory(Path path, Member node) {
       sql-mode = %s
       node = %s
       address = %s
-      # A node without data waits for these nodes, and joins them. Only 'lockstep found' founds a cluster.
+      # A node without data waits for these nodes, and joins them. No setting founds a cluster.
       join = %s
       data = %s
 

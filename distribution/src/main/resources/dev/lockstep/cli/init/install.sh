@@ -61,8 +61,9 @@ add() {
   fi
 }
 
+# Prints the setting $1 of the installed node, or of the one in the directory $2.
 setting() {
-  sed -n "s/^$1 *= *//p" "$etc/lockstep.properties"
+  sed -n "s/^$1 *= *//p" "${2:-$etc}/lockstep.properties"
 }
 
 # The node writes below ARCHIVE/CLUSTER, so the rest of that disk can stay root's.
@@ -78,6 +79,20 @@ create_archive_directory() {
   fi
 }
 
+# The first node of a cluster founds it, if all the others say that they have no data either. Only the first
+# installation asks for that, and the node deletes the request, so that no restart and no new disk repeats it.
+request_founding() {
+  if [ -e "$here/node.founding" ] && [ ! -e "$etc/lockstep.properties" ]; then
+    data=$root$(setting data "$here")
+    if [ ! -d "$data" ]; then
+      mkdir -p "$data"
+      chmod 750 "$data"
+    fi
+    chown lockstep:lockstep "$data"
+    replace node.founding "$data" 644
+  fi
+}
+
 check_machine
 install_program "${1:-}"
 id lockstep >/dev/null 2>&1 ||
@@ -87,6 +102,7 @@ add node.key "$etc" 640
 add admin-password "$etc" 640
 add ca.crt "$etc" 644
 replace node.crt "$etc" 644
+request_founding
 add lockstep.properties "$etc" 644
 add lockstep.service "$root/etc/systemd/system" 644
 create_archive_directory

@@ -17,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,7 +46,9 @@ final class InitCommandIT {
             "join = db1:7400,db2:7400,db3:8400",
             "archive = /mnt/backup")
         .noneMatch(line -> line.startsWith("members") || line.startsWith("bootstrap"));
-    assertThat(printed).containsOnlyOnce("lockstep found --config");
+    assertThat(printed).contains("db1 founds the cluster");
+    assertThat(contents().keySet()).filteredOn(path -> path.endsWith("node.founding")).hasSize(1);
+    assertThat(file("db1/node.founding")).isEmptyFile();
     assertThat(Files.readAllLines(file("db2/lockstep.service")))
         .contains("ReadWritePaths=/mnt/backup");
     assertThat(contents().values()).containsOnlyOnce(Files.readString(file("ca.key")));
@@ -133,7 +136,10 @@ final class InitCommandIT {
         .contains("node = n4", "join = db1:7400,db2:7400", "database = club", "sql-mode = sqlite")
         .noneMatch(line -> line.startsWith("members"));
     assertThat(Credentials.readAuthority(file("")).hasSigned(certificate("db3"))).isTrue();
-    assertThat(contents()).containsAllEntriesOf(before);
+    assertThat(file("db1/node.founding")).hasContent("db3:7400");
+    Map<Path, String> kept = new HashMap<>(before);
+    kept.keySet().removeIf(path -> path.endsWith("node.founding"));
+    assertThat(contents()).containsAllEntriesOf(kept);
   }
 
   @Test

@@ -102,6 +102,11 @@ public final class NodeTls {
     return material().toNodes().context().getSocketFactory();
   }
 
+  /** Returns a factory of blocking sockets for the server's side of the client port. */
+  public SSLSocketFactory socketsOfClientPort() {
+    return material().forClients().context().getSocketFactory();
+  }
+
   /** Whether the peer has shown the certificate of a node. */
   public boolean isNode(SSLSession session) {
     try {

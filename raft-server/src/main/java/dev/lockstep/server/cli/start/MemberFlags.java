@@ -6,19 +6,24 @@ import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeConfig.Origin;
+import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.directory.ClaimMark;
 import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.FoundingRequest;
 import dev.lockstep.server.node.membership.Admission;
 import dev.lockstep.server.node.membership.Founding;
 import dev.lockstep.server.node.membership.KnownCluster;
+import dev.lockstep.server.node.membership.Waiting;
+import dev.lockstep.server.node.membership.WaitingPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
@@ -89,13 +94,15 @@ final class MemberFlags {
    * Returns a configuration with the node's identity and members, and defaults for all other
    * settings. A node without data waits here until its cluster admits it.
    *
-   * @param login the credentials with which this node authenticates to other nodes
+   * @param bind the host at which clients are accepted; empty for that of the node's address
    * @throws IllegalArgumentException if an option is missing or invalid; the message names the
    *     option
    * @throws NodeStartException if the data directory cannot be read, or the cluster refuses the
    *     node
    */
-  NodeConfig node(CommandLine commandLine, Path data, PeerLogin login) throws NodeStartException {
+  NodeConfig node(CommandLine commandLine, Path data, NodeSecurity security, String bind)
+      throws NodeStartException {
+    PeerLogin login = security.login();
     int ways = (bootstrap ? 1 : 0) + (join.isEmpty() ? 0 : 1) + (members.isEmpty() ? 0 : 1);
     if (ways > 1) {
       throw new IllegalArgumentException(
@@ -104,8 +111,16 @@ final class MemberFlags {
     List<Member> listed = members.stream().map(Member::parse).toList();
     List<InetSocketAddress> nodes = joinAddresses(commandLine);
     NodeConfig stored = KnownCluster.stored(data);
+    boolean isClaimed = new ClaimMark(data).exists();
     if (stored != null) {
-      return rejoinedIfClaimed(known(stored, listed, nodes, data), login);
+      dropFoundingRequest(data);
+      NodeConfig known = known(stored, listed, nodes, data);
+      return isClaimed && !stored.origin().joins() ? returned(ownerOf(known), data, login) : known;
+    }
+    if (isClaimed) {
+      // An earlier start has ended while it set the data aside.
+      String id = required("--node", node);
+      return returned(selfAmong(listed, id).orElseGet(() -> self(id)), data, login);
     }
     if (!listed.isEmpty()) {
       NodeConfig founder =
@@ -113,7 +128,9 @@ final class MemberFlags {
               new NodeConfig(
                   required("--cluster", cluster), required("--node", node), listed, data));
       Admission admission = new Admission(login, othersOf(founder), founder.self(), learner, false);
-      return admission.findsFounded(cluster) ? admitted(admission, nodes, data) : founder;
+      return admission.findsFounded(cluster)
+          ? admitted(commandLine, admission, founder.self(), data, security, bind)
+          : founder;
     }
     if (bootstrap) {
       String name = required("--cluster", cluster);
@@ -126,7 +143,13 @@ final class MemberFlags {
           "a new node needs one of --bootstrap, --join and --members");
     }
     Member self = self(required("--node", node));
-    return admitted(new Admission(login, nodes, self, learner, awaitAdd), nodes, data);
+    return admitted(
+        commandLine,
+        new Admission(login, nodes, self, learner, awaitAdd),
+        self,
+        data,
+        security,
+        bind);
   }
 
   private List<InetSocketAddress> joinAddresses(CommandLine commandLine) {
@@ -140,42 +163,84 @@ final class MemberFlags {
         .toList();
   }
 
-  /** Waits until the node may join, or until {@code found} or {@code restore} has given it data. */
-  private NodeConfig admitted(Admission admission, List<InetSocketAddress> nodes, Path data)
+  /** Waits until the node may join, or until a founding or a restore has given it data. */
+  private NodeConfig admitted(
+      CommandLine commandLine,
+      Admission admission,
+      Member self,
+      Path data,
+      NodeSecurity security,
+      String bind)
       throws NodeStartException {
     // The cluster must not remove a member for a node that then cannot start.
     DataDirectory.checkUsable(data);
-    Optional<NodeConfig> joining =
-        admission.await(data, this::checkJoined, () -> KnownCluster.isStored(data));
-    return joining.isPresent()
-        ? joining.get()
-        : known(
-            KnownCluster.stored(data), members.stream().map(Member::parse).toList(), nodes, data);
+    InetSocketAddress listener =
+        new InetSocketAddress(bind.isEmpty() ? self.host() : bind, self.clientPort());
+    PortProbe.check("client", listener);
+    try (WaitingPort port = new WaitingPort(listener, security, cluster, self.id())) {
+      List<InetSocketAddress> others =
+          Stream.of(join, new FoundingRequest(data).read().orElse(List.of()))
+              .flatMap(List::stream)
+              .filter(text -> !text.equals(Addresses.text(self.host(), self.clientPort())))
+              .map(text -> Addresses.parse(commandLine, text))
+              .toList();
+      Waiting waiting =
+          new Waiting(port, security.login(), cluster, newDatabase(), self, others, data);
+      Optional<NodeConfig> joining = admission.await(data, this::checkJoined, waiting);
+      if (joining.isPresent()) {
+        return joining.get();
+      }
+    } catch (IOException e) {
+      throw new NodeStartException(
+          NodeStartException.Reason.FAILED, self.id() + " cannot wait for its cluster: " + e, e);
+    }
+    dropFoundingRequest(data);
+    return known(
+        KnownCluster.stored(data),
+        members.stream().map(Member::parse).toList(),
+        joinAddresses(commandLine),
+        data);
+  }
+
+  private static void dropFoundingRequest(Path data) throws NodeStartException {
+    try {
+      new FoundingRequest(data).drop();
+    } catch (IOException e) {
+      throw new NodeStartException(
+          NodeStartException.Reason.FAILED, "data directory " + data + " cannot be used: " + e, e);
+    }
+  }
+
+  private String newDatabase() {
+    return database == null ? NodeConfig.DEFAULT_DATABASE : database;
   }
 
   /**
    * Sets aside a cluster that the node has founded by mistake, and joins the one that claims it.
    */
-  private NodeConfig rejoinedIfClaimed(NodeConfig known, PeerLogin login)
-      throws NodeStartException {
-    Path data = known.dataDirectory();
-    ClaimMark mark = new ClaimMark(data);
-    if (!mark.exists()) {
-      return known;
-    }
-    try (DataDirectory directory = DataDirectory.open(known)) {
-      ClaimMark.Claim claim = mark.read().orElseThrow();
-      // The mark stays while the node waits. Without it, a restart would found a cluster again.
+  private NodeConfig returned(Member self, Path data, PeerLogin login) throws NodeStartException {
+    try {
+      ClaimMark.Claim claim = new ClaimMark(data).read().orElseThrow();
       NodeConfig joining =
-          new Admission(login, claim.nodes(), known.self(), false, false)
-              .await(data, this::checkJoined, () -> false)
+          new Admission(login, claim.nodes(), self, false, false)
+              .await(data, this::checkJoined, Admission.Alternative.NONE)
               .orElseThrow();
       new AsideDirectory(data, new FileOperations())
-          .takeAll("node " + directory.identity().node() + " had founded a second cluster");
+          .takeAll("node " + self.id() + " had founded a second cluster");
       return joining;
     } catch (IOException e) {
       throw new NodeStartException(
           NodeStartException.Reason.FAILED, "the data in " + data + " was not set aside: " + e, e);
+    }
+  }
+
+  /** Returns the configured node, provided that the directory is its own, and not in use. */
+  private static Member ownerOf(NodeConfig known) throws NodeStartException {
+    try {
+      DataDirectory.open(known).close();
+      return known.self();
+    } catch (IOException e) {
+      throw new NodeStartException(NodeStartException.Reason.FAILED, e.toString(), e);
     }
   }
 
@@ -202,7 +267,7 @@ final class MemberFlags {
               + existing.get(0).cluster()
               + " already, and a node without data joins it by itself; nothing was changed");
     }
-    Founding.found(name, database == null ? NodeConfig.DEFAULT_DATABASE : database, self, data);
+    Founding.found(name, newDatabase(), self, data);
     return "Founded the cluster " + name + " on " + self.id() + ". The other nodes join it.";
   }
 
@@ -227,13 +292,7 @@ final class MemberFlags {
       NodeConfig stored, List<Member> listed, List<InetSocketAddress> nodes, Path data) {
     String name = cluster == null ? stored.cluster() : cluster;
     String id = node == null ? stored.node() : node;
-    Member self =
-        address != null
-            ? self(id)
-            : listed.stream()
-                .filter(member -> member.id().equals(id))
-                .findFirst()
-                .orElseGet(() -> stored.self().named(id));
+    Member self = selfAmong(listed, id).orElseGet(() -> stored.self().named(id));
     // Do not fail here if the node id differs from the stored id. Opening the data directory
     // reports that error.
     List<Member> all = id.equals(stored.node()) ? stored.with(self) : List.of(self);
@@ -241,6 +300,13 @@ final class MemberFlags {
         new NodeConfig(name, id, all, data)
             .withDatabase(stored.database())
             .withOrigin(stored.origin().withNodes(nodes)));
+  }
+
+  /** Returns this node as {@code --address} or {@code --members} describes it. */
+  private Optional<Member> selfAmong(List<Member> listed, String id) {
+    return address != null
+        ? Optional.of(self(id))
+        : listed.stream().filter(member -> member.id().equals(id)).findFirst();
   }
 
   private Member self(String id) {

@@ -296,7 +296,7 @@ public final class StartCommand implements Callable<Integer> {
       NodeSecurity secured = security.open();
       NodeConfig config =
           membership
-              .node(spec.commandLine(), data, secured.login())
+              .node(spec.commandLine(), data, secured, bind)
               .withStandardMode(sqlMode == SqlModeFlag.STANDARD)
               .withBindHost(bind)
               .withNodeBind(nodeBind)

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
@@ -70,6 +71,17 @@ public final class AdminClient implements Closeable {
   public static Opened open(
       PeerLogin login, InetSocketAddress address, String database, int timeoutMillis)
       throws IOException {
+    return open(login, address, database, timeoutMillis, Map.of());
+  }
+
+  /** Connects, and adds these properties to the greeting. */
+  public static Opened open(
+      PeerLogin login,
+      InetSocketAddress address,
+      String database,
+      int timeoutMillis,
+      Map<String, String> properties)
+      throws IOException {
     String host = address.getHostString();
     int port = address.getPort();
     AdminClient client = new AdminClient(host, port);
@@ -81,7 +93,7 @@ public final class AdminClient implements Closeable {
         client.stream = login.sockets().createSocket(client.socket, host, port, true);
       }
       client.in = new DataInputStream(client.stream.getInputStream());
-      return new Opened(client, client.greet(login, database));
+      return new Opened(client, client.greet(login, database, properties));
     } catch (SSLHandshakeException e) {
       client.close();
       SSLHandshakeException told = new SSLHandshakeException(CertificateFailure.reason(e));
@@ -93,7 +105,13 @@ public final class AdminClient implements Closeable {
     }
   }
 
-  private ServerMessage.Welcome greet(PeerLogin login, String database) throws IOException {
+  private ServerMessage.Welcome greet(PeerLogin login, String database, Map<String, String> further)
+      throws IOException {
+    Map<String, String> properties = new HashMap<>(further);
+    properties.put("driver", LoginOptions.NODE);
+    if (!login.databaseId().isEmpty()) {
+      properties.put(PeerLogin.DATABASE_ID, login.databaseId());
+    }
     ServerMessage answer =
         ask(
             ServerMessage.class,
@@ -102,10 +120,7 @@ public final class AdminClient implements Closeable {
                 Frame.VERSION,
                 database.isEmpty() ? login.database() : database,
                 login.user(),
-                login.databaseId().isEmpty()
-                    ? Map.of("driver", LoginOptions.NODE)
-                    : Map.of(
-                        "driver", LoginOptions.NODE, PeerLogin.DATABASE_ID, login.databaseId())));
+                properties));
     if (!(answer instanceof ServerMessage.Challenge)) {
       return welcome(answer);
     }

@@ -6,6 +6,7 @@ import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.SetAside.Retention;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -24,7 +25,7 @@ public final class AsideDirectory {
   private static final String UNFINISHED = "unfinished";
 
   private static final Set<String> STAYING =
-      Set.of(NAME, DataDirectory.LOCK_FILE, DataDirectory.LIBRARIES, "lost+found");
+      Set.of(NAME, ClaimMark.NAME, DataDirectory.LOCK_FILE, DataDirectory.LIBRARIES, "lost+found");
 
   private final Path data;
   private final FileOperations disk;
@@ -75,10 +76,22 @@ public final class AsideDirectory {
   }
 
   /**
-   * Takes all data of a stopped node, whose directory then counts as empty. Safe to repeat after a
-   * crash, and until then the node refuses to start.
+   * Takes all data of a stopped founder, whose directory then counts as empty. The {@link
+   * ClaimMark} stays, so that a start after a crash repeats this call. Does nothing once the node
+   * has begun to join.
    */
   public void takeAll(String reason) throws IOException, NodeStartException {
+    FileChannel lock = DataDirectory.lock(data);
+    try (lock) {
+      Identity present = DataDirectory.identityIn(data);
+      if (present == null || !present.joined()) {
+        collectAll();
+        numberUnfinished(reason);
+      }
+    }
+  }
+
+  private void collectAll() throws IOException {
     Path identity = data.resolve(DataDirectory.IDENTITY_FILE);
     if (Files.exists(identity)) {
       // An identity without its log would vote as if it had never acknowledged anything.
@@ -90,6 +103,12 @@ public final class AsideDirectory {
           collect(entry);
         }
       }
+    }
+  }
+
+  private void numberUnfinished(String reason) throws IOException, NodeStartException {
+    if (!Files.exists(data.resolve(NAME).resolve(UNFINISHED))) {
+      return;
     }
     Identity owner = DataDirectory.identityIn(unfinished());
     String database = DataDirectory.databaseIn(unfinished());

@@ -12,14 +12,17 @@ import java.util.Optional;
 
 /**
  * The file which says that a data directory was founded by mistake, because a living cluster has
- * this node as a member. It keeps the data from being served after a restart. Its first line is the
- * reason, and each further line the address of one of that cluster's nodes.
+ * this node as a member. It keeps the data from being served after a restart, and the node from
+ * founding again, until the directory belongs to that cluster. Its first line is the reason, and
+ * each further line the address of one of that cluster's nodes.
  */
 public final class ClaimMark {
+  static final String NAME = "node.claimed";
+
   private final Path file;
 
   public ClaimMark(Path dataDirectory) {
-    this.file = dataDirectory.resolve("node.claimed");
+    this.file = dataDirectory.resolve(NAME);
   }
 
   /**
@@ -49,12 +52,16 @@ public final class ClaimMark {
     }
   }
 
+  public void remove() throws IOException {
+    Files.deleteIfExists(file);
+  }
+
   /** Replaces the file atomically and durably. */
   public void write(Claim claim) throws IOException {
     StringBuilder text = new StringBuilder(claim.reason().replace('\n', ' ')).append('\n');
     for (InetSocketAddress node : claim.nodes()) {
       text.append(node.getHostString()).append(' ').append(node.getPort()).append('\n');
     }
-    AtomicFile.write(file, file.resolveSibling("node.claimed.new"), text.toString());
+    AtomicFile.write(file, file.resolveSibling(NAME + ".new"), text.toString());
   }
 }

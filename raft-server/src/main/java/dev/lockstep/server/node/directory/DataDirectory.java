@@ -41,7 +41,14 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Files allowed in an unused directory. Every new ext4 volume has a lost+found. */
   private static final Set<String> IN_EMPTY_ONES =
-      Set.of(LOCK_FILE, LIBRARIES, NEW_IDENTITY_FILE, "node.aside", "lost+found");
+      Set.of(
+          LOCK_FILE,
+          LIBRARIES,
+          NEW_IDENTITY_FILE,
+          FoundingRequest.NAME,
+          ClaimMark.NAME,
+          "node.aside",
+          "lost+found");
 
   private final Path path;
   private final FileChannel lockChannel;
@@ -124,6 +131,9 @@ public final class DataDirectory implements AutoCloseable {
             "data directory " + path + " already belongs to a node; choose an empty one");
       }
       checkEmpty(path);
+      if (new ClaimMark(path).exists()) {
+        throw foreign(path, "its node is returning to a cluster; choose an empty one");
+      }
       return new DataDirectory(path, lock(path), null);
     } catch (IOException e) {
       throw new NodeStartException(
@@ -320,7 +330,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static FileChannel lock(Path path) throws IOException, NodeStartException {
+  static FileChannel lock(Path path) throws IOException, NodeStartException {
     FileChannel channel =
         FileChannel.open(
             path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -21,15 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Gets a node without data admitted to its cluster. If the cluster lists the node already, its disk
- * was lost, and its former self is removed first. The node has no port open meanwhile, so it cannot
- * vote: the removal needs a majority of the old members without it.
+ * was lost, and its former self is removed first. The node's Raft port is closed meanwhile, so it
+ * cannot vote: the removal needs a majority of the old members without it.
  *
  * <p>Every round starts from what the leader says, so the process may end at any point.
  */
@@ -75,7 +74,7 @@ public final class Admission {
   /** Returns the member lists that the nodes have agreed on, as far as they answer at once. */
   public List<ServerMessage.Members> probe() {
     try {
-      return answers(PROBE_MILLIS, new ArrayList<>());
+      return answers(nodes, PROBE_MILLIS, new ArrayList<>());
     } catch (NodeStartException e) {
       LOG.debug("the nodes refuse to say whether they have a cluster", e);
       return List.of();
@@ -92,24 +91,53 @@ public final class Admission {
         .anyMatch(said -> rowIn(said).map(row -> !row.incarnation().isEmpty()).orElse(true));
   }
 
+  /** What a waiting node does when none of its nodes has a cluster, and when one has. */
+  public interface Alternative {
+    /** Does nothing but wait. */
+    Alternative NONE = new Alternative() {};
+
+    /** Returns the address of a leader that the node has heard of in another way. */
+    default Optional<InetSocketAddress> leader() {
+      return Optional.empty();
+    }
+
+    /**
+     * Called in each round in which no cluster answers.
+     *
+     * @throws IOException with a more exact reason to wait
+     */
+    default void noCluster() throws IOException {}
+
+    /** Called in each round in which a cluster answers, before anything is changed. */
+    default void cluster() throws IOException {}
+
+    /** Whether to stop waiting, because the data directory has got a cluster. */
+    default boolean hasData() {
+      return false;
+    }
+  }
+
   /**
    * Waits until the node may join, however long that takes, and logs why it waits.
    *
    * @param check throws if the cluster is not the expected one; called before anything is changed
-   * @param needless whether to give up, because the data directory has got a cluster meanwhile
-   * @return the node's configuration; empty if waiting has become needless
+   * @return the node's configuration; empty if the data directory has got a cluster meanwhile
    * @throws NodeStartException if waiting cannot help
    */
   public Optional<NodeConfig> await(
-      Path data, Consumer<ServerMessage.Members> check, BooleanSupplier needless)
+      Path data, Consumer<ServerMessage.Members> check, Alternative alternative)
       throws NodeStartException {
     String told = "";
     long toldNanos = 0;
-    while (!needless.getAsBoolean()) {
+    while (!alternative.hasData()) {
       try {
         return Optional.of(
-            KnownCluster.joining(withoutFormerSelf(check), nodes, self, data, learner, awaitsAdd));
+            KnownCluster.joining(
+                withoutFormerSelf(check, alternative), nodes, self, data, learner, awaitsAdd));
       } catch (IOException e) {
+        if (alternative.hasData()) {
+          break;
+        }
         String why = String.valueOf(e.getMessage());
         if (!why.equals(told) || System.nanoTime() - toldNanos > REMINDER_NANOS) {
           LOG.warn("{} has no data, and waits: {}", self.id(), why);
@@ -132,9 +160,10 @@ public final class Admission {
    *
    * @throws IOException with the reason to wait
    */
-  private ServerMessage.Members withoutFormerSelf(Consumer<ServerMessage.Members> check)
+  private ServerMessage.Members withoutFormerSelf(
+      Consumer<ServerMessage.Members> check, Alternative alternative)
       throws IOException, NodeStartException {
-    List<InetSocketAddress> leader = List.of(findLeader(check));
+    List<InetSocketAddress> leader = List.of(findLeader(check, alternative));
     ServerMessage.Members known =
         LeaderCall.ask(
             login,
@@ -173,17 +202,23 @@ public final class Admission {
   }
 
   /** Returns the address of the leader, provided that the nodes have only one living history. */
-  private InetSocketAddress findLeader(Consumer<ServerMessage.Members> check)
+  private InetSocketAddress findLeader(
+      Consumer<ServerMessage.Members> check, Alternative alternative)
       throws IOException, NodeStartException {
     List<String> failures = new ArrayList<>();
-    List<ServerMessage.Members> answers = answers(ANSWER_MILLIS, failures);
+    List<ServerMessage.Members> answers = answers(nodes, ANSWER_MILLIS, failures);
     if (answers.isEmpty()) {
+      answers = answers(alternative.leader().stream().toList(), ANSWER_MILLIS, failures);
+    }
+    if (answers.isEmpty()) {
+      alternative.noCluster();
       throw new IOException(
           "no member of a cluster answers: "
               + String.join("; ", failures)
               + ". If the cluster is new, run 'lockstep found' on one of its nodes. If it has other"
               + " nodes, name them in --join");
     }
+    alternative.cluster();
     ServerMessage.Members chosen = choose(answers);
     check.accept(chosen);
     return chosen.members().stream()
@@ -226,11 +261,12 @@ public final class Admission {
    *
    * @throws NodeStartException if none gives one, and one refuses this node
    */
-  private List<ServerMessage.Members> answers(int timeoutMillis, List<String> failures)
+  private List<ServerMessage.Members> answers(
+      List<InetSocketAddress> asked, int timeoutMillis, List<String> failures)
       throws NodeStartException {
     List<ServerMessage.Members> answers = new ArrayList<>();
     NodeStartException refusal = null;
-    for (InetSocketAddress node : nodes) {
+    for (InetSocketAddress node : asked) {
       List<String> ofNode = new ArrayList<>();
       try {
         Optional.ofNullable(KnownCluster.ask(login, List.of(node), timeoutMillis, ofNode))

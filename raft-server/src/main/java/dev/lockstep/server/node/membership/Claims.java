@@ -82,7 +82,8 @@ public final class Claims {
   }
 
   /**
-   * As leader, claims the members at whose address another cluster has a leader. Blocks.
+   * As leader, claims the members at whose address another cluster has a leader. A member that
+   * waits without data learns from the greeting where its cluster is. Blocks.
    *
    * @param silent the ids of the members that take no entries
    */
@@ -101,7 +102,12 @@ public final class Claims {
   private void claim(ClusterMember member) {
     try {
       AdminClient.Opened opened =
-          AdminClient.open(config.login(), member.host(), member.clientPort(), "", ANSWER_MILLIS);
+          AdminClient.open(
+              config.login(),
+              new InetSocketAddress(member.host(), member.clientPort()),
+              "",
+              ANSWER_MILLIS,
+              WaitingPort.greeting(config.cluster(), config.self(), member.id()));
       try (AdminClient client = opened.client()) {
         ServerMessage.Welcome there = opened.welcome();
         if (there.version() >= History.VERSION

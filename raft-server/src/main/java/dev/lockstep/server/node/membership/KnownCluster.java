@@ -1,5 +1,6 @@
 package dev.lockstep.server.node.membership;
 
+import com.google.common.base.Throwables;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
@@ -20,8 +21,10 @@ import dev.lockstep.server.node.directory.MembersFile;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.NewerFormatException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,7 +162,11 @@ public final class KnownCluster {
           }
           failures.add(e.getMessage());
         } catch (SSLHandshakeException e) {
-          distrust.add(e);
+          // A node that stops during the handshake says nothing about the certificates.
+          Throwable cause = Throwables.getRootCause(e);
+          if (!(cause instanceof EOFException || cause instanceof SocketException)) {
+            distrust.add(e);
+          }
           failures.add(node.getHostString() + ":" + node.getPort() + ": " + e.getMessage());
         } catch (IOException e) {
           failures.add(node + ": " + e.getMessage());

@@ -119,8 +119,9 @@ public final class Members implements ReplicaListener {
   }
 
   private void read() throws IOException, NodeStartException {
-    Optional<ClaimMark.Claim> claim = new ClaimMark(config.dataDirectory()).read();
-    if (claim.isPresent()) {
+    ClaimMark mark = new ClaimMark(config.dataDirectory());
+    Optional<ClaimMark.Claim> claim = mark.read();
+    if (claim.isPresent() && !identity().joined()) {
       throw new NodeStartException(Reason.FOREIGN_DATA_DIRECTORY, claim.get().reason());
     }
     MembersFile.Content known = file.read();
@@ -157,6 +158,9 @@ public final class Members implements ReplicaListener {
     }
     if (begins) {
       file.write(new MembersFile.Content(list, false));
+    }
+    if (claim.isPresent()) {
+      mark.remove();
     }
   }
 

@@ -9,16 +9,21 @@ import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.cli.CommandRun;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
-import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.NodeSecurity;
+import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.TestNodes;
+import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.directory.ClaimMark;
 import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.FoundingRequest;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,6 +175,85 @@ final class EmptyDiskIT {
   }
 
   @Test
+  void claimedFounderThatDiesAtAnyStepOfItsReturnNeverFoundsAgain() throws Exception {
+    assertThat(found(2).exitCode()).isZero();
+    start(2, joining(2)).get();
+    assertThat(found(1, List.of(1)).exitCode()).isZero();
+    String mistake = historyOf(1).name();
+    InetSocketAddress claimant =
+        new InetSocketAddress(members.get(1).host(), members.get(1).clientPort());
+    new ClaimMark(data(1)).write(new ClaimMark.Claim("claimed", List.of(claimant)));
+    FileOperations dying =
+        new FileOperations() {
+          @Override
+          public void rename(Path from, Path to) throws IOException {
+            super.rename(from, to);
+            throw new IOException("the process dies");
+          }
+        };
+    String[] alone = {"--members", "n1=" + address(1)};
+
+    assertThatThrownBy(() -> new AsideDirectory(data(1), dying).takeAll("claimed"))
+        .hasMessage("the process dies");
+    assertThat(configure(1, data(1), alone).origin().joins())
+        .as("with half of the data moved")
+        .isTrue();
+    NodeConfig joining = configure(1, data(1), alone);
+    assertThat(joining.origin().joins()).as("with an empty directory").isTrue();
+    DataDirectory.open(joining).close();
+    start(1, alone).get();
+
+    assertThat(historyOf(1).name()).isEqualTo(historyOf(2).name());
+    assertThat(new ClaimMark(data(1)).exists()).isFalse();
+    assertThat(new AsideDirectory(data(1), new FileOperations()).list())
+        .extracting(copy -> copy.note().history())
+        .containsExactly(mistake);
+  }
+
+  @Test
+  void requestFoundsTheClusterOnlyWhenAllNodesSayThatTheyAreEmpty() throws Exception {
+    Path request = requestFounding();
+    Future<?> first = start(1, joining(1));
+    start(2, joining(2));
+    await().during(Duration.ofSeconds(2)).until(() -> !first.isDone());
+
+    start(3, joining(3));
+
+    awaitThreeVoters();
+    assertThat(request).doesNotExist();
+  }
+
+  @Test
+  void reinstalledFirstNodeThatKnowsOnlyItselfIsFoundByTheLeader() throws Exception {
+    foundWithJoin();
+    execute("CREATE TABLE orders (id INT)", "INSERT INTO orders VALUES (1)");
+    loseDisk(1);
+    Path request = requestFounding(clientAddress(2), clientAddress(3));
+
+    start(1, "--address", address(1), "--join", clientAddress(1));
+
+    awaitThreeVoters();
+    assertThat(ordersOn(1)).isEqualTo(1);
+    assertThat(request).doesNotExist();
+  }
+
+  @Test
+  void secondProcessOfARunningNodeDoesNotWaitToTakeItsPlace() throws Exception {
+    assertThat(found(1).exitCode()).isZero();
+    start(1, joining(1)).get();
+
+    Future<?> second = start(1, directory.resolve("mistyped"), joining(1));
+
+    assertThatThrownBy(() -> second.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .hasMessageContaining("is in use by another process");
+  }
+
+  private Path requestFounding(String... furtherNodes) throws IOException {
+    return Files.write(
+        Files.createDirectories(data(1)).resolve(FoundingRequest.NAME), List.of(furtherNodes));
+  }
+
+  @Test
   void foundingIsNotRepeated() throws Exception {
     assertThat(found(1).exitCode()).isZero();
     History first = historyOf(1);
@@ -188,6 +272,10 @@ final class EmptyDiskIT {
   }
 
   private CommandRun found(int n) throws IOException {
+    return found(n, List.of(1, 2, 3));
+  }
+
+  private CommandRun found(int n, List<Integer> join) throws IOException {
     Path settings = directory.resolve("settings");
     Files.write(
         settings,
@@ -196,22 +284,27 @@ final class EmptyDiskIT {
             "node = n" + n,
             "data = " + data(n),
             "address = " + address(n),
-            "join = " + joining(n)[3]));
+            "join = " + join.stream().map(this::clientAddress).collect(Collectors.joining(","))));
     return CommandRun.of("found", "--config", settings.toString());
   }
 
   /** Does what {@code lockstep start} does, in the background. */
   private Future<?> start(int n, String... membership) {
+    return start(n, data(n), membership);
+  }
+
+  private Future<?> start(int n, Path data, String... membership) {
+    return starts.submit(() -> nodes.put(n, LockstepNode.start(configure(n, data, membership))));
+  }
+
+  private static NodeConfig configure(int n, Path data, String... membership)
+      throws NodeStartException {
     List<String> args = new ArrayList<>(List.of("--cluster", "test", "--node", "n" + n));
     args.addAll(List.of(membership));
     MemberFlags flags = new MemberFlags();
     CommandLine commandLine = new CommandLine(flags);
     commandLine.parseArgs(args.toArray(String[]::new));
-    return starts.submit(
-        () -> {
-          NodeConfig config = flags.node(commandLine, data(n), PeerLogin.NOBODY);
-          return nodes.put(n, LockstepNode.start(config));
-        });
+    return flags.node(commandLine, data, NodeSecurity.NONE, "");
   }
 
   private String[] joining(int n) {
