@@ -106,10 +106,10 @@ public final class Admission {
      *
      * @throws IOException with a more exact reason to wait
      */
-    default void noCluster() throws IOException {}
+    default void noClusterAnswers() throws IOException {}
 
     /** Called in each round in which a cluster answers, before anything is changed. */
-    default void cluster() throws IOException {}
+    default void clusterAnswers() throws IOException {}
 
     /** Whether to stop waiting, because the data directory has got a cluster. */
     default boolean hasData() {
@@ -211,14 +211,14 @@ public final class Admission {
       answers = answers(alternative.leader().stream().toList(), ANSWER_MILLIS, failures);
     }
     if (answers.isEmpty()) {
-      alternative.noCluster();
+      alternative.noClusterAnswers();
       throw new IOException(
           "no member of a cluster answers: "
               + String.join("; ", failures)
               + ". If the cluster is new, run 'lockstep found' on one of its nodes. If it has other"
               + " nodes, name them in --join");
     }
-    alternative.cluster();
+    alternative.clusterAnswers();
     ServerMessage.Members chosen = choose(answers);
     check.accept(chosen);
     return chosen.members().stream()

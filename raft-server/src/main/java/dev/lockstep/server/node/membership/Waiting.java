@@ -38,7 +38,7 @@ public record Waiting(
   }
 
   @Override
-  public void noCluster() throws IOException {
+  public void noClusterAnswers() throws IOException {
     FoundingRequest request = new FoundingRequest(data);
     if (cluster == null || request.read().isEmpty() || port.leader().isPresent()) {
       return;
@@ -63,7 +63,7 @@ public record Waiting(
   }
 
   @Override
-  public void cluster() throws IOException {
+  public void clusterAnswers() throws IOException {
     new FoundingRequest(data).drop();
   }
 
