@@ -68,7 +68,10 @@ public final class Claims {
                         && !member.incarnation().equals(own.incarnation()));
     boolean isLiving = said.version() > 0 && !said.leader().isEmpty();
     // An operator has asked for a restored or recovered history, and its ancestor may still run.
-    boolean isFounder = !own.joined() && own.history().beginning() == History.Beginning.FOUNDED;
+    boolean isFounder =
+        !own.joined()
+            && own.history().beginning() == History.Beginning.FOUNDED
+            && !own.history().descendsFrom(said.history());
     if (!isFounder || !isLiving || !listsAnotherDisk || !said.cluster().equals(own.cluster())) {
       return Verdict.NONE;
     }

@@ -42,6 +42,13 @@ final class ClaimsTest {
   }
 
   @Test
+  void ancestorDoesNotStopANewClusterIntoWhichItWasRestored() {
+    History filled = History.founded("own", 200).withAncestor(LIVING, 7, true);
+
+    assertThat(verdict(filled, "n2", "old")).isEqualTo(Verdict.NONE);
+  }
+
+  @Test
   void ancestorDoesNotStopItsDescendants() {
     assertThat(verdict(LIVING.restored("own", 200, 7, false), "n2", "old")).isEqualTo(Verdict.NONE);
     assertThat(verdict(LIVING.recovered("own", 200), "n2", "old")).isEqualTo(Verdict.NONE);
