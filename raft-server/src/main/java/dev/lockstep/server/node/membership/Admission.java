@@ -215,8 +215,9 @@ public final class Admission {
       throw new IOException(
           "no member of a cluster answers: "
               + String.join("; ", failures)
-              + ". If the cluster is new, run 'lockstep found' on one of its nodes. If it has other"
-              + " nodes, name them in --join");
+              + ". If the cluster has other nodes, name them in --join. A new cluster that"
+              + " install.sh has set up begins when all its nodes run. For any other new cluster,"
+              + " run 'lockstep found' on one of its nodes");
     }
     alternative.clusterAnswers();
     ServerMessage.Members chosen = choose(answers);

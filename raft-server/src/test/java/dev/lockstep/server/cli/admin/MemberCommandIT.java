@@ -184,11 +184,10 @@ final class MemberCommandIT {
   }
 
   @Test
-  void nodeThatNamesAnotherClusterDoesNotJoin() {
+  void nodeThatNamesAnotherClusterDoesNotJoin() throws IOException {
     Path data = directory.resolve("n3");
-    String[] join = {
-      "start", "--join", at(first), "--node=n3", "--address=127.0.0.1:1:2", "--data=" + data
-    };
+    String address = "--address=127.0.0.1:1:" + TestNodes.firstOf(data, 3).self().clientPort();
+    String[] join = {"start", "--join", at(first), "--node=n3", address, "--data=" + data};
 
     for (String named : List.of("--cluster=other", "--database=other")) {
       CommandRun run =
