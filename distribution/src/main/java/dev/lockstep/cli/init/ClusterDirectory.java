@@ -79,22 +79,26 @@ record ClusterDirectory(Path path, Instant now, Duration lifetime) {
     for (NodeDirectory directory : added) {
       StagedDirectory.requireAbsent(directory.path());
     }
-    // A first node that is installed again must not found a cluster while these nodes have one.
-    for (NodeDirectory directory : existing.directories()) {
-      Path request = directory.path().resolve(FoundingRequest.NAME);
-      if (Files.exists(request)) {
-        String lines = Hosts.clientAddresses(nodes).replace(',', '\n') + "\n";
-        AtomicFile.write(request, Path.of(request + ".new"), Files.readString(request) + lines);
-      }
-    }
     for (NodeDirectory directory : added) {
       try (StagedDirectory out = new StagedDirectory(directory.path())) {
         writeCredentials(out, directory.node(), credentials);
         directory.writeConfiguration(out, existing.shared(), existing.nodes());
+        addToFoundingRequest(existing, directory.node());
         out.commit();
       }
     }
     return added;
+  }
+
+  /** Keeps a first node that is installed again from founding while an added node has data. */
+  private static void addToFoundingRequest(Inventory existing, Member added) throws IOException {
+    for (NodeDirectory directory : existing.directories()) {
+      Path request = directory.path().resolve(FoundingRequest.NAME);
+      if (Files.exists(request)) {
+        String line = Hosts.clientAddresses(List.of(added)) + "\n";
+        AtomicFile.write(request, Path.of(request + ".new"), Files.readString(request) + line);
+      }
+    }
   }
 
   /**
