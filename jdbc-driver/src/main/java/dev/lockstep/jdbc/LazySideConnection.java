@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLInvalidAuthorizationSpecException;
 
 /**
  * The {@link SideConnection} of one connection. The owner's thread calls {@link #get}, and any
@@ -12,6 +13,9 @@ final class LazySideConnection implements SideConnection {
   private final LockstepConnection owner;
   private volatile LockstepConnection opened;
 
+  /** Why the login has failed, or null. Repeating it would slow down the user's other logins. */
+  private SQLException refusal;
+
   LazySideConnection(LockstepConnection owner) {
     this.owner = owner;
   }
@@ -20,7 +24,7 @@ final class LazySideConnection implements SideConnection {
   public Connection get() throws SQLException {
     if (!owner.isClosed() && (opened == null || opened.isClosed())) {
       close();
-      opened = LockstepConnection.open(owner.settings(), 0);
+      opened = open();
     }
     if (owner.isClosed()) {
       // Another thread may have closed the owner while this one was connecting.
@@ -30,6 +34,19 @@ final class LazySideConnection implements SideConnection {
     opened.reset();
     opened.client().setSocketTimeoutMillis(owner.getNetworkTimeout());
     return opened;
+  }
+
+  private LockstepConnection open() throws SQLException {
+    if (refusal != null) {
+      throw new SQLInvalidAuthorizationSpecException(
+          refusal.getMessage(), refusal.getSQLState(), refusal);
+    }
+    try {
+      return LockstepConnection.open(owner.settings(), 0);
+    } catch (SQLInvalidAuthorizationSpecException e) {
+      refusal = e;
+      throw e;
+    }
   }
 
   void close() {

@@ -7,6 +7,8 @@ import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.hibernate.HibernateException;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.jdbc.WorkExecutor;
@@ -23,6 +25,7 @@ final class SideSession implements IsolationDelegate {
   /** The driver's interface, or null if the driver is too old to have it. */
   private static final Class<?> SIDE_CONNECTION = findInterface();
 
+  private static final Logger LOGGER = Logger.getLogger(SideSession.class.getName());
   private static final int ATTEMPTS_MAX = 100;
 
   private final SharedSessionContractImplementor session;
@@ -95,10 +98,14 @@ final class SideSession implements IsolationDelegate {
   @Override
   public <T> T delegateWork(WorkExecutorVisitable<T> work, boolean transacted) {
     for (int attempt = 1; ; attempt++) {
+      Connection connection = connection();
+      if (connection == null) {
+        return throughPool().delegateWork(work, transacted);
+      }
       try {
         return transacted
-            ? inTransaction(work, connection())
-            : work.accept(new WorkExecutor<>(), connection());
+            ? inTransaction(work, connection)
+            : work.accept(new WorkExecutor<>(), connection);
       } catch (SQLException e) {
         // Another application has changed the counter, or has just inserted it.
         boolean lostRace = "40001".equals(e.getSQLState()) || "23505".equals(e.getSQLState());
@@ -128,18 +135,24 @@ final class SideSession implements IsolationDelegate {
 
   @Override
   public <T> T delegateCallable(Callable<T> callable, boolean transacted) {
-    return session
-        .getTransactionCoordinator()
-        .createIsolationDelegate()
-        .delegateCallable(callable, transacted);
+    return throughPool().delegateCallable(callable, transacted);
   }
 
-  private Connection connection() throws SQLException {
+  private IsolationDelegate throughPool() {
+    return session.getTransactionCoordinator().createIsolationDelegate();
+  }
+
+  /**
+   * Returns null if the side connection cannot be opened. The pool's connections may work all the
+   * same, as after a change of the password, or at the nodes' limit of connections.
+   */
+  private Connection connection() {
     try {
       return (Connection) SIDE_CONNECTION.getMethod("get").invoke(sideConnection);
     } catch (ReflectiveOperationException e) {
       if (e.getCause() instanceof SQLException refusal) {
-        throw refusal;
+        LOGGER.log(Level.FINE, "no side connection; ids are drawn through the pool", refusal);
+        return null;
       }
       throw new HibernateException("The driver's side connection cannot be opened", e);
     }
