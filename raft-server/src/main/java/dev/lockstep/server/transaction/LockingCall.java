@@ -72,7 +72,10 @@ final class LockingCall {
     workspace.prepare(step.ranges(), step.ranges().reads());
     workspace.tryOut(trial, search);
     if (!search.isComplete) {
-      return ExecutedSteps.tooLarge("a statement locks at most " + RowFinder.ROWS_MAX + " rows");
+      // Certification protects the rows without locks, but it cannot refuse or skip locked ones.
+      return all.stream().allMatch(each -> each.lock.whenTaken() == RowLock.WhenTaken.WAIT)
+          ? last.runIn(workspace, step)
+          : ExecutedSteps.tooLarge("a statement locks at most " + RowFinder.ROWS_MAX + " rows");
     }
     try {
       lock(all);

@@ -188,6 +188,23 @@ final class RoutineLocksIT {
     assertThat(clients.autocommit("SELECT peek()")).containsExactly("1");
   }
 
+  @Test
+  void callWithTooManyRowsToLockIsCertifiedInstead() throws SQLException {
+    clients.autocommit("CREATE TABLE many AS SELECT g AS id FROM generate_series(0, 100000) g");
+    clients.autocommit(
+        """
+        CREATE FUNCTION count_many() RETURNS bigint LANGUAGE plpgsql AS $$ DECLARE n bigint; BEGIN
+          PERFORM 1 FROM many FOR UPDATE;
+          SELECT count(*) INTO n FROM many;
+          RETURN n;
+        END $$
+        """);
+    Connection connection = clients.begin();
+
+    assertThat(run(connection, "SELECT count_many()")).containsExactly("100001");
+    connection.commit();
+  }
+
   /** Returns a worker for each job, and one that has found no job. */
   private List<Connection> claimAll(String call) throws SQLException {
     List<Connection> workers =
