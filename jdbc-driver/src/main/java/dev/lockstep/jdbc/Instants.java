@@ -6,7 +6,6 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 
@@ -19,7 +18,7 @@ final class Instants {
 
   /** Returns the day of an instant, and any other value unchanged. */
   static Object asDay(Object value) {
-    LocalDateTime local = forDate(value, ZoneId.systemDefault());
+    LocalDateTime local = localTime(value, ZoneId.systemDefault());
     return local == null ? value : local.toLocalDate();
   }
 
@@ -41,24 +40,23 @@ final class Instants {
       return new ReadMoment(
           read.table(), read.column(), read.stored(), withDay(value, read.written(), zone));
     }
-    LocalDateTime local = forDate(value, zone);
+    LocalDateTime local = localTime(value, zone);
+    // PostgreSQL's driver sends the classes of java.util without a type, so they lose their time of
+    // day when they are compared with a DATE. Those of java.time keep it.
+    boolean losesTime = !(value instanceof TemporalAccessor);
     return local != null && converted instanceof String text
-        ? new BoundInstant(text, local)
+        ? new BoundInstant(text, local, losesTime)
         : converted;
   }
 
-  /**
-   * Returns what an instant means in the place of a DATE, or null for any other value. PostgreSQL's
-   * driver sends the classes of {@code java.util} without a type, so they lose their time of day
-   * even in a comparison. Those of {@code java.time} keep it.
-   */
-  private static LocalDateTime forDate(Object value, ZoneId zone) {
+  /** Returns an instant's local time, or null for any other value. */
+  private static LocalDateTime localTime(Object value, ZoneId zone) {
     if (value instanceof java.sql.Date || value instanceof java.sql.Time) {
       return null;
     } else if (value instanceof java.util.Date date) {
-      return Moment.local(date, zone).truncatedTo(ChronoUnit.DAYS);
+      return Moment.local(date, zone);
     } else if (value instanceof Calendar calendar) {
-      return forDate(calendar.getTime(), calendar.getTimeZone().toZoneId());
+      return localTime(calendar.getTime(), calendar.getTimeZone().toZoneId());
     }
     boolean isInstant =
         value instanceof Instant

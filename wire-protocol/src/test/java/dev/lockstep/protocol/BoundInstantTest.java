@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class BoundInstantTest {
   private static final BoundInstant INSTANT =
-      new BoundInstant("1970-01-01 23:00:00", LocalDateTime.of(1970, 1, 2, 0, 0));
+      new BoundInstant("1970-01-01 23:00:00", LocalDateTime.of(1970, 1, 2, 0, 0), true);
 
   @Test
   void bytesAreFixed() {
@@ -19,7 +19,7 @@ final class BoundInstantTest {
     ParameterCodec.writeRow(out, new Object[] {INSTANT});
 
     assertThat(HexFormat.of().formatHex(out.buffer(), 0, out.size()))
-        .isEqualTo("0913313937302d30312d30312032333a30303a30300200");
+        .isEqualTo("0913313937302d30312d30312032333a30303a3030020001");
     assertThat(ParameterCodec.sizeBound(INSTANT)).isGreaterThanOrEqualTo(out.size());
   }
 
@@ -38,6 +38,7 @@ final class BoundInstantTest {
     out.writeString("");
     out.writeSignedVarLong(0);
     out.writeVarLong(Long.MAX_VALUE);
+    out.writeBoolean(false);
 
     assertThatThrownBy(() -> BoundInstant.decode(new WireReader(out.buffer(), 0, out.size())))
         .isInstanceOf(ProtocolException.class);

@@ -45,7 +45,7 @@ final class BoundTypes {
 
   private static ValueType ofParameter(ParameterCoercion coercion, ValueType inferred) {
     return switch (coercion.use()) {
-      case ASSIGN, CAST, ADD -> choose(coercion.type(), inferred);
+      case ASSIGN, CAST, CAST_FOR_DATE, ADD -> choose(coercion.type(), inferred);
       case COMPARE, CONCAT -> choose(unlimited(coercion.type()), inferred);
       // The binder knows only that the value is some number.
       case COMPUTE -> inferred.family().isNumber() ? inferred : ValueType.NUMERIC;

@@ -14,6 +14,11 @@ public record ParameterCoercion(int number, ColumnType type, Use use, String col
   public enum Use {
     ASSIGN,
     CAST,
+    /**
+     * The value is cast to a timestamp, which then becomes a date or is compared with one. A bound
+     * instant stands for its local time here.
+     */
+    CAST_FOR_DATE,
     COMPARE,
     /** The value is added to a decimal column or subtracted from it. */
     ADD,
@@ -33,7 +38,7 @@ public record ParameterCoercion(int number, ColumnType type, Use use, String col
       return switch (this) {
         case ASSIGN -> Coercion.assign(value, type, column);
         case ADD -> Coercion.addend(value, type, column);
-        case CAST -> Coercion.cast(value, type);
+        case CAST, CAST_FOR_DATE -> Coercion.cast(value, type);
         case COMPUTE -> value;
         case COMPARE, CONCAT -> Coercion.comparand(value, type, column);
       };

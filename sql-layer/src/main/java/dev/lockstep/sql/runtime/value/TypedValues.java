@@ -7,6 +7,8 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;
 import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.time.temporal.TemporalUnit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,17 +42,23 @@ public final class TypedValues {
   }
 
   /**
-   * Returns a copy of a row in which each instant has become a text. In the place of a DATE, that
-   * is the client's local time, which the instant's fields give. Elsewhere it is the instant's own
-   * text.
+   * Returns a copy of a row in which each instant has become a text. Where a DATE is concerned,
+   * that is the client's local time, which the instant's fields give. Elsewhere it is the instant's
+   * own text.
    */
   private static Object[] withInstantsAsTexts(Object[] row, List<ParameterCoercion> coercions)
       throws InvalidValueException {
     Object[] texts = row.clone();
     for (ParameterCoercion coercion : coercions) {
-      if (coercion.type().kind() == ColumnType.Kind.DATE
-          && row[coercion.number() - 1] instanceof TemporalAccessor instant) {
-        texts[coercion.number() - 1] = Coercion.comparableDate(LocalDateTime.from(instant));
+      int index = coercion.number() - 1;
+      if (row[index] instanceof TemporalAccessor instant) {
+        if (coercion.use() == Use.CAST_FOR_DATE) {
+          texts[index] = Timestamps.text(LocalDateTime.from(instant));
+        } else if (coercion.type().kind() == ColumnType.Kind.DATE) {
+          TemporalUnit precision = instant.query(TemporalQueries.precision());
+          texts[index] =
+              Coercion.comparableDate(LocalDateTime.from(instant).truncatedTo(precision));
+        }
       }
     }
     for (int i = 0; i < texts.length; i++) {

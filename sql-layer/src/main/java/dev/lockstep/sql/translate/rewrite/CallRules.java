@@ -5,7 +5,9 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.compute.ValueRange;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.translate.function.FunctionCalls;
 import dev.lockstep.sql.translate.function.FunctionTable;
@@ -198,8 +200,12 @@ final class CallRules {
 
   private Operand date(Expression node, Operand value) throws StatementException {
     Operand call = unchanged(node, List.of(value));
+    if (value.is(Form.PARAMETER)) {
+      return call.marked(casts.convert(value, ColumnType.DATE, Use.CAST, null), OperandType.DATE);
+    }
+    context.useAsDate(value.node());
     boolean isNow = value.literal() instanceof String text && SqlNames.same("now", text);
-    return (value.is(Kind.TEXT) || value.adapts()) && !isNow
+    return (value.is(Kind.TEXT) || value.is(Form.STRING)) && !isNow
         ? DomainRules.dateOfText(call, value)
         : call;
   }

@@ -55,7 +55,7 @@ final class CastRules {
     return switch (use) {
       case ASSIGN -> "lockstep_as(" + arguments + ", " + Coercion.literal(column) + ")";
       case ADD, COMPUTE, CONCAT -> throw new IllegalArgumentException(use + " needs a bound value");
-      case CAST -> "lockstep_cast(" + arguments + ")";
+      case CAST, CAST_FOR_DATE -> "lockstep_cast(" + arguments + ")";
       case COMPARE -> "lockstep_comparand(" + arguments + ")";
     };
   }
@@ -223,6 +223,7 @@ final class CastRules {
     } else if (type.is(Kind.DATE) && target.is(Kind.TIMESTAMP)) {
       return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", target.withScale(0));
     } else if (type.is(Kind.TIMESTAMP) && target.is(Kind.DATE)) {
+      context.useAsDate(operand.node());
       return operand.marked("substr(" + operand.sql() + ", 1, 10)", target);
     }
     return target.is(Kind.INTEGER) && isIncrement(operand) ? operand : withoutOverflow(operand);

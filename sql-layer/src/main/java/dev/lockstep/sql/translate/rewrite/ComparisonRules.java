@@ -43,6 +43,7 @@ final class ComparisonRules {
             withUnroundedQuotient(casts.customs.json.arrows.compared(operands)));
     operands.forEach(context::put);
     context.requireOneDateType(operands);
+    noteTimestampsThatMeetDates(operands);
     Operand anchor = anchor(operands);
     if (anchor.is(Kind.PERIOD)) {
       TypeErrors.refuseInterval(anchor.type());
@@ -68,6 +69,16 @@ final class ComparisonRules {
       converted.add(stays ? operand : context.put(adapt(operand, anchor.type(), anchor.column())));
     }
     return converted;
+  }
+
+  private void noteTimestampsThatMeetDates(List<Operand> operands) {
+    Operand first = operands.get(0);
+    List<Operand> others = operands.subList(1, operands.size());
+    if (first.is(Kind.DATE)) {
+      others.forEach(other -> context.useAsDate(other.node()));
+    } else if (others.stream().allMatch(other -> other.is(Kind.DATE))) {
+      context.useAsDate(first.node());
+    }
   }
 
   /** Keeps a bound number from meeting a text among operands that are not converted. */

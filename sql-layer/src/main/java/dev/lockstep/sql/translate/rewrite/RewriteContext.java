@@ -1,5 +1,8 @@
 package dev.lockstep.sql.translate.rewrite;
 
+import static dev.lockstep.sql.translate.function.Rule.COALESCE;
+import static dev.lockstep.sql.translate.function.Rule.DATE_TRUNC;
+
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
@@ -9,6 +12,7 @@ import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.translate.function.FunctionTable;
 import dev.lockstep.sql.translate.rewrite.OperandType.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -245,6 +249,30 @@ final class RewriteContext {
         .computeIfPresent(
             parameter.span(),
             (span, old) -> new ParameterCoercion(old.number(), old.type(), use, old.column()));
+  }
+
+  /**
+   * Notes that a timestamp becomes a date or is compared with one. If the timestamp is the cast of
+   * a parameter, as jOOQ writes it, a bound instant then keeps its local day.
+   *
+   * @param timestamp null if the value has no syntax node
+   */
+  void useAsDate(Expression timestamp) {
+    if (timestamp == null) {
+      return;
+    }
+    Expression node = timestamp.ungrouped();
+    if (node.form() == Expression.Form.PARAMETER) {
+      ParameterCoercion coercion = occurrences(node).get(node.span());
+      if (coercion != null
+          && coercion.use() == ParameterCoercion.Use.CAST
+          && coercion.type().kind() == ColumnType.Kind.TIMESTAMP) {
+        changeUse(node, ParameterCoercion.Use.CAST_FOR_DATE);
+      }
+    } else if (node.form() == Expression.Form.CAST
+        || FunctionTable.hasRule(node, COALESCE, DATE_TRUNC)) {
+      node.operands().forEach(this::useAsDate);
+    }
   }
 
   private Map<Span, ParameterCoercion> occurrences(Expression parameter) {

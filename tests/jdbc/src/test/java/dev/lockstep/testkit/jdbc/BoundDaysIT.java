@@ -36,7 +36,14 @@ final class BoundDaysIT {
           "INSERT INTO person (born) SELECT ? RETURNING born",
           "UPDATE person SET born = ? WHERE id = 1 RETURNING born",
           "UPDATE person SET born = coalesce(?, born) WHERE id = 1 RETURNING born",
+          "INSERT INTO person (born) VALUES (CAST(? AS TIMESTAMP)) RETURNING born",
+          "UPDATE person SET born = ?::timestamptz WHERE id = 1 RETURNING born",
+          "UPDATE person SET born = coalesce(?::timestamp, born) WHERE id = 1 RETURNING born",
           "SELECT CAST(? AS DATE)",
+          "SELECT date(?)",
+          "SELECT date(?::timestamp)",
+          "SELECT date_trunc('day', ?::timestamp)::date",
+          "SELECT same_day(?::timestamp::date)",
           "SELECT same_day(?)",
           "CALL keep_day(?)");
 
@@ -110,6 +117,34 @@ final class BoundDaysIT {
     Binding array =
         each -> each.setArray(1, connection.createArrayOf("date", new Object[] {moment}));
     assertThat(first("SELECT born FROM person WHERE born = ANY(?)", array)).isEqualTo(DAY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Europe/Berlin, 00:00:00, born = CAST(? AS TIMESTAMP)",
+    "Europe/Berlin, 00:00:00, ?::timestamp BETWEEN born AND born + 1",
+    "Europe/Berlin, 00:30:00, born < CAST(? AS TIMESTAMP)",
+    "America/New_York, 23:30:00, born + 1 > ?::timestamptz",
+    "UTC, 12:00:00, born <> CAST(? AS TIMESTAMP)"
+  })
+  void castToTimestampMeetsADateInLocalTime(String zone, String time, String condition)
+      throws SQLException {
+    Timestamp moment = enter(zone, time);
+
+    assertThat(
+            first("SELECT born FROM person WHERE " + condition, each -> each.setObject(1, moment)))
+        .isEqualTo(DAY);
+  }
+
+  @Test
+  void castThatMeetsNoDateKeepsTheInstant() throws SQLException {
+    Timestamp moment = enter("Europe/Berlin", "00:30:00");
+    Binding binding = each -> each.setTimestamp(1, moment);
+
+    assertThat(first("UPDATE person SET met = ?::timestamp RETURNING met::text", binding))
+        .isEqualTo("1990-05-16 22:30:00");
+    assertThat(first("SELECT (?::timestamptz AT TIME ZONE 'UTC')::date", binding))
+        .isEqualTo("1990-05-16");
   }
 
   @ParameterizedTest
