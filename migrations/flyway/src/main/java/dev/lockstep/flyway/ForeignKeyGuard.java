@@ -2,6 +2,7 @@ package dev.lockstep.flyway;
 
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
@@ -53,7 +54,13 @@ final class ForeignKeyGuard {
 
   /** Reads the switch for the search for orphans, which is on by default. */
   static boolean checksOrphans(Configuration configuration) {
-    String value = configuration.getPlaceholders().getOrDefault(CHECK_ORPHANS, "true");
+    Map<String, String> placeholders = configuration.getPlaceholders();
+    // Spring Boot turns the underscores of an environment variable into dots.
+    String fromEnvironment = placeholders.get(CHECK_ORPHANS.replace('_', '.'));
+    String value =
+        fromEnvironment == null
+            ? placeholders.getOrDefault(CHECK_ORPHANS, "true")
+            : fromEnvironment;
     if (!"true".equalsIgnoreCase(value) && !"false".equalsIgnoreCase(value)) {
       throw new FlywayException(
           "The placeholder " + CHECK_ORPHANS + " must be true or false, not '" + value + "'");

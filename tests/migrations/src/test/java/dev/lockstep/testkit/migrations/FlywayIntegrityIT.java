@@ -193,6 +193,13 @@ final class FlywayIntegrityIT {
   }
 
   @Test
+  void placeholderMayHaveTheDotsOfSpringBootsEnvironmentVariables() throws Exception {
+    flyway(OFF + DELETE).placeholders(Map.of("lockstep.check.orphans", "false")).load().migrate();
+
+    assertThat(purchases()).contains("1");
+  }
+
+  @Test
   void ownTransactionWithOrphansIsRolledBackWithoutFlyways() throws Exception {
     assertRolledBack(
         flyway(OFF + "BEGIN;" + DELETE + "COMMIT;").executeInTransaction(false), ORPHANS);
