@@ -57,6 +57,9 @@ final class ClusterRestoreIT {
     Files.move(Path.of(monday, "cluster.manifest"), Path.of(monday, "cluster.unfinished"));
     assertThat(run(1, "restore", "--all", monday, "--verify")).contains("no complete backup");
     sql("wiki", "UPDATE t SET v = 'newer'");
+    Path foreign = Files.createFile(Path.of(monday, "by-hand.db"));
+    assertThat(run(1, "backup", node, "--all", monday)).contains("by-hand.db", "move it away");
+    Files.delete(foreign);
     assertThat(run(0, "backup", node, "--all", monday)).contains("wiki (3 of 3)");
     assertThat(run(0, "restore", "--all", monday, "--verify")).contains("wiki.db is whole");
     assertThat(BackupManifest.read(Path.of(monday, "shop.db.manifest")).history())
@@ -148,6 +151,28 @@ final class ClusterRestoreIT {
     as("extra", "new", "sql", node, "-c", "SELECT 1");
     assertThatThrownBy(() -> DriverManager.getConnection(cluster.jdbcUrl(), "admin", "old").close())
         .hasMessageContaining("password");
+  }
+
+  @Test
+  void restoreNeverSetsAnotherDatabaseOfTheClusterAside() throws Exception {
+    found(1);
+    fill("billing");
+    String backup = directory + "/billing.db";
+    run(0, "backup", node, "--database", "billing", backup);
+
+    run(0, "restore", backup, "--into", node + "/rescue", "--replace-original");
+
+    assertThat(cluster.status("n1").values()).doesNotContainKey("placement.replaced");
+    assertThat(valuesIn("billing", "rescue")).containsExactly("billing", "billing");
+  }
+
+  @Test
+  void emptyClusterIsNotRestoredFromItsOwnArchive() throws Exception {
+    found(1);
+    awaitArchive("shop");
+
+    assertThat(run(1, "restore", "--all", "--archive", archive(), "--into", node))
+        .contains("has only the history");
   }
 
   @Test

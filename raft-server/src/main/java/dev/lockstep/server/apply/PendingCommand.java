@@ -8,6 +8,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.RecordHistory;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.UploadPart;
@@ -228,8 +229,9 @@ final class PendingCommand {
    * constraint checking for the rest of the SQLite transaction.
    */
   boolean containsDefinition() {
-    // The first voided write and the first part of an upload create an internal table.
+    // A voided write, a history's record and an upload's first part may create an internal table.
     return voided
+        || command instanceof RecordHistory
         || (command instanceof UploadPart part && part.offset() == 0)
         || command instanceof RaiseFormat
         || ScriptContext.containsDefinition(statements());

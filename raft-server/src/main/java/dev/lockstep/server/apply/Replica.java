@@ -352,6 +352,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     return session == null ? SessionValues.NONE : session.values();
   }
 
+  StateOptions options() {
+    return options;
+  }
+
   /** Returns the path of the current SQLite database file, for opening read-only connections. */
   public Path currentFile() {
     return writer.currentFile();

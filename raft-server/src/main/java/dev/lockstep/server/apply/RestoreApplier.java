@@ -41,7 +41,10 @@ final class RestoreApplier {
   /** A directory that the replica deletes when it opens. */
   private final Path work;
 
-  /** The entry before which the state was last set aside; a retry needs no second copy. */
+  /**
+   * The entry before which the state was last set aside. A retry makes no second copy, even if the
+   * operator has deleted the first to make room.
+   */
   private long keptIndex;
 
   RestoreApplier(StateOptions options) {
@@ -51,7 +54,8 @@ final class RestoreApplier {
 
   /** Returns why the command changes nothing, or null if it must be carried out. */
   static Failed refusal(RestoreUpload command, StateConnection connection) throws SQLException {
-    if (StoredUpload.bytesOf(connection.writer(), command.token()) != command.totalBytes()) {
+    long stored = StoredUpload.bytesOf(connection.writer(), command.token());
+    if (stored == 0 || stored != command.totalBytes()) {
       return refused("another restore of " + command.database() + " has begun meanwhile");
     }
     return command.setBack() || RestoredState.isEmpty(connection.writer().connection())
@@ -82,7 +86,12 @@ final class RestoreApplier {
         }
         Path restored = StateCopy.fileIn(emptyWorkDirectory(COPIES * command.totalBytes()));
         StoredUpload.writeTo(connection.writer(), restored);
-        RestoredState.merge(restored, connection, after, options);
+        RestoredState.merge(
+            restored,
+            connection.writer().connection(),
+            connection.cluster().readUsers(),
+            after,
+            options);
         RestoredState.install(restored, file);
       } finally {
         StateCopy.remove(work);
@@ -108,20 +117,24 @@ final class RestoreApplier {
   private void setAside(
       Path file, StateConnection connection, RestoreUpload command, AppliedState before)
       throws IOException, SQLException {
+    FileOperations disk = new FileOperations();
+    SetAside aside = new SetAside(options.directory().resolveSibling("condemned"), disk);
+    SetAside.Note note =
+        new SetAside.Note(
+            options.database(),
+            StoredHistory.of(connection.writer().connection()).map(History::name).orElse(""),
+            before.index(),
+            "set back by a restore at " + Instant.ofEpochMilli(command.clockMillis()),
+            SetAside.Retention.KEEP);
+    if (aside.list().stream().anyMatch(copy -> copy.note().equals(note))) {
+      // The copy was made before a crash.
+      return;
+    }
     try (SqliteBackup backup = SqliteBackup.begin(file)) {
       backup.copyTo(StateCopy.fileIn(emptyWorkDirectory(backup.sizeBytes())));
     }
-    FileOperations disk = new FileOperations();
     disk.force(work);
-    new SetAside(options.directory().resolveSibling("condemned"), disk)
-        .keep(
-            work,
-            new SetAside.Note(
-                options.database(),
-                StoredHistory.of(connection.writer().connection()).map(History::name).orElse(""),
-                before.index(),
-                "set back by a restore at " + Instant.ofEpochMilli(command.clockMillis()),
-                SetAside.Retention.KEEP));
+    aside.keep(work, note);
   }
 
   private Path emptyWorkDirectory(long neededBytes) throws IOException {

@@ -28,6 +28,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -312,6 +313,8 @@ final class StateWriter {
     if (pending.outcome() != null) {
       return false;
     }
+    // Clients with a local copy must hear of the change before any query can see it.
+    feedProgress.redefined(pending.index(), Map.of());
     try {
       history.add(restores.apply(pending, applied, access.connection(), currentFile));
     } finally {

@@ -15,7 +15,7 @@ import java.util.List;
 public final class BackupSet {
   static final String LIST = "cluster.manifest";
 
-  /** Says that the files beside it are what an interrupted backup has left. */
+  /** Lists the databases whose files an interrupted backup may have left beside it. */
   private static final String UNFINISHED = "cluster.unfinished";
 
   private static final String FORMAT = "format=1";
@@ -42,14 +42,34 @@ public final class BackupSet {
     if (names.contains(LIST) || (!names.isEmpty() && !names.contains(UNFINISHED))) {
       throw new BackupException(place + " is not empty; a backup never overwrites files");
     }
-    for (String name : names) {
-      if (isOfSet(name)) {
-        store.remove(name);
+    BackupSet set = new BackupSet(store, work);
+    if (!names.isEmpty()) {
+      set.removeUnfinished(names.stream().filter(BackupSet::isOfSet).toList(), place);
+    }
+    set.markUnfinished();
+    return set;
+  }
+
+  private void removeUnfinished(List<String> files, String place) throws IOException {
+    Path mark = work.resolve(UNFINISHED);
+    store.get(UNFINISHED, mark);
+    List<String> listed = BackupManifest.lines(mark);
+    for (String file : files) {
+      String beginning = "database=" + file.substring(0, file.lastIndexOf(".db")) + " ";
+      if (listed.stream().noneMatch(line -> line.startsWith(beginning))) {
+        throw new BackupException(
+            place + " has " + file + ", which is not of the interrupted backup; move it away");
       }
     }
-    BackupSet set = new BackupSet(store, work);
-    set.put(UNFINISHED, List.of("Run the same 'lockstep backup --all' again."));
-    return set;
+    for (String file : files) {
+      store.remove(file);
+    }
+  }
+
+  private void markUnfinished() throws IOException {
+    List<String> content = new ArrayList<>(List.of("Run the same 'lockstep backup --all' again."));
+    content.addAll(lines);
+    put(UNFINISHED, content);
   }
 
   static boolean isOfSet(String name) {
@@ -64,9 +84,10 @@ public final class BackupSet {
   /** Moves a database's backup into the set. The first database must come first. */
   public void add(BackupManifest made) throws IOException {
     Path file = fileFor(made.database());
+    lines.add("database=" + made.database() + " " + made.sha256());
+    markUnfinished();
     move(BackupManifest.pathFor(file));
     move(file);
-    lines.add("database=" + made.database() + " " + made.sha256());
   }
 
   /** Makes the set complete. */

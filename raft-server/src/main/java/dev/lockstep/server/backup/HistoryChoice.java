@@ -9,7 +9,8 @@ import java.util.function.Predicate;
  * what the histories have recorded. Where that leaves several, it asks.
  *
  * @param named the ids that the operator has given, or their beginnings
- * @param destination the id of the history that is to be filled, and so cannot be meant; or empty
+ * @param destination the id of the history that is to be filled, whose end cannot be meant; or
+ *     empty
  */
 public record HistoryChoice(List<String> named, String destination) {
   public static final HistoryChoice UNSPECIFIED = new HistoryChoice(List.of(), "");
@@ -29,8 +30,9 @@ public record HistoryChoice(List<String> named, String destination) {
       throws IOException {
     List<ArchivedHistory> left = histories.stream().filter(this::isNamed).toList();
     if (left.isEmpty()) {
-      left = narrowed(histories, history -> !history.id().equals(destination));
-      left = narrowed(left, history -> history.existedAt(target.time()));
+      left =
+          narrowed(
+              withoutDestination(histories, target), history -> history.existedAt(target.time()));
       List<ArchivedHistory> existing = left;
       left =
           narrowed(
@@ -53,6 +55,23 @@ public record HistoryChoice(List<String> named, String destination) {
               + "choose one with --history ID");
     }
     return left.get(0);
+  }
+
+  /** An earlier moment of the destination can be meant, as after all its tables were dropped. */
+  private List<ArchivedHistory> withoutDestination(
+      List<ArchivedHistory> histories, PointInTime.Target target) throws BackupException {
+    if (!target.equals(PointInTime.Target.LATEST)) {
+      return histories;
+    }
+    List<ArchivedHistory> others =
+        histories.stream().filter(history -> !history.id().equals(destination)).toList();
+    if (others.isEmpty()) {
+      throw new BackupException(
+          "the archive has only the history of the running database "
+              + histories.get(0).database()
+              + " itself; name another archive, or an earlier moment with --to-time");
+    }
+    return others;
   }
 
   /** Keeps the histories that meet a condition, or all if none does. */

@@ -44,7 +44,7 @@ public final class PointInTime {
   private final Verification verification;
   private final Progress progress;
 
-  /** The highest log index found in any candidate node's archive. Set by {@link #bases}. */
+  /** The highest log index of the history in any node's archive. Set by {@link #bases}. */
   private long farthest;
 
   /** The last entry of each node's directory that belongs to the history. Set by {@link #bases}. */
@@ -129,15 +129,16 @@ public final class PointInTime {
     for (NodeArchive node : history.nodes()) {
       Optional<BackupFile> base =
           node.bases().stream().filter(target::includes).reduce((older, newer) -> newer);
+      long end = node.end(fetcher).index();
+      farthest = Math.max(farthest, end);
       if (base.isPresent()) {
-        ends.put(base.get(), node.end(fetcher).index());
+        ends.put(base.get(), end);
         historyEnds.put(node.directory(), node.indexMax());
       }
     }
     if (ends.isEmpty()) {
       throw tooEarly(history);
     }
-    farthest = Collections.max(ends.values());
     return ends.keySet().stream()
         .sorted(
             Comparator.comparing((BackupFile base) -> ends.get(base))
@@ -385,9 +386,14 @@ public final class PointInTime {
     if (target.index() != Long.MAX_VALUE) {
       throw new BackupException("the archive in " + directory + " ends at index " + last);
     }
-    if (!target.time().equals(Instant.MAX) && farthest > last) {
+    if (farthest > last) {
       throw new MissingEntriesException(
-          "in " + directory + ", where another node's goes farther", last, farthest);
+          "in "
+              + directory
+              + ", where another node's goes farther (to do without them, give this directory as"
+              + " --archive)",
+          last,
+          farthest);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.server.client;
 
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.apply.RestoreTrial;
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
@@ -79,6 +80,7 @@ final class RestoreInPlace {
           "the restore");
       BackupFile.checkIntegrity(file);
       UploadedState.prepare(directory, database.replica().currentFile(), database.isFirst());
+      RestoreTrial.run(database.replica(), file);
       return send(file, setBack);
     } catch (DiskFullException e) {
       return Failures.diskFull(e.getMessage());

@@ -8,7 +8,8 @@ import java.util.Objects;
 
 /**
  * A log command that stores the next part of a file for {@link RestoreUpload}. A part at offset 0
- * first deletes what any earlier upload has left.
+ * first deletes what any earlier upload has left. An empty part deletes the parts of its own
+ * upload.
  *
  * @param token the upload's random id
  */

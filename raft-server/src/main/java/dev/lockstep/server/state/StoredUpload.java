@@ -23,15 +23,18 @@ public final class StoredUpload {
   /** Adds a part in the open SQLite transaction, unless it continues no stored upload. */
   public static void add(StateConnection connection, UploadPart part) throws SQLException {
     SqliteWriter writer = connection.writer();
-    if (part.offset() == 0) {
+    if (part.bytes().length == 0) {
+      if (bytesOf(writer, part.token()) > 0) {
+        clear(writer);
+      }
+      return;
+    } else if (part.offset() == 0) {
       connection.defining();
       writer.createInternalTable(
           "CREATE TABLE IF NOT EXISTS "
               + TABLE
               + "(start INTEGER PRIMARY KEY, token INTEGER NOT NULL, bytes BLOB)");
-      try (Statement statement = writer.connection().createStatement()) {
-        statement.execute("DELETE FROM " + TABLE);
-      }
+      clear(writer);
     } else if (bytesOf(writer, part.token()) != part.offset()) {
       return;
     }
@@ -41,6 +44,12 @@ public final class StoredUpload {
       row.setLong(2, part.token());
       row.setBytes(3, part.bytes());
       row.execute();
+    }
+  }
+
+  private static void clear(SqliteWriter writer) throws SQLException {
+    try (Statement statement = writer.connection().createStatement()) {
+      statement.execute("DELETE FROM " + TABLE);
     }
   }
 

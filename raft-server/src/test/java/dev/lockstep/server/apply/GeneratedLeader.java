@@ -5,8 +5,12 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.state.snapshot.SnapshotManifest;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.state.snapshot.UploadedState;
 import dev.lockstep.server.transaction.TransactionOptions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -63,6 +67,18 @@ final class GeneratedLeader implements AutoCloseable {
 
   List<GeneratedLog.Entry> entries() {
     return entries;
+  }
+
+  /** Returns the present state as a file that is ready for a restore in place. */
+  byte[] backup() throws SQLException {
+    try {
+      StateCopy copy = replica.copyState(place.resolve("backup" + entries.size()), () -> true);
+      Files.delete(copy.directory().resolve(SnapshotManifest.FILE));
+      UploadedState.prepare(copy.directory(), replica.currentFile(), true);
+      return Files.readAllBytes(copy.file());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   void maybeKeepState(GeneratedDice dice) throws SQLException, IOException {

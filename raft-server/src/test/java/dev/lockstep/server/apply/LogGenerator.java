@@ -1,5 +1,7 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.protocol.History;
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.apply.GeneratedApplication.Call;
@@ -11,10 +13,13 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.RecordHistory;
 import dev.lockstep.server.command.RestartFeeds;
+import dev.lockstep.server.command.RestoreUpload;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
+import dev.lockstep.server.command.UploadPart;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.transaction.ActiveTransaction;
@@ -38,6 +43,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -238,7 +244,9 @@ final class LogGenerator implements AutoCloseable {
         }
       }
       case 3 -> {
-        if (dice.percent(30)) {
+        if (feeds == null && leader.replica.format() >= RestoreUpload.FORMAT && dice.percent(70)) {
+          restore();
+        } else if (dice.percent(30)) {
           raiseFormat();
         } else {
           checkpoint();
@@ -270,6 +278,25 @@ final class LogGenerator implements AutoCloseable {
     int back = dice.percent(60) ? Math.min(count, 2) : count;
     byte[] command = leader.entries().get(count - 1 - dice.below(back)).command();
     leader.apply(command);
+  }
+
+  /** Sets the database back to this moment, after writes that come between the file's parts. */
+  private void restore() throws SQLException {
+    byte[] file = leader.backup();
+    if (file.length > Limits.STATE_PART_BYTES_MAX) {
+      return;
+    }
+    int half = file.length / 2;
+    long token = dice.anyLong();
+    leader.apply(new UploadPart(DATABASE, token, 0, Arrays.copyOf(file, half)).encode());
+    change();
+    leader.apply(
+        new UploadPart(DATABASE, token, half, Arrays.copyOfRange(file, half, file.length))
+            .encode());
+    counts.add("restores");
+    leader.apply(
+        new RestoreUpload(DATABASE, token, file.length, dice.percent(90), tick()).encode());
+    leader.apply(new RecordHistory(DATABASE, History.founded("cluster", tick())).encode());
   }
 
   private void checkpoint() {

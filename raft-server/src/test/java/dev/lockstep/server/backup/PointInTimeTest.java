@@ -11,6 +11,8 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StateOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,6 +26,7 @@ final class PointInTimeTest {
   private static final History ORIGINAL = History.of("h1");
 
   @TempDir Path directory;
+  @TempDir Path work;
   private String cluster = "c1";
 
   /** What the next base backups record; null as in versions up to 0.3.0. */
@@ -142,6 +145,49 @@ final class PointInTimeTest {
     assertThat(nodes(directory.resolve("shop"), Target.LATEST)).containsExactly("shop/n1");
   }
 
+  /** Somebody has dropped all tables, and asks for a moment before that. */
+  @Test
+  void emptiedDatabaseCanBeMeantByAnEarlierMoment() throws Exception {
+    history = ORIGINAL;
+    base("former", 8, Instant.EPOCH);
+    history = ORIGINAL.restored("own", 10_000, 8, true);
+    base("own", 9, Instant.EPOCH.plusSeconds(10));
+
+    ArchivedHistory chosen =
+        new ArchivedDatabases(directory, FileFetcher.NONE)
+            .named(
+                "",
+                new HistoryChoice(List.of(), "own"),
+                Target.time(Instant.EPOCH.plusSeconds(20)));
+
+    assertThat(chosen.id()).isEqualTo("own");
+  }
+
+  /** The other node has deleted its base backups from before the moment. */
+  @Test
+  void formerNodeDoesNotStandInForAMomentAfterItsEnd() throws Exception {
+    history = ORIGINAL;
+    wholeBase("former", 2, 5);
+    wholeBase("n1", 9, 20_000);
+    PointInTime restore =
+        new PointInTime(
+            directory, FileFetcher.NONE, Target.time(Instant.ofEpochMilli(10_000)), state -> {});
+
+    assertThatThrownBy(() -> restore.run(restore.bases(), work.resolve("restored.db")))
+        .isInstanceOf(MissingEntriesException.class);
+  }
+
+  @Test
+  void formerNodeDoesNotStandInForADamagedOne() throws Exception {
+    history = ORIGINAL;
+    wholeBase("former", 2, 5);
+    Files.writeString(wholeBase("n1", 9, 20_000), "damaged");
+    PointInTime restore = new PointInTime(directory, FileFetcher.NONE, Target.LATEST, state -> {});
+
+    assertThatThrownBy(() -> restore.run(restore.bases(), work.resolve("restored.db")))
+        .isInstanceOf(BackupException.class);
+  }
+
   private Iterable<String> nodes() throws Exception {
     return nodes(Target.LATEST);
   }
@@ -183,15 +229,31 @@ final class PointInTimeTest {
   private void base(String node, long index, Instant time) throws Exception {
     Path file = ArchiveDirectory.baseFile(Files.createDirectories(directory.resolve(node)), index);
     Files.createFile(file);
+    manifest(file, node, new AppliedState(index, 1, 0, Digest.ZERO), time);
+  }
+
+  private Path wholeBase(String node, long index, long clockMillis) throws Exception {
+    Path file = ArchiveDirectory.baseFile(Files.createDirectories(directory.resolve(node)), index);
+    AppliedState state = new AppliedState(index, 1, clockMillis, Digest.ZERO);
+    StateConnection.create(file, cluster, "shop");
+    try (StateConnection connection =
+        StateConnection.open(file, new StateOptions(work, cluster, "shop"))) {
+      connection.writeApplied(state);
+    }
+    manifest(file, node, state, Instant.ofEpochMilli(clockMillis));
+    return file;
+  }
+
+  private void manifest(Path file, String node, AppliedState state, Instant time) throws Exception {
     new BackupManifest(
             Form.STATE,
             cluster,
             "shop",
             node,
-            new AppliedState(index, 1, 0, Digest.ZERO),
+            state,
             time,
-            0,
-            "0".repeat(64),
+            Files.size(file),
+            BackupManifest.sha256Of(file),
             "3",
             "1",
             Map.of(),

@@ -2,6 +2,7 @@ package dev.lockstep.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.WireReader;
 import java.util.Arrays;
@@ -21,15 +22,21 @@ final class CommandPropertyTest {
           CommandTest.TRANSACTION,
           CommandTest.CHECKPOINT,
           CommandTest.FIX_CONTENT,
-          CommandTest.RENEW);
+          CommandTest.RENEW,
+          new RecordHistory("shop", History.of("a").recovered("b", 7)),
+          new UploadPart("shop", 7, 300, new byte[] {1, 2, 3}),
+          new RestoreUpload("shop", 7, 303, true, 9));
+
+  private static final int LAST_COMMAND = 9;
 
   @Property
-  void randomBytesAreRefused(
-      @ForAll @Size(max = 200) byte[] bytes, @ForAll @IntRange(min = 0, max = 8) int type) {
+  void randomBytesAreRefused(@ForAll @Size(max = 200) byte[] bytes, @ForAll CommandType type) {
     byte[] entry = new byte[bytes.length + 2];
     System.arraycopy(bytes, 0, entry, 2, bytes.length);
+    entry[0] = (byte) Command.FORMAT_VERSION;
+    entry[1] = (byte) type.code();
+    decode(entry);
     entry[0] = 1;
-    entry[1] = (byte) type;
     decode(entry);
     decode(bytes);
     decodeResult(bytes);
@@ -37,7 +44,7 @@ final class CommandPropertyTest {
 
   @Property
   void changedBytesAreRefusedOrAnotherCommand(
-      @ForAll @IntRange(min = 0, max = 6) int which,
+      @ForAll @IntRange(min = 0, max = LAST_COMMAND) int which,
       @ForAll @IntRange(min = 0, max = 1_000) int position,
       @ForAll byte value) {
     byte[] entry = COMMANDS.get(which).encode();
@@ -47,7 +54,7 @@ final class CommandPropertyTest {
 
   @Property(tries = 200)
   void truncatedCommandsAreRefused(
-      @ForAll @IntRange(min = 0, max = 6) int which,
+      @ForAll @IntRange(min = 0, max = LAST_COMMAND) int which,
       @ForAll @IntRange(min = 0, max = 1_000) int length) {
     byte[] entry = COMMANDS.get(which).encode();
     byte[] truncated = Arrays.copyOf(entry, length % entry.length);

@@ -47,6 +47,9 @@ record DatabaseRestore(
     if (chosen.isEmpty() && archive.names().size() > 1) {
       throw archive.whichDatabase("several databases could be meant");
     }
+    if (destination.isTaken(name)) {
+      throw RestoreDestination.taken(name);
+    }
     return find(moment, archive, chosen, destination.historyToFill(name));
   }
 

@@ -51,7 +51,9 @@ final class RestoreDestination {
     return new RunningDatabase(login, node, name);
   }
 
-  /** Returns the id of the history that a restore would fill, and so cannot mean; or "". */
+  /**
+   * Returns the id of the history that a restore would fill, and whose end it cannot mean; or "".
+   */
   String historyToFill(String name) throws IOException {
     return setBack || !has(name) ? "" : running(name).history().id();
   }
@@ -85,6 +87,11 @@ final class RestoreDestination {
   /** Makes the file the database with this name, and returns a sentence that says so. */
   String put(Restored restored, String name) throws IOException, SQLException {
     String upTo = RestoreSource.upTo(restored.state());
+    String done =
+        name
+            + (name.equals(restored.database())
+                ? " is restored"
+                : " is a copy of " + restored.database() + " now");
     if (has(name)) {
       RunningDatabase database = running(name);
       boolean replaces = setBack && !database.isEmpty();
@@ -92,16 +99,14 @@ final class RestoreDestination {
       database.restore(restored.file(), setBack, progress::bytes);
       return replaces
           ? name + " is set back" + upTo + "; 'lockstep status' lists the replaced copies"
-          : name + " is restored" + upTo;
+          : done + upTo;
     }
     DatabaseUpload upload = DatabaseUpload.prepare(login, node, name);
     if (upload.recordsHistories()) {
       restored.recordProvenance();
     }
     upload.run(restored.file(), progress::bytes);
-    return (name.equals(restored.database())
-            ? name + " is restored"
-            : name + " is a copy of " + restored.database() + " now")
+    return done
         + (upload.isOpenToEverybody()
             ? " (open to everybody: the first database has no users)"
             : "")

@@ -8,6 +8,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.node.directory.DatabaseDirectories;
+import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.node.runtime.Database;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
@@ -77,11 +78,22 @@ final class LocalCopies {
       CopyReport report = report(copy);
       copies.put(copy.id(), report);
       if (report.hasStarted()) {
-        replaced.addAll(copy.members().identity().formerIds());
+        replaced.addAll(replacedByRecoveries(copy, catalog));
       }
     }
     return new NodeReport(
         first.config().node(), first.members().start(), copies, Map.copyOf(problems), replaced);
+  }
+
+  /** Leaves out the histories of other databases, which a restore may have made ancestors. */
+  private static List<String> replacedByRecoveries(HostedDatabase copy, DatabaseCatalog catalog) {
+    Identity identity = copy.members().identity();
+    if (identity.clusterId().equals(copy.id())) {
+      return List.of();
+    }
+    return identity.formerIds().stream()
+        .filter(id -> catalog.withHistory(id).stream().allMatch(its -> its.id().equals(copy.id())))
+        .toList();
   }
 
   private CopyReport report(HostedDatabase copy) {

@@ -10,6 +10,7 @@ import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.StoredHistory;
+import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFileMode;
@@ -46,6 +47,7 @@ public final class InitialState {
           "sqlite_lockstep_lock",
           "sqlite_lockstep_member",
           StoredHistory.TABLE,
+          StoredUpload.TABLE,
           DatabaseCatalog.TABLE);
 
   private InitialState() {}

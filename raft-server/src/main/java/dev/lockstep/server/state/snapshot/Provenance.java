@@ -1,12 +1,17 @@
 package dev.lockstep.server.state.snapshot;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.History;
+import dev.lockstep.protocol.History.Ancestor;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -67,9 +72,32 @@ public record Provenance(History history, long lastIndex, boolean replaces) {
     return history.restored(newId, nowMillis, lastIndex, replaces);
   }
 
-  /** Returns the history of a running database after it has taken the file. */
+  /**
+   * Returns the history of a running database after it has taken the file. It names each ancestor
+   * once, and never itself, although the file may descend from it.
+   */
   History addTo(History running) {
-    return running.mayBe(history) ? running : running.withAncestor(history, lastIndex, replaces);
+    if (running.mayBe(history)) {
+      return running;
+    }
+    Map<List<String>, Ancestor> byIds = new LinkedHashMap<>();
+    for (Ancestor ancestor : Iterables.concat(begin("", 0).ancestors(), running.ancestors())) {
+      if (!ancestor.is(running)) {
+        byIds.merge(List.of(ancestor.clusterId(), ancestor.id()), ancestor, Provenance::combine);
+      }
+    }
+    return new History(
+        running.clusterId(),
+        running.id(),
+        running.beginning(),
+        running.beganMillis(),
+        List.copyOf(byIds.values()));
+  }
+
+  /** An ancestor that was replaced stays so. */
+  private static Ancestor combine(Ancestor newer, Ancestor older) {
+    return new Ancestor(
+        newer.clusterId(), newer.id(), newer.lastIndex(), newer.replaced() || older.replaced());
   }
 
   /** Whether this very restore has been made into the database with that history. */

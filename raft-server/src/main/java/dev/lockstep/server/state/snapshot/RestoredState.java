@@ -6,9 +6,9 @@ import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.StoredHistory;
-import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
@@ -55,27 +55,28 @@ public final class RestoredState {
 
   /** Completes a {@linkplain UploadedState prepared} file with what the running database keeps. */
   public static void merge(
-      Path file, StateConnection running, AppliedState applied, StateOptions options)
+      Path file, Connection running, Users users, AppliedState applied, StateOptions options)
       throws SQLException {
     Optional<Provenance> provenance = Provenance.takeFrom(file);
     try (SqliteWriter restored = SqliteWriter.open(file)) {
       execute(restored, "BEGIN IMMEDIATE");
-      clear(restored, StoredUpload.TABLE);
       for (String table : OF_THE_RUNNING_DATABASE) {
         clear(restored, table);
-        String definition = definitionOf(running.writer(), table);
+        String definition = definitionOf(running, table);
         if (definition != null) {
-          if (definitionOf(restored, table) == null) {
+          if (definitionOf(restored.connection(), table) == null) {
             restored.createInternalTable(definition);
           }
-          copyRows(running.writer(), restored, table, "", List.of());
+          copyRows(running, restored, table, "", List.of());
         }
       }
-      keepUsers(running, restored);
+      keepUsers(running, users, restored);
+      // A feed that was created or restarted during the upload is ahead of the file's.
+      FeedStorage.restartAll(restored.connection(), applied.clockMillis());
       execute(restored, "COMMIT");
     }
     try (StateConnection restored = StateConnection.open(file, options)) {
-      Optional<History> history = StoredHistory.of(running.writer().connection());
+      Optional<History> history = StoredHistory.of(running);
       if (history.isPresent() && provenance.isPresent()) {
         restored.recordHistory(provenance.get().addTo(history.get()));
       }
@@ -84,9 +85,8 @@ public final class RestoredState {
   }
 
   /** Keeps the running database's administrators, and the users whom the backup does not know. */
-  private static void keepUsers(StateConnection running, SqliteWriter restored)
+  private static void keepUsers(Connection running, Users users, SqliteWriter restored)
       throws SQLException {
-    Users users = running.cluster().readUsers();
     for (String name : users.entries().stream().map(Users.Entry::grantee).distinct().toList()) {
       boolean administers = users.rightsOf(name) != null && users.rightsOf(name).isSuperuser();
       // The rows without a grantee describe the database itself.
@@ -96,14 +96,16 @@ public final class RestoredState {
           delete.setString(1, name);
           delete.execute();
         }
-        copyRows(
-            running.writer(), restored, AccessTable.TABLE, " WHERE grantee = ?", List.of(name));
+        copyRows(running, restored, AccessTable.TABLE, " WHERE grantee = ?", List.of(name));
       }
     }
   }
 
   private static boolean hasGrantee(SqliteWriter writer, String name) throws SQLException {
-    return text(writer, "SELECT grantee FROM " + AccessTable.TABLE + " WHERE grantee = ?", name)
+    return text(
+            writer.connection(),
+            "SELECT grantee FROM " + AccessTable.TABLE + " WHERE grantee = ?",
+            name)
         != null;
   }
 
@@ -119,16 +121,15 @@ public final class RestoredState {
   }
 
   private static void clear(SqliteWriter writer, String table) throws SQLException {
-    if (definitionOf(writer, table) != null) {
+    if (definitionOf(writer.connection(), table) != null) {
       execute(writer, "DELETE FROM " + table);
     }
   }
 
   private static void copyRows(
-      SqliteWriter from, SqliteWriter to, String table, String where, List<String> parameters)
+      Connection from, SqliteWriter to, String table, String where, List<String> parameters)
       throws SQLException {
-    try (PreparedStatement query =
-        from.connection().prepareStatement("SELECT * FROM " + table + where)) {
+    try (PreparedStatement query = from.prepareStatement("SELECT * FROM " + table + where)) {
       for (int i = 0; i < parameters.size(); i++) {
         query.setString(i + 1, parameters.get(i));
       }
@@ -157,13 +158,13 @@ public final class RestoredState {
   }
 
   /** Returns the CREATE TABLE statement, or null if there is no such table. */
-  private static String definitionOf(SqliteWriter writer, String table) throws SQLException {
-    return text(writer, "SELECT sql FROM sqlite_schema WHERE name = ?", table);
+  private static String definitionOf(Connection connection, String table) throws SQLException {
+    return text(connection, "SELECT sql FROM sqlite_schema WHERE name = ?", table);
   }
 
-  private static String text(SqliteWriter writer, String sql, String parameter)
+  private static String text(Connection connection, String sql, String parameter)
       throws SQLException {
-    try (PreparedStatement query = writer.connection().prepareStatement(sql)) {
+    try (PreparedStatement query = connection.prepareStatement(sql)) {
       query.setString(1, parameter);
       try (ResultSet row = query.executeQuery()) {
         return row.next() ? row.getString(1) : null;

@@ -17,7 +17,7 @@ public final class UploadedState {
 
   /**
    * Converts a backup into a state that fits the running database. The leader does this before the
-   * file enters the log, so that a file which is unfit stops no replica.
+   * file enters the log, because the conversion is not deterministic.
    *
    * @param directory contains only the file named by {@link StateCopy#fileIn}
    */
