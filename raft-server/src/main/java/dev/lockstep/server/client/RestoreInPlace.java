@@ -10,6 +10,7 @@ import dev.lockstep.server.command.UploadPart;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
@@ -128,10 +129,17 @@ final class RestoreInPlace {
             CommandProposal.of(
                 command,
                 (result, index) -> done.complete(Failures.answer(index, result)),
-                failure -> done.complete(Failures.of(failure, database.topology()))));
+                failure -> done.complete(answerTo(command, failure))));
     if (Blocking.join(done) instanceof ServerMessage.Failure failure) {
       throw new RefusedException(failure);
     }
+  }
+
+  /** Whatever has become of a part, the content is unchanged, so the client may start over. */
+  private ServerMessage answerTo(Command command, LogFailure failure) {
+    return command instanceof UploadPart && failure.kind().outcomeUnknown()
+        ? Failures.notLeader(database.topology())
+        : Failures.of(failure, database.topology());
   }
 
   private static void remove(Path directory) {
