@@ -19,7 +19,9 @@ final class RestoreDestination {
   private final InetSocketAddress node;
   private final boolean setBack;
   private final ClusterProgress progress;
-  private final Located first;
+
+  /** What the node said last about the first database. */
+  private Located first;
 
   /**
    * Logs in.
@@ -43,7 +45,15 @@ final class RestoreDestination {
     return first.name();
   }
 
-  private boolean has(String name) {
+  private boolean has(String name) throws IOException {
+    new PendingCreation(name)
+        .awaitEnd(
+            first.status(),
+            () -> {
+              progress.at("waiting until the cluster has created " + name, "");
+              first = DatabaseLocator.locate(login, node, "", ANSWER_MILLIS);
+              return first.status();
+            });
     return first.allDatabases().contains(name);
   }
 
