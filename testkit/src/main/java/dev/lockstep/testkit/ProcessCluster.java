@@ -69,30 +69,10 @@ public final class ProcessCluster implements AutoCloseable {
       Path directory, int nodeCount, Map<String, String> environment, String... nodeOptions)
       throws IOException {
     List<String> options = List.of(nodeOptions);
-    return start(directory, nodeCount, environment, member -> options);
-  }
-
-  /**
-   * Starts a cluster in which each node can have its own command-line options. See {@link
-   * #start(Path, int, Map, String...)} for the other parameters.
-   */
-  public static ProcessCluster start(
-      Path directory,
-      int nodeCount,
-      Map<String, String> environment,
-      Function<Member, List<String>> nodeOptions)
-      throws IOException {
-    ProcessCluster cluster = new ProcessCluster(directory, environment, nodeOptions);
-    List<Integer> ports = FreePorts.find(2 * nodeCount);
-    List<Member> members = new ArrayList<>();
-    for (int i = 0; i < nodeCount; i++) {
-      members.add(new Member("n" + (i + 1), "127.0.0.1", ports.get(2 * i), ports.get(2 * i + 1)));
-    }
-    cluster.lastNode = nodeCount;
+    ProcessCluster cluster = new ProcessCluster(directory, environment, member -> options);
+    List<Member> members = cluster.newMembers(nodeCount);
     String list =
-        members.stream()
-            .map(m -> m.id() + "=" + m.host() + ":" + m.raftPort() + ":" + m.clientPort())
-            .collect(Collectors.joining(","));
+        members.stream().map(m -> m.id() + "=" + addressOf(m)).collect(Collectors.joining(","));
     Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
     try {
       for (Member member : members) {
@@ -102,6 +82,79 @@ public final class ProcessCluster implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       cluster.close();
       throw e;
+    }
+  }
+
+  /**
+   * Founds a cluster with {@code lockstep found} on n1, and lets the other nodes join. All nodes
+   * have only the setting {@code join}, so none founds a cluster if it loses its data. See {@link
+   * #start(Path, int, Map, String...)} for the parameters.
+   */
+  public static ProcessCluster found(
+      Path directory,
+      int nodeCount,
+      Map<String, String> environment,
+      Function<Member, List<String>> nodeOptions)
+      throws IOException, InterruptedException {
+    ProcessCluster cluster = new ProcessCluster(directory, environment, nodeOptions);
+    List<Member> members = cluster.newMembers(nodeCount);
+    String join =
+        members.stream().map(m -> m.host() + ":" + m.clientPort()).collect(Collectors.joining(","));
+    Path settings =
+        Files.write(
+            directory.resolve("founder.properties"),
+            List.of(
+                "cluster = test",
+                "node = n1",
+                "data = " + directory.resolve("n1").toAbsolutePath(),
+                "address = " + addressOf(members.get(0)),
+                "join = " + join,
+                "database = " + DATABASE));
+    cluster.runCommand("found", "--config", settings.toString());
+    Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
+    try {
+      for (Member member : members) {
+        cluster.add(member, "--join", join, "--address", addressOf(member));
+      }
+      return cluster;
+    } catch (IOException | RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  private List<Member> newMembers(int count) throws IOException {
+    List<Integer> ports = FreePorts.find(2 * count);
+    List<Member> members = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      members.add(
+          new Member("n" + ++lastNode, "127.0.0.1", ports.get(2 * i), ports.get(2 * i + 1)));
+    }
+    return members;
+  }
+
+  private static String addressOf(Member member) {
+    return member.host() + ":" + member.raftPort() + ":" + member.clientPort();
+  }
+
+  /**
+   * Runs {@code lockstep} with these arguments in a process of its own, until it ends.
+   *
+   * @throws IOException with the command's output, if its exit code is not 0
+   */
+  public void runCommand(String... arguments) throws IOException, InterruptedException {
+    Path output = directory.resolve(arguments[0] + ".log");
+    Process process =
+        new ProcessBuilder(ProcessNode.command(JVM_OPTIONS, List.of(arguments)))
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      if (process.waitFor() != 0) {
+        throw new IOException(List.of(arguments) + " has failed: " + Files.readString(output));
+      }
+    } finally {
+      process.destroyForcibly();
     }
   }
 
@@ -118,16 +171,14 @@ public final class ProcessCluster implements AutoCloseable {
    * name. Returns the new node's id.
    */
   public String addNode(String known, String host) throws IOException {
-    List<Integer> ports = FreePorts.find(2);
-    String id = "n" + ++lastNode;
-    Member added = new Member(id, "127.0.0.1", ports.get(0), ports.get(1));
+    Member added = newMembers(1).get(0);
     add(
         added,
         "--join",
         host + ":" + node(known).member().clientPort(),
         "--address",
-        added.host() + ":" + added.raftPort() + ":" + added.clientPort());
-    return id;
+        addressOf(added));
+    return added.id();
   }
 
   /** Removes a node, running or not, from the cluster. Returns once the change is agreed. */

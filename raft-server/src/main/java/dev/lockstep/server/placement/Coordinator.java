@@ -159,8 +159,7 @@ public final class Coordinator {
             .filter(
                 node ->
                     choice.member(node).isPresent()
-                        || (leader.group().members().containsKey(node)
-                            && !hasLasted(entry, "absence of " + node, RETURN_MILLIS_MAX)))
+                        || !hasLasted(entry, "absence of " + node, RETURN_MILLIS_MAX))
             .toList();
     List<String> nodes = choice.filled(kept, entry.copies(), entry.avoided());
     if (!nodes.isEmpty() && !nodes.equals(entry.nodes())) {

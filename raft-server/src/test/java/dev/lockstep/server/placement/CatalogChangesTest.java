@@ -120,6 +120,19 @@ final class CatalogChangesTest {
   }
 
   @Test
+  void moveWaitsForAWantedNodeThatRejoinsBeforeItHasACopy() throws Exception {
+    DatabaseEntry entry = create("billing", "n1", "n2");
+    catalog = catalog.with(List.of(entry.movingTo(List.of("n2", "n3"), 2, "")));
+    world.nodes.remove("n3");
+    NodeChoice choice = choice(voter("n1", entry, CopyReport.Flag.LEADS), voter("n2", entry));
+    Coordinator coordinator = new Coordinator(world::newId);
+
+    assertThat(coordinator.next(choice, 0).changes()).isEmpty();
+    assertThat(coordinator.next(choice, Coordinator.RETURN_MILLIS_MAX).changes().get(0).nodes())
+        .containsExactlyInAnyOrder("n1", "n2");
+  }
+
+  @Test
   void catalogThatWasSetBackKeepsAnAdmittedDatabase() throws Exception {
     DatabaseEntry entry = create("billing", "n1", "n2");
     NodeChoice choice = choice(voter("n2", entry, CopyReport.Flag.ADMITTED));

@@ -57,7 +57,7 @@ final class ClientNetwork {
     private final String name;
     private final Socket client;
     private final Socket node;
-    private volatile Target target;
+    private final Map<Integer, Target> targets = new ConcurrentHashMap<>();
     private boolean nodeGone;
 
     Link(String name, Socket client, Socket node) {
@@ -78,7 +78,7 @@ final class ClientNetwork {
         }
       } finally {
         // A node would drop a late request if its connection ended right behind it.
-        if (target != null) {
+        for (Target target : targets.values()) {
           target.answered().await();
         }
       }
@@ -99,8 +99,8 @@ final class ClientNetwork {
       try (client) {
         while (true) {
           byte[] answer = Relay.readFrame(node);
-          Target watched = target;
-          if (watched != null && watched.requestId() == Frame.requestId(answer)) {
+          Target watched = targets.get(Frame.requestId(answer));
+          if (watched != null) {
             settle(watched);
             boolean success = !(Frame.decodeFromServer(answer).message() instanceof Failure);
             if (success && watched.stall().begin()) {
@@ -126,18 +126,17 @@ final class ClientNetwork {
     private synchronized void watch(Target next) {
       if (!nodeGone) {
         unanswered.add(next);
-        target = next;
+        targets.put(next.requestId(), next);
       }
     }
 
     private synchronized void nodeIsGone() {
       nodeGone = true;
-      if (target != null) {
-        settle(target);
-      }
+      targets.values().forEach(this::settle);
     }
 
     private void settle(Target answered) {
+      targets.remove(answered.requestId());
       unanswered.remove(answered);
       answered.answered().countDown();
     }

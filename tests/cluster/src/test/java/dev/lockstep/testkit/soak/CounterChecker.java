@@ -1,11 +1,27 @@
 package dev.lockstep.testkit.soak;
 
-/** Checks that the increments of a counter with one writer are applied exactly once. */
-final class CounterChecker {
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * Checks that the increments of a counter with one writer are applied exactly once. Thread-safe.
+ */
+final class CounterChecker implements Recovery.Witness {
   private final String name;
   private final SoakReport report;
   private long attempts;
   private long acknowledged;
+
+  /** The value that a recovery must keep, and the bounds of the old history's last value. */
+  private long safe;
+
+  private long oldMin;
+  private long oldMax;
+
+  /** Whether a recovery may still set the counter back, which it does at most once. */
+  private boolean mayGoBack;
 
   CounterChecker(String name, SoakReport report) {
     this.name = name;
@@ -13,24 +29,53 @@ final class CounterChecker {
   }
 
   /** Notes an increment before it is sent. Without an answer it may or may not be applied. */
-  void attempt() {
+  synchronized void attempt() {
     attempts++;
   }
 
-  void acknowledge(long value) {
-    check(value, acknowledged + 1);
+  synchronized void acknowledge(long value) {
+    if (mayGoBack && value <= acknowledged) {
+      mayGoBack = false;
+      acknowledged = safe;
+    }
+    check(value, acknowledged + 1, attempts);
     acknowledged = value;
     report.count("Checked", "increments at " + name);
   }
 
-  void read(long value) {
-    check(value, acknowledged);
+  synchronized void read(long value) {
+    check(value, acknowledged, attempts);
   }
 
-  private void check(long value, long min) {
-    if (value < min || value > attempts) {
-      report.violation(
-          name, "the counter is " + value + ", not between " + min + " and " + attempts);
+  @Override
+  public synchronized void markSafeWrites() {
+    safe = acknowledged;
+  }
+
+  @Override
+  public void markLostWrites() {}
+
+  @Override
+  public synchronized void markNewHistory() {
+    oldMin = acknowledged;
+    oldMax = attempts;
+    mayGoBack = true;
+  }
+
+  /** Reads the counter of {@link RoutineClient}. */
+  @Override
+  public synchronized void examine(Connection oldCopy) throws SQLException {
+    mayGoBack = false;
+    try (Statement statement = oldCopy.createStatement();
+        ResultSet row = statement.executeQuery("SELECT n FROM counter")) {
+      row.next();
+      check(row.getLong(1), oldMin, oldMax);
+    }
+  }
+
+  private void check(long value, long min, long max) {
+    if (value < min || value > max) {
+      report.violation(name, "the counter is " + value + ", not between " + min + " and " + max);
     }
   }
 }

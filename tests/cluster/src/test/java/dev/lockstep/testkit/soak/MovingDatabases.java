@@ -36,12 +36,38 @@ final class MovingDatabases {
     return PLACES.get((NAMES.indexOf(name) + swaps) % 2);
   }
 
+  /** Returns the database that the survivor lacks. */
+  String offSurvivor() {
+    return NAMES.get((swaps + 1) % 2);
+  }
+
   void create() throws SQLException {
     for (String name : NAMES) {
-      execute(firstUrl, "CREATE DATABASE " + name + " ON NODES " + nodeList(name));
+      place("CREATE DATABASE " + name + " ON NODES " + nodeList(name));
       execute(url(name) + "&sqlMode=standard", RoutineClient.SCHEMA);
       executeIn(name, "CREATE TABLE trap (x text)");
     }
+  }
+
+  /**
+   * Repeats a statement while the cluster refuses it because a node is slow to answer (55000), or
+   * because the catalog has just changed.
+   */
+  private void place(String sql) {
+    Soak.await(
+        sql,
+        () -> {
+          try {
+            execute(firstUrl, sql);
+            return true;
+          } catch (SQLException e) {
+            if (!"55000".equals(e.getSQLState()) && !e.getMessage().contains("changed meanwhile")) {
+              throw e;
+            }
+            report.count("Errors other than conflicts", "SQLSTATE " + e.getSQLState());
+            return false;
+          }
+        });
   }
 
   void executeIn(String name, String sql) throws SQLException {
@@ -64,10 +90,15 @@ final class MovingDatabases {
     return leaders;
   }
 
-  void beginSwap() throws SQLException {
+  void beginSwap() {
     swaps++;
+    beginMoves();
+  }
+
+  /** Names the nodes that each database should have. */
+  void beginMoves() {
     for (String name : NAMES) {
-      execute(firstUrl, "ALTER DATABASE " + name + " SET NODES " + nodeList(name));
+      place("ALTER DATABASE " + name + " SET NODES " + nodeList(name));
       report.count("Injected", "move of a database");
     }
   }
@@ -83,9 +114,7 @@ final class MovingDatabases {
    */
   void writeFatalEntry() {
     try {
-      execute(
-          url(NAMES.get((swaps + 1) % 2)),
-          "INSERT INTO trap VALUES (lockstep_error('" + swaps + "'))");
+      execute(url(offSurvivor()), "INSERT INTO trap VALUES (lockstep_error('" + swaps + "'))");
       report.violation("the fatal entry", "was acknowledged");
     } catch (SQLException e) {
       if (!"58000".equals(e.getSQLState())) {

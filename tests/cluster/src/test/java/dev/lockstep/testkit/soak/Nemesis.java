@@ -1,8 +1,7 @@
 package dev.lockstep.testkit.soak;
 
+import com.google.common.base.Stopwatch;
 import dev.lockstep.server.node.NodeConfig.Member;
-import dev.lockstep.server.node.directory.DatabaseDirectories;
-import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.FatalSqlAgent;
 import dev.lockstep.testkit.FreePorts;
@@ -13,11 +12,10 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -34,20 +32,27 @@ final class Nemesis implements AutoCloseable {
   /** Nodes listen at this loopback address, so that the relay can take their advertised ports. */
   private static final String BIND_HOST = "127.0.0.2";
 
+  /** How long databases wait for a node that rejoins with an empty disk. */
+  private static final Duration RETURN_TIME_MAX = Duration.ofSeconds(30);
+
   /** A fault of nodes. {@link #inject} and {@link #heal} say what it does. */
   enum Fault {
     KILL,
+    /** Kills a node, which then returns with an empty disk. */
+    WIPE,
     RESTART,
     PAUSE,
     CUT,
     CUT_INCOMING,
     CUT_OUTGOING,
     FATAL_ENTRY,
+    /** See {@link Recovery}. */
+    RECOVER,
     KILL_ALL;
 
     /** Returns whether the other nodes must take writes while the fault lasts. */
     boolean removesOneNode() {
-      return EnumSet.of(KILL, RESTART, PAUSE, CUT).contains(this);
+      return EnumSet.of(KILL, WIPE, RESTART, PAUSE, CUT, RECOVER).contains(this);
     }
   }
 
@@ -74,15 +79,18 @@ final class Nemesis implements AutoCloseable {
   private final SoakReport report;
   private final Random random;
   private final ProcessCluster cluster;
+  private final ClusterWatch watch;
   private final MovingDatabases databases;
 
-  Nemesis(SoakOptions options, SoakReport report) throws IOException {
+  Nemesis(SoakOptions options, SoakReport report) throws IOException, InterruptedException {
     this.options = options;
     this.report = report;
     random = new Random(options.seed);
-    cluster =
-        ProcessCluster.start(
-            options.directory, 4, FatalSqlAgent.environment(options.directory), this::prepareNode);
+    boolean needsAgent = options.faults.isEmpty() || options.faults.contains(Fault.FATAL_ENTRY);
+    Map<String, String> environment =
+        needsAgent ? FatalSqlAgent.environment(options.directory) : Map.of();
+    cluster = ProcessCluster.found(options.directory, 4, environment, this::prepareNode);
+    watch = new ClusterWatch(cluster);
     databases = new MovingDatabases(url(), report);
   }
 
@@ -140,10 +148,12 @@ final class Nemesis implements AutoCloseable {
   }
 
   /** Injects a fault while databases move, undoes it after the outage, and describes it. */
-  String injectAndHeal(Fault fault, Victim victim, Outage outage)
+  String injectAndHeal(Fault fault, Victim victim, SoakApplication application, Outage outage)
       throws IOException, InterruptedException, SQLException {
     if (fault == Fault.FATAL_ENTRY) {
       return surviveFatalEntry();
+    } else if (fault == Fault.RECOVER) {
+      return recover(victim, application, outage);
     }
     databases.beginSwap();
     // Lets the fault hit the moves in different phases.
@@ -152,14 +162,14 @@ final class Nemesis implements AutoCloseable {
     String kind = SoakReport.words(fault);
     if (fault != Fault.KILL_ALL) {
       List<String> candidates = new ArrayList<>(ids);
-      if (fault == Fault.KILL || fault == Fault.RESTART) {
+      if (fault == Fault.KILL || fault == Fault.WIPE || fault == Fault.RESTART) {
         candidates.remove(SURVIVOR);
       }
       Collections.shuffle(candidates, random);
       ids = List.of(choose(victim, candidates));
       kind += ", " + SoakReport.words(victim);
     }
-    requireRunningNodes();
+    watch.requireRunningNodes();
     for (String id : ids) {
       inject(fault, id);
     }
@@ -184,6 +194,18 @@ final class Nemesis implements AutoCloseable {
               "a leader of a moving database",
               () -> candidates.stream().filter(databases.leaders()::contains).findFirst());
     };
+  }
+
+  private String recover(Victim victim, SoakApplication application, Outage outage)
+      throws IOException, InterruptedException, SQLException {
+    String database = databases.offSurvivor();
+    List<String> nodes = new ArrayList<>(databases.nodesOf(database));
+    Collections.shuffle(nodes, random);
+    String chosen = choose(victim, nodes);
+    new Recovery(cluster, options.directory, report)
+        .run(database, nodes, chosen, application, outage);
+    report.count("Injected", "recovery");
+    return "recovery of " + database + " [" + chosen + "]";
   }
 
   /** Restarts the nodes that a fatal entry kills, as a supervisor would, until they void it. */
@@ -211,8 +233,12 @@ final class Nemesis implements AutoCloseable {
     int port = raftPorts.get(id);
     switch (fault) {
       case KILL, KILL_ALL -> cluster.kill(id);
+      case WIPE -> {
+        cluster.kill(id);
+        files(id).wipe();
+      }
       case RESTART -> cluster.stop(id);
-      case FATAL_ENTRY -> throw new IllegalArgumentException("a fatal entry has no single victim");
+      case FATAL_ENTRY, RECOVER -> throw new IllegalArgumentException(fault + " has its own steps");
       case PAUSE -> cluster.pause(id);
       case CUT -> network.cut((from, to) -> from == port || to == port);
       case CUT_INCOMING -> network.cut((from, to) -> to == port);
@@ -222,57 +248,49 @@ final class Nemesis implements AutoCloseable {
 
   private void heal(Fault fault, String id) throws IOException, InterruptedException {
     switch (fault) {
-      case KILL, KILL_ALL, RESTART, FATAL_ENTRY -> cluster.start(id);
+      case KILL, KILL_ALL, RESTART, FATAL_ENTRY, RECOVER -> cluster.start(id);
+      case WIPE -> startEmpty(id);
       case PAUSE -> cluster.resume(id);
       case CUT, CUT_INCOMING, CUT_OUTGOING -> network.heal();
     }
   }
 
-  /** Waits until there is a leader, and every node has applied what any node has applied now. */
-  void awaitRecovery() {
-    Soak.await(
-        "a leader",
-        () -> {
-          requireRunningNodes();
-          return cluster.leader().isPresent();
-        });
-    long goal = cluster.nodes().stream().mapToLong(this::appliedIndex).reduce(0, Math::max);
-    for (String id : cluster.nodes()) {
-      Soak.await(
-          id + " catches up",
-          () -> {
-            requireRunningNodes();
-            return appliedIndex(id) >= goal;
-          });
+  private void startEmpty(String id) throws IOException {
+    Stopwatch absence = Stopwatch.createStarted();
+    cluster.start(id);
+    watch.awaitFirstDatabase();
+    if (absence.elapsed().compareTo(RETURN_TIME_MAX) >= 0) {
+      // The machine is so slow that the cluster may rightly have chosen other nodes.
+      databases.beginMoves();
     }
   }
 
-  private long appliedIndex(String id) {
-    return cluster
-        .status(id)
-        .map(status -> status.get("applied.index"))
-        .map(Long::parseLong)
-        .orElse(-1L);
+  void createDatabases() throws SQLException {
+    watch.awaitFirstDatabase();
+    databases.create();
+    awaitRest();
   }
 
-  private void requireRunningNodes() {
-    for (String id : cluster.nodes()) {
-      if (!cluster.process(id).isAlive()) {
-        throw new IllegalStateException(id + " has ended by itself; see " + id + ".log");
-      }
+  /** Waits until all moves have ended, and every copy votes and has caught up. */
+  void awaitRest() {
+    watch.awaitFirstDatabase();
+    databases.awaitPlaces();
+    for (String name : MovingDatabases.NAMES) {
+      watch.awaitCopies(name, databases.nodesOf(name));
     }
   }
 
   /** Compares the nodes' files, and searches their logs for a divergence that they repaired. */
   void stopAndCompare() throws IOException, InterruptedException, SQLException {
-    awaitRecovery();
+    awaitRest();
     for (String id : cluster.nodes()) {
       cluster.stop(id);
     }
     for (String name : MovingDatabases.NAMES) {
       List<String> nodes = databases.nodesOf(name);
       for (String id : nodes) {
-        ContentComparison.firstDifference(stateFile(nodes.get(0), name), stateFile(id, name))
+        ContentComparison.firstDifference(
+                files(nodes.get(0)).stateFile(name), files(id).stateFile(name))
             .ifPresent(difference -> report.violation(name + " on " + id, difference));
         report.count("Checked", "database files, row by row");
       }
@@ -281,6 +299,7 @@ final class Nemesis implements AutoCloseable {
       ContentComparison.firstDifference(cluster.stateFile(SURVIVOR), cluster.stateFile(id))
           .ifPresent(difference -> report.violation("the file of " + id, difference));
       report.count("Checked", "database files, row by row");
+      files(id).setAside().forEach(copy -> report.violation(id, "has set aside " + copy));
       for (String line :
           Files.readAllLines(options.directory.resolve(id + ".log"), StandardCharsets.ISO_8859_1)) {
         if (line.contains(" ERROR ")) {
@@ -295,13 +314,8 @@ final class Nemesis implements AutoCloseable {
     }
   }
 
-  private Path stateFile(String id, String database) throws IOException {
-    Path directory =
-        DatabaseDirectories.find(options.directory.resolve(id), database).orElseThrow();
-    return StateDirectory.numberedIn(directory.resolve(database).resolve("state")).stream()
-        .max(Comparator.comparingLong(path -> Long.parseLong(path.getFileName().toString())))
-        .orElseThrow()
-        .resolve(StateDirectory.FILE);
+  private NodeFiles files(String id) {
+    return new NodeFiles(options.directory.resolve(id));
   }
 
   @Override

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The soak test with all its clients and checks, in three rounds. Events end each round, not times,
+ * The soak test with all its clients and checks, in five rounds. Events end each round, not times,
  * so a slow machine only takes longer. {@code -Dlockstep.soak.seed=N} repeats a seed.
  */
 @Tag("slow")
@@ -29,7 +29,7 @@ final class ShortSoakIT {
         Soak.run(
             SoakOptions.parse(
                 "--seed=" + seed,
-                "--faults=KILL,CUT",
+                "--faults=KILL,WIPE,CUT,RECOVER",
                 "--calm-seconds=0",
                 "--fault-seconds=0",
                 "--rate=2",

@@ -69,8 +69,7 @@ public final class Soak {
     SoakReport report = new SoakReport();
     try (Nemesis nemesis = new Nemesis(options, report);
         SoakApplication application = new SoakApplication(options, nemesis, report)) {
-      nemesis.awaitRecovery();
-      nemesis.databases().create();
+      nemesis.createDatabases();
       application.start(nemesis.webPorts(), nemesis.databases());
       new Soak(options, report, nemesis, application).runRounds();
     } catch (Exception e) {
@@ -120,9 +119,8 @@ public final class Soak {
       application.corrupt();
     }
     application.beginMigration();
-    String injected = nemesis.injectAndHeal(fault, victim, () -> endure(fault));
-    nemesis.awaitRecovery();
-    nemesis.databases().awaitPlaces();
+    String injected = nemesis.injectAndHeal(fault, victim, application, () -> endure(fault));
+    nemesis.awaitRest();
     application.awaitProgress();
     List<ListTransaction> history = application.endRound();
     Files.write(
@@ -185,6 +183,8 @@ public final class Soak {
 
   private static ConditionFactory polling(String what) {
     return Awaitility.await(what)
+        // Other tests may have left threads in this JVM.
+        .dontCatchUncaughtExceptions()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(200))

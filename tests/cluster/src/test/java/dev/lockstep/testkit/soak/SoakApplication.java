@@ -30,6 +30,7 @@ final class SoakApplication implements AutoCloseable {
   private static final int LISTS = 6;
   private static final int KEYS_PER_ROUND = 10;
   private static final int CLIENTS_EACH = 3;
+  private static final List<String> READ_CONSISTENCIES = List.of("process", "session");
   private static final String SCHEMA =
       """
       CREATE TABLE counter (name TEXT PRIMARY KEY, n INTEGER NOT NULL);
@@ -47,6 +48,7 @@ final class SoakApplication implements AutoCloseable {
   private final Clients otherClients = new Clients();
   private final Map<String, PacedClient> running = new LinkedHashMap<>();
   private final List<FeedChecker> feeds = new ArrayList<>();
+  private final Map<String, CounterChecker> procedures = new HashMap<>();
   private final SoakOptions options;
   private final String url;
   private final SoakReport report;
@@ -75,6 +77,7 @@ final class SoakApplication implements AutoCloseable {
     for (String database : MovingDatabases.NAMES) {
       String name = "the procedure of " + database;
       CounterChecker counter = new CounterChecker(name, report);
+      procedures.put(database, counter);
       start(otherClients, name, () -> new RoutineClient(databases.url(database), counter));
     }
     tokens.start(random, options.rate);
@@ -88,7 +91,7 @@ final class SoakApplication implements AutoCloseable {
     start(otherClients, "server-sent events", () -> WebPortClient.subscriber(webPorts, streamed));
     CounterChecker webCounter = new CounterChecker("the web port", report);
     start(otherClients, "SQL over HTTP", () -> WebPortClient.writer(webPorts, webCounter));
-    for (String consistency : List.of("process", "session")) {
+    for (String consistency : READ_CONSISTENCIES) {
       String name = "the " + consistency + " replica";
       CounterChecker counter = new CounterChecker(name, report);
       start(
@@ -116,6 +119,11 @@ final class SoakApplication implements AutoCloseable {
 
   TokenWorkload tokens() {
     return tokens;
+  }
+
+  /** Returns the checkers of a moving database. */
+  List<Recovery.Witness> witnessesOf(String database) {
+    return List.of(tokens.checkerOf(database), procedures.get(database));
   }
 
   void beginRound(int round) throws SQLException {
@@ -175,7 +183,18 @@ final class SoakApplication implements AutoCloseable {
     }
     Soak.await(
         "a local read from each replica",
-        () -> !report.passed() || ReplicaStatus.all().stream().allMatch(r -> r.localReads() > 0));
+        () ->
+            !report.passed()
+                || ReplicaStatus.all().stream()
+                        .filter(
+                            replica ->
+                                replica
+                                    .directory()
+                                    .toAbsolutePath()
+                                    .startsWith(replicaDirectory().toAbsolutePath()))
+                        .filter(replica -> replica.localReads() > 0)
+                        .count()
+                    == READ_CONSISTENCIES.size());
     otherClients.finish();
     tokens.finish();
     reportWrongTotals();

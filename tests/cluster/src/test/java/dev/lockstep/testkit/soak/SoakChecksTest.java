@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,22 @@ final class SoakChecksTest {
     counter.attempt();
     counter.acknowledge(answer);
     counter.read(read);
+
+    assertThat(report.passed()).isEqualTo(passes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 3, true", "4, 5, true", "1, 2, false", "2, 2, false"})
+  void recoverySetsACounterBackOnceAndNotBelowItsSafeValue(long next, long last, boolean passes) {
+    CounterChecker counter = new CounterChecker("counter", report);
+    IntStream.range(0, 5).forEach(i -> counter.attempt());
+    counter.acknowledge(1);
+    counter.markSafeWrites();
+    counter.acknowledge(3);
+    counter.markNewHistory();
+
+    counter.acknowledge(next);
+    counter.acknowledge(last);
 
     assertThat(report.passed()).isEqualTo(passes);
   }

@@ -19,6 +19,7 @@ final class SoakReport {
   private final Map<String, Map<String, Long>> sections = new TreeMap<>();
   private final List<String> levels = new ArrayList<>();
   private final Map<String, String> violations = new TreeMap<>();
+  private volatile boolean recoveryExpected;
 
   static String words(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -41,6 +42,11 @@ final class SoakReport {
     violations.putIfAbsent(check, Ascii.truncate(description, DESCRIPTION_CHARS_MAX, "..."));
   }
 
+  /** Says whether a recovery may end connections now. */
+  void expectRecovery(boolean expected) {
+    recoveryExpected = expected;
+  }
+
   /** Counts an exception, and fails the run unless a fault can explain it. */
   void exception(SQLException e) {
     String state = String.valueOf(e.getSQLState());
@@ -48,7 +54,9 @@ final class SoakReport {
       return;
     }
     count("Errors other than conflicts", "SQLSTATE " + state);
-    if (!state.matches(TOLERATED_STATES)) {
+    boolean byRecovery =
+        recoveryExpected && state.equals("57P01") && e.getMessage().contains("was recovered");
+    if (!state.matches(TOLERATED_STATES) && !byRecovery) {
       violation("SQLSTATE " + state, Throwables.getStackTraceAsString(e));
     }
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.soak;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,10 +12,13 @@ import java.util.Map;
  * token of its own, and stores it in two rows, {@link #PARTS}. So the rows show whether the write
  * is missing, repeated or incomplete. Thread-safe.
  */
-final class TokenChecker {
+final class TokenChecker implements Recovery.Witness {
   static final String SUCCESS = "00000";
   static final String UNKNOWN = "08007";
   static final List<Integer> PARTS = List.of(1, 2);
+
+  /** The form whose writes have no connection, and so belong to no history until they arrive. */
+  static final String WEB_PORT = "web port";
 
   /** Reads the parts that are stored for each token, in ascending order. */
   interface Rows {
@@ -43,11 +47,24 @@ final class TokenChecker {
     }
   }
 
-  private record Write(String form, ClientFault fault, String state) {}
+  private record Write(String form, ClientFault fault, String state, Promise promise) {
+    Write told(String newState, Promise newPromise) {
+      return new Write(form, fault, newState.intern(), newPromise);
+    }
+  }
 
   private final String prefix;
   private final SoakReport report;
   private final List<Write> writes = new ArrayList<>();
+
+  /** The writes as they stood when a recovery began. */
+  private List<Write> beforeRecovery = List.of();
+
+  /** The number of the first write that cannot have reached the recovered node's old log. */
+  private int firstLost;
+
+  /** The number of the first write that cannot have reached the old history. */
+  private int firstNew;
 
   TokenChecker(String database, SoakReport report) {
     this.prefix = database + "-token-";
@@ -60,7 +77,7 @@ final class TokenChecker {
    * @param fault the fault that is aimed at the write, or null
    */
   synchronized String begin(String form, ClientFault fault) {
-    writes.add(new Write(form, fault, UNKNOWN));
+    writes.add(new Write(form, fault, UNKNOWN, Promise.AT_MOST_ONCE));
     return prefix + (writes.size() - 1);
   }
 
@@ -72,7 +89,7 @@ final class TokenChecker {
     if (Promise.of(state) == null) {
       report.violation(write.form() + " with " + state, "no fault explains " + message);
     } else {
-      writes.set(number, new Write(write.form(), write.fault(), state.intern()));
+      writes.set(number, write.told(state, Promise.of(state)));
     }
   }
 
@@ -93,7 +110,7 @@ final class TokenChecker {
   }
 
   private void check(Write write, String token, List<Integer> parts) {
-    Promise promise = Promise.of(write.state());
+    Promise promise = write.promise();
     if (!promise.allows(parts)) {
       report.violation(
           write.form() + " with " + write.state(),
@@ -104,6 +121,62 @@ final class TokenChecker {
                   parts,
                   write.fault() == null ? "no fault of its own" : write.fault()));
     }
+  }
+
+  @Override
+  public synchronized void markSafeWrites() {
+    beforeRecovery = writes();
+  }
+
+  @Override
+  public synchronized void markLostWrites() {
+    firstLost = writes.size();
+  }
+
+  @Override
+  public synchronized void markNewHistory() {
+    firstNew = writes.size();
+  }
+
+  @Override
+  public void examine(Connection oldCopy) throws SQLException {
+    examine(WriteForm.storedParts(oldCopy));
+  }
+
+  /** Holds the old history to all its promises, and notes what the new one may have instead. */
+  synchronized void examine(Map<String, List<Integer>> oldRows) {
+    Map<String, List<Integer>> stored = new HashMap<>(oldRows);
+    for (int number = 0; number < firstNew; number++) {
+      Write write = writes.get(number);
+      List<Integer> parts = stored.remove(prefix + number);
+      boolean safe =
+          number < beforeRecovery.size() && !beforeRecovery.get(number).state().equals(UNKNOWN);
+      if (!safe
+          && parts == null
+          && write.form().equals(WEB_PORT)
+          && write.promise() != Promise.NEVER) {
+        // The request may have waited for the new history, which must then keep the promise.
+        continue;
+      }
+      check(
+          write.told(write.state() + " in the old copy", write.promise()),
+          prefix + number,
+          parts == null ? List.of() : parts);
+      if (number >= firstLost) {
+        // The new history can have this write only if it was sent again.
+        writes.set(number, write.told(write.state() + " in a replaced history", Promise.NEVER));
+        if (write.promise() == Promise.EXACTLY_ONCE) {
+          report.count("Checked", "acknowledged writes that only an old copy has");
+        }
+      } else if (!safe) {
+        // The recovered node may lack the write, or the later entries that have undone it.
+        writes.set(number, write.told(write.state(), Promise.AT_MOST_ONCE));
+      }
+    }
+    if (!stored.isEmpty()) {
+      report.violation("the old copy", "has served after the recovery, and stored " + stored);
+    }
+    beforeRecovery = List.of();
   }
 
   private synchronized List<Write> writes() {

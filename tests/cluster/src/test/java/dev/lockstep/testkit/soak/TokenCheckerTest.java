@@ -3,6 +3,7 @@ package dev.lockstep.testkit.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,44 @@ final class TokenCheckerTest {
         });
 
     assertThat(report.passed()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "insert, safe, 00000, true, true, true",
+    "insert, safe, 00000, true, false, false",
+    "insert, safe, 57014, false, true, false",
+    "insert, in flight, 00000, true, false, true",
+    "insert, in flight, 00000, true, true, true",
+    "insert, in flight, 00000, false, true, false",
+    "insert, lost, 00000, true, false, true",
+    "insert, lost, 00000, false, false, false",
+    "insert, lost, 00000, false, true, false",
+    "insert, lost, 08007, true, true, false",
+    "insert, lost, 08007, false, true, false",
+    "insert, lost, 57P01, true, false, false",
+    "insert, new, 00000, false, true, true",
+    "insert, new, 08007, true, false, false",
+    "web port, lost, 00000, false, true, true",
+    "web port, lost, 00000, false, false, false",
+    "web port, lost, 00000, true, true, false"
+  })
+  void recoveryMayLoseOnlyLateWritesThatTheOldCopyHas(
+      String form, String when, String state, boolean inOld, boolean inNew, boolean passes)
+      throws SQLException {
+    List<Runnable> steps =
+        new ArrayList<>(
+            List.of(checker::markSafeWrites, checker::markLostWrites, checker::markNewHistory));
+    steps.add(
+        List.of("safe", "in flight", "lost", "new").indexOf(when),
+        () -> checker.end(checker.begin(form, null), state, ""));
+    steps.forEach(Runnable::run);
+    Map<String, List<Integer>> row = Map.of("billing-token-0", TokenChecker.PARTS);
+
+    checker.examine(inOld ? row : Map.of());
+    checker.check(() -> inNew ? row : Map.of());
+
+    assertThat(report.passed()).isEqualTo(passes);
   }
 
   @Test

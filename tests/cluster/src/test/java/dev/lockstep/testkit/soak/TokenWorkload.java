@@ -4,12 +4,11 @@ import dev.lockstep.testkit.history.Clients;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -17,7 +16,10 @@ import java.util.Random;
 /** A {@link TokenClient} for each form of write, spread over the moving databases. */
 final class TokenWorkload implements AutoCloseable {
   private final Clients threads = new Clients();
-  private final List<TokenClient> clients = new ArrayList<>();
+
+  /** The database of each client. */
+  private final Map<TokenClient, String> clients = new LinkedHashMap<>();
+
   private final Map<String, TokenChecker> checkers = new HashMap<>();
   private final MovingDatabases databases;
   private final ClientNetwork network;
@@ -42,9 +44,13 @@ final class TokenWorkload implements AutoCloseable {
       TokenClient client =
           new TokenClient(
               form, databases.url(database), checkers.get(database), network, report, own);
-      clients.add(client);
+      clients.put(client, database);
       threads.start(() -> new PacedClient(() -> client, rate, report));
     }
+  }
+
+  TokenChecker checkerOf(String database) {
+    return checkers.get(database);
   }
 
   /** Returns a client that writes tokens through the web ports. */
@@ -55,9 +61,19 @@ final class TokenWorkload implements AutoCloseable {
 
   /** Waits until a write of each form has begun and succeeded, unless the run has failed. */
   void awaitProgress() {
+    awaitProgressOf(List.copyOf(clients.keySet()));
+  }
+
+  /** Like {@link #awaitProgress}, for the forms that write to one database. */
+  void awaitProgressIn(String database) {
+    awaitProgressOf(
+        clients.keySet().stream().filter(client -> clients.get(client).equals(database)).toList());
+  }
+
+  private void awaitProgressOf(List<TokenClient> awaited) {
     Map<TokenClient, Long> before = new HashMap<>();
-    clients.forEach(client -> before.put(client, client.begun()));
-    for (TokenClient client : clients) {
+    awaited.forEach(client -> before.put(client, client.begun()));
+    for (TokenClient client : awaited) {
       Soak.await(
           "an acknowledged " + client.name(),
           () -> client.lastAcknowledged() > before.get(client) || !report.passed());
@@ -66,7 +82,7 @@ final class TokenWorkload implements AutoCloseable {
 
   /** Waits until each client fault has hit each form of write, unless the run has failed. */
   void awaitEveryFault() {
-    for (TokenClient client : clients) {
+    for (TokenClient client : clients.keySet()) {
       Soak.await(
           "every client fault at " + client.name(),
           () -> client.hasMetEveryFault() || !report.passed());
@@ -92,17 +108,9 @@ final class TokenWorkload implements AutoCloseable {
   }
 
   private Map<String, List<Integer>> storedParts(String database) throws SQLException {
-    Map<String, List<Integer>> parts = new HashMap<>();
-    try (Connection connection = DriverManager.getConnection(databases.url(database));
-        Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(WriteForm.STORED)) {
-      while (rows.next()) {
-        parts
-            .computeIfAbsent(rows.getString(1), token -> new ArrayList<>())
-            .addAll(Collections.nCopies(rows.getInt(3), rows.getInt(2)));
-      }
+    try (Connection connection = DriverManager.getConnection(databases.url(database))) {
+      return WriteForm.storedParts(connection);
     }
-    return parts;
   }
 
   @Override

@@ -91,7 +91,7 @@ final class WebPortClient implements Clients.Client {
   /** If no response arrives, the outcome stays unknown. */
   private static void writeToken(HttpURLConnection request, TokenChecker checker)
       throws IOException {
-    String token = checker.begin("web port", null);
+    String token = checker.begin(TokenChecker.WEB_PORT, null);
     byte[] body = connect(request, "SELECT store_function('" + token + "')");
     request.getOutputStream().write(body);
     int status = request.getResponseCode();

@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.soak;
 
 import java.sql.CallableStatement;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,7 +10,10 @@ import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The ways in which an application can write. Each stores parts 1 and 2 of a token, and checks the
@@ -69,7 +73,7 @@ enum WriteForm {
       """;
 
   /** Lists the stored parts of all tokens, and how often each is stored. */
-  static final String STORED =
+  private static final String STORED =
       "SELECT token, part, 1 FROM entry UNION ALL SELECT token, part, copies FROM tally ORDER BY 2";
 
   static final String INSERT_BOTH = "INSERT INTO entry (token, part) VALUES (?1, 1), (?1, 2)";
@@ -89,6 +93,20 @@ enum WriteForm {
   /** Leaves a transaction open if it fails. */
   void run(TokenWrite write) throws SQLException {
     action.run(write);
+  }
+
+  /** Reads the parts that are stored for each token, in ascending order. */
+  static Map<String, List<Integer>> storedParts(Connection connection) throws SQLException {
+    Map<String, List<Integer>> parts = new HashMap<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(STORED)) {
+      while (rows.next()) {
+        parts
+            .computeIfAbsent(rows.getString(1), token -> new ArrayList<>())
+            .addAll(Collections.nCopies(rows.getInt(3), rows.getInt(2)));
+      }
+    }
+    return parts;
   }
 
   private static void update(TokenWrite write, String sql) throws SQLException {
