@@ -69,7 +69,20 @@ public final class ProcessCluster implements AutoCloseable {
       Path directory, int nodeCount, Map<String, String> environment, String... nodeOptions)
       throws IOException {
     List<String> options = List.of(nodeOptions);
-    ProcessCluster cluster = new ProcessCluster(directory, environment, member -> options);
+    return start(directory, nodeCount, environment, member -> options);
+  }
+
+  /**
+   * Starts a cluster in which each node can have its own command-line options. See {@link
+   * #start(Path, int, Map, String...)} for the other parameters.
+   */
+  public static ProcessCluster start(
+      Path directory,
+      int nodeCount,
+      Map<String, String> environment,
+      Function<Member, List<String>> nodeOptions)
+      throws IOException {
+    ProcessCluster cluster = new ProcessCluster(directory, environment, nodeOptions);
     List<Member> members = cluster.newMembers(nodeCount);
     String list =
         members.stream().map(m -> m.id() + "=" + addressOf(m)).collect(Collectors.joining(","));
