@@ -146,6 +146,7 @@ final class Conversations implements OpenConnections {
     int cursors =
         conversations.values().stream().mapToInt(each -> each.calls().openCursors()).sum();
     values.put("connections", String.valueOf(conversations.size()));
+    values.put("connections.applications", String.valueOf(clients()));
     values.put("requests.open", String.valueOf(openRequests.get()));
     values.put("cursors", String.valueOf(cursors));
   }

@@ -88,7 +88,7 @@ final class ConsistencyIT {
   }
 
   private int connections(String node) {
-    return Integer.parseInt(cluster.status(node).values().get("connections"));
+    return Integer.parseInt(cluster.status(node).values().get("connections.applications"));
   }
 
   private static int newest(Connection reader) throws SQLException {
