@@ -97,7 +97,10 @@ final class TokenClient implements Clients.Client {
       lastAcknowledged = number;
     } catch (SQLException e) {
       checker.end(token, String.valueOf(e.getSQLState()), Throwables.getStackTraceAsString(e));
-      if (!connection.isClosed() && !connection.getAutoCommit()) {
+      if ("57P01".equals(e.getSQLState())) {
+        // The connection belongs to a history that has been replaced.
+        connection.close();
+      } else if (!connection.isClosed() && !connection.getAutoCommit()) {
         connection.rollback();
       }
     }
