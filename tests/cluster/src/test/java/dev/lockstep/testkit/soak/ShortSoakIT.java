@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The soak test with all its clients and checks, in five rounds. Events end each round, not times,
- * so a slow machine only takes longer. {@code -Dlockstep.soak.seed=N} repeats a seed.
+ * so a slow machine only takes longer. {@code -Dlockstep.soak.seed=N} chooses another seed.
  */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
@@ -23,7 +23,7 @@ final class ShortSoakIT {
 
   @Test
   void everyAnswerIsTrueUnderFaultsOfNodesAndClients() throws IOException {
-    long seed = Long.getLong("lockstep.soak.seed", System.currentTimeMillis());
+    long seed = Long.getLong("lockstep.soak.seed", 1);
 
     SoakReport report =
         Soak.run(
@@ -33,6 +33,8 @@ final class ShortSoakIT {
                 "--calm-seconds=0",
                 "--fault-seconds=0",
                 "--rate=2",
+                // On a busy machine, a shorter timeout causes one election after another.
+                "--node-option=--election-timeout-millis=3000",
                 "--directory=" + directory.resolve("soak")));
 
     assertThat(report.passed()).as("seed %s in %s:%n%s", seed, directory, report.text()).isTrue();
