@@ -19,6 +19,7 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.log.SnapshotDeclinedException;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.state.AppliedState;
@@ -681,17 +682,14 @@ public final class Replica implements StateMachine, AutoCloseable {
   public SnapshotWriter beginSnapshot() {
     AppliedState state = writer.applied();
     if (health.distrust() != null) {
-      throw new StateException("no snapshot is taken of a condemned state: " + health.distrust());
+      throw new SnapshotDeclinedException(health.distrust());
     }
     if (state.index() > givenIndex) {
       // After a restart, the database can contain entries that the Raft log has not delivered again
       // yet. Take no snapshot then: the log would label it with the last delivered index, which is
       // lower than that of the snapshot's data.
-      throw new StateException(
-          "no snapshot is taken before the log has come to index "
-              + state.index()
-              + " of the state; it is at "
-              + givenIndex);
+      throw new SnapshotDeclinedException(
+          "the state is at index " + state.index() + ", but the log only at " + givenIndex);
     }
     try {
       return new StateSnapshot(

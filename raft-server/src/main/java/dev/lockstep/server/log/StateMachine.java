@@ -27,8 +27,10 @@ public interface StateMachine {
    * Captures a consistent view of the current state for a snapshot. The returned writer copies that
    * view on another thread while further entries are applied.
    *
-   * <p>An exception only skips this snapshot, for example when the state is ahead of the log replay
-   * after a restart.
+   * <p>An exception only skips this snapshot.
+   *
+   * @throws SnapshotDeclinedException if the state is out of service, or ahead of the log's replay
+   *     after a restart
    */
   SnapshotWriter beginSnapshot();
 

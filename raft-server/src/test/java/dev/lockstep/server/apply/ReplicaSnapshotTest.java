@@ -11,6 +11,7 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.log.SnapshotDeclinedException;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.state.snapshot.StateSnapshot;
 import java.io.IOException;
@@ -97,6 +98,14 @@ final class ReplicaSnapshotTest {
     disk.usable = Long.MAX_VALUE;
     snapshot("some");
     assertThat(test.replica.snapshotFailure()).isEmpty();
+  }
+
+  @Test
+  void aCopyThatHasMovedAwayDeclinesASnapshotWithThatReason() {
+    test.replica.retire("the database has moved");
+    assertThatThrownBy(test.replica::beginSnapshot)
+        .isInstanceOf(SnapshotDeclinedException.class)
+        .hasMessage("the database has moved");
   }
 
   @Test

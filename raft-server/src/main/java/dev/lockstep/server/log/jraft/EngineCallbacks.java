@@ -16,6 +16,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.LogStatus.Role;
+import dev.lockstep.server.log.SnapshotDeclinedException;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.log.jraft.internals.AppliedEntries;
@@ -235,7 +236,11 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
    * would stop the member although the next snapshot may succeed.
    */
   private static Status snapshotFailed(Throwable cause) {
-    LOG.warn("no snapshot could be taken", cause);
+    if (cause instanceof SnapshotDeclinedException) {
+      LOG.info("no snapshot is taken: {}", cause.getMessage());
+    } else {
+      LOG.warn("no snapshot could be taken", cause);
+    }
     return new Status(RaftError.EINTERNAL, "no snapshot could be taken: %s", cause);
   }
 
