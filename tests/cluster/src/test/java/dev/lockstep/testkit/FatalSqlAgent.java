@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -18,10 +19,12 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * A Java agent that plants two faults which no guard knows. A node's process ends when SQLite calls
- * {@code lockstep_error}, or compiles a text that contains {@code fatal_to_compile}.
+ * {@code lockstep_error} with a message that contains {@code fatal_to_run}, or compiles a text that
+ * contains {@code fatal_to_compile}. Lockstep's own calls of that function stay harmless.
  */
 public final class FatalSqlAgent implements ClassFileTransformer {
   private static final String SELF = "dev/lockstep/testkit/FatalSqlAgent";
+  private static final String TEXT = "Ljava/lang/String;";
 
   private FatalSqlAgent() {}
 
@@ -40,14 +43,18 @@ public final class FatalSqlAgent implements ClassFileTransformer {
   }
 
   /** Runs at the start of {@code ErrorFunction.call}. */
-  public static void call() {
-    Runtime.getRuntime().halt(1);
+  public static void call(String message) {
+    haltIf(String.valueOf(message).contains("fatal_to_run"));
   }
 
   /** Runs at the start of {@code NativeDB.prepare}. */
   public static void prepare(String sql) {
-    if (sql.contains("fatal_to_compile")) {
-      call();
+    haltIf(sql.contains("fatal_to_compile"));
+  }
+
+  private static void haltIf(boolean fatal) {
+    if (fatal) {
+      Runtime.getRuntime().halt(1);
     }
   }
 
@@ -55,15 +62,28 @@ public final class FatalSqlAgent implements ClassFileTransformer {
   public byte[] transform(
       ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
     if ("dev/lockstep/sql/runtime/function/ErrorFunction".equals(name)) {
-      return plant(bytes, "call", "()");
+      return plant(
+          bytes,
+          "call",
+          "()",
+          code -> {
+            code.visitVarInsn(Opcodes.ALOAD, 0);
+            code.visitInsn(Opcodes.ICONST_0);
+            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, name, "value_text", "(I)" + TEXT, false);
+          });
     }
     return "org/sqlite/core/NativeDB".equals(name)
-        ? plant(bytes, "prepare", "(Ljava/lang/String;)")
+        ? plant(bytes, "prepare", "(" + TEXT + ")", code -> code.visitVarInsn(Opcodes.ALOAD, 1))
         : null;
   }
 
-  /** Makes a method begin with a call of this class's method of the same name and parameters. */
-  private static byte[] plant(byte[] bytes, String method, String parameters) {
+  /**
+   * Makes a method begin with a call of this class's method of the same name.
+   *
+   * @param argument writes the code that loads the text for that call
+   */
+  private static byte[] plant(
+      byte[] bytes, String method, String parameters, Consumer<MethodVisitor> argument) {
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     ClassVisitor planter =
         new ClassVisitor(Opcodes.ASM9, writer) {
@@ -72,10 +92,8 @@ public final class FatalSqlAgent implements ClassFileTransformer {
               int access, String name, String descriptor, String signature, String[] exceptions) {
             MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
             if (name.equals(method) && descriptor.startsWith(parameters)) {
-              if (!parameters.equals("()")) {
-                code.visitVarInsn(Opcodes.ALOAD, 1);
-              }
-              code.visitMethodInsn(Opcodes.INVOKESTATIC, SELF, method, parameters + "V", false);
+              argument.accept(code);
+              code.visitMethodInsn(Opcodes.INVOKESTATIC, SELF, method, "(" + TEXT + ")V", false);
             }
             return code;
           }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FatalStatementIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String SECRET = "4111-1111";
-  private static final String DIE = "lockstep_error(? || '" + SECRET + "')";
+  private static final String DIE = "lockstep_error(? || 'fatal_to_run " + SECRET + "')";
   private static final String NUMBERS =
       "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 20000) ";
   private static final int DEATHS_MAX = 4;

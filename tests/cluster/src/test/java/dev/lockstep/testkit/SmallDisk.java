@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Assumptions;
  * A file system of a given size in memory, mounted on a directory: a disk that can really be full.
  * Mounting needs root; where it is not permitted the test that asks for it is skipped, and says so.
  */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
   private static final int COMMAND_SECONDS = 20;
   private static final int CHUNK_BYTES = 64 << 10;
   private static final String BALLAST = "ballast";
@@ -24,7 +25,7 @@ final class SmallDisk implements AutoCloseable {
     this.directory = directory;
   }
 
-  static SmallDisk mount(Path directory, int mebibytes) throws IOException {
+  public static SmallDisk mount(Path directory, int mebibytes) throws IOException {
     Files.createDirectories(directory);
     String problem =
         run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", directory.toString());
@@ -37,10 +38,12 @@ final class SmallDisk implements AutoCloseable {
     return directory.toFile().getUsableSpace();
   }
 
-  /** Writes a file that leaves so many bytes free. */
-  void fill(long bytesLeft) throws IOException {
+  /** Writes or extends a file, so that only so many bytes stay free. */
+  public void fill(long bytesLeft) throws IOException {
     byte[] chunk = new byte[CHUNK_BYTES];
-    try (OutputStream out = Files.newOutputStream(directory.resolve(BALLAST))) {
+    try (OutputStream out =
+        Files.newOutputStream(
+            directory.resolve(BALLAST), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       while (freeBytes() > bytesLeft) {
         out.write(chunk, 0, (int) Math.min(chunk.length, freeBytes() - bytesLeft));
       }
@@ -53,7 +56,7 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** Removes what {@link #fill} has written. */
-  void empty() throws IOException {
+  public void empty() throws IOException {
     Files.deleteIfExists(directory.resolve(BALLAST));
   }
 

@@ -114,7 +114,9 @@ final class MovingDatabases {
    */
   void writeFatalEntry() {
     try {
-      execute(url(offSurvivor()), "INSERT INTO trap VALUES (lockstep_error('" + swaps + "'))");
+      execute(
+          url(offSurvivor()),
+          "INSERT INTO trap VALUES (lockstep_error('fatal_to_run " + swaps + "'))");
       report.violation("the fatal entry", "was acknowledged");
     } catch (SQLException e) {
       if (!"58000".equals(e.getSQLState())) {
