@@ -120,6 +120,7 @@
     <hibernate.version>6.6.49.Final</hibernate.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
+    <snakeyaml.version>2.6</snakeyaml.version>
 
     <skipTests>false</skipTests>
     <!--

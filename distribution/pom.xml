@@ -149,6 +149,12 @@
       <artifactId>flyway-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For the archive's Maven repository. The scope keeps them out of the program. -->
     <dependency>
       <groupId>dev.lockstep</groupId>

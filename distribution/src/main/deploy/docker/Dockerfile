@@ -7,6 +7,7 @@
 # That is a single node to try things with, which lets in whoever reaches it. Settings are variables: LOCKSTEP_MEMBERS=…,
 # and LOCKSTEP_ADMIN_PASSWORD_FILE=… in place of LOCKSTEP_INSECURE. Without --stop-timeout Docker kills a node after 10 s,
 # which may still be answering. Publish a port under its own number: clients are told the address of LOCKSTEP_MEMBERS.
+# compose.yaml runs three nodes with TLS.
 FROM eclipse-temurin:21-jre
 
 ARG VERSION
@@ -15,11 +16,11 @@ RUN ln -s /opt/lockstep-${VERSION} /opt/lockstep \
     && ln -s /opt/lockstep/bin/lockstep /usr/local/bin/lockstep \
     && useradd --system --uid 7400 lockstep \
     # Some platforms run the container as an arbitrary user in the root group.
-    && install --directory --owner lockstep --group root --mode 0770 /data
+    && install --directory --owner lockstep --group root --mode 0770 /data /archive
 
 USER lockstep
 VOLUME /data
-EXPOSE 7400 7410 7480
+EXPOSE 7400 7410 7480 7490
 ENV JAVA_OPTS="-XX:MaxRAMPercentage=40" \
     LOCKSTEP_CLUSTER=demo \
     LOCKSTEP_SQL_MODE=standard \

@@ -1,13 +1,8 @@
-# Three nodes. First the password of the user admin, and a secret by which the nodes know each other:
+# Three nodes with TLS and an archive. docs/CONTAINERS.md shows how to create the two secrets that they need,
+# "lockstep" and "lockstep-archive", and how to found the cluster.
 #
-#   kubectl create secret generic lockstep --from-literal=admin-password=… --from-literal=cluster-secret=…
-#
-# When the pods run, found the cluster, once. They wait for that:
-#
-#   kubectl exec lockstep-0 -- lockstep found
-#
-# Applications connect to
-#   jdbc:lockstep://lockstep-0.lockstep-nodes:7400,lockstep-1.lockstep-nodes:7400,lockstep-2.lockstep-nodes:7400/shop?sqlMode=standard
+# Applications in the same namespace connect to
+#   jdbc:lockstep://lockstep-0.lockstep-nodes:7400,lockstep-1.lockstep-nodes:7400,lockstep-2.lockstep-nodes:7400/shop?sqlMode=standard&sslrootcert=ca.crt
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,6 +16,7 @@ spec:
   ports:
     - {name: clients, port: 7400}
     - {name: nodes, port: 7410}
+    - {name: web, port: 7490}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -71,6 +67,9 @@ spec:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
             readOnlyRootFilesystem: true
+          # LOCKSTEP_ARCHIVE, and the credentials for its bucket.
+          envFrom:
+            - secretRef: {name: lockstep-archive}
           env:
             - name: LOCKSTEP_CLUSTER
               value: shop
@@ -89,20 +88,28 @@ spec:
             # The image would found a single node.
             - {name: LOCKSTEP_MEMBERS, value: ""}
             - {name: LOCKSTEP_ADMIN_PASSWORD_FILE, value: /secrets/admin-password}
-            - {name: LOCKSTEP_CLUSTER_SECRET_FILE, value: /secrets/cluster-secret}
+            - {name: LOCKSTEP_TLS_CA, value: /secrets/ca.crt}
+            - {name: LOCKSTEP_TLS_CERT, value: "/secrets/$(LOCKSTEP_NODE).crt"}
+            - {name: LOCKSTEP_TLS_KEY, value: "/secrets/$(LOCKSTEP_NODE).key"}
+            # A restarted pod has a new IP address, which its name may not have yet.
+            - {name: LOCKSTEP_NODE_BIND, value: 0.0.0.0}
+            - {name: LOCKSTEP_WEB_PORT, value: "7490"}
+            - {name: LOCKSTEP_WEB_BIND, value: 0.0.0.0}
             - {name: LOCKSTEP_HTTP_PORT, value: "7480"}
             - {name: LOCKSTEP_HTTP_BIND, value: 0.0.0.0}
           ports:
             - {name: clients, containerPort: 7400}
             - {name: nodes, containerPort: 7410}
             - {name: health, containerPort: 7480}
+            - {name: web, containerPort: 7490}
           # Allow a slow startup, because the node may have to read a long Raft log.
           startupProbe:
             httpGet: {path: /health/live, port: health}
             periodSeconds: 2
             failureThreshold: 150
+          # A rolling update stops the next pod only when all copies of databases on this one have caught up.
           readinessProbe:
-            httpGet: {path: /health/ready, port: health}
+            httpGet: {path: /health/caught-up, port: health}
             periodSeconds: 5
           livenessProbe:
             httpGet: {path: /health/live, port: health}
@@ -121,7 +128,7 @@ spec:
         - name: tmp
           emptyDir: {}
         - name: secrets
-          secret: {secretName: lockstep}
+          secret: {secretName: lockstep, defaultMode: 0440}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -138,7 +138,9 @@ final class DocumentationTest {
             "docs/DBEAVER.md",
             "docs/JDBC.md",
             "docs/tools/dbeaver/drivers.xml",
+            "docs/CONTAINERS.md",
             "distribution/src/main/deploy/docker/Dockerfile",
+            "distribution/src/main/deploy/docker/compose.yaml",
             "distribution/src/main/deploy/kubernetes/lockstep.yaml")) {
       assertThat(
               JAR.matcher(Files.readString(ROOT.resolve(document)))
