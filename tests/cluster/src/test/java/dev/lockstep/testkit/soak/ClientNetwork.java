@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.soak;
 
 import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.ClientMessage.ReadState;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.testkit.soak.ClientFault.Stalled;
@@ -23,6 +24,7 @@ final class ClientNetwork {
   private final Relay relay;
   private final Map<String, Stall> stalls = new ConcurrentHashMap<>();
   private final Set<Target> unanswered = ConcurrentHashMap.newKeySet();
+  private volatile boolean holdsStates;
 
   ClientNetwork(Relay relay) {
     this.relay = relay;
@@ -36,6 +38,18 @@ final class ClientNetwork {
   /** Aims a stall at a client's next write, in place of its previous stall. */
   void aim(String client, Stall stall) {
     stalls.put(client, stall);
+  }
+
+  /** Holds or releases the requests with which a node copies the state of another. */
+  synchronized void holdStates(boolean hold) {
+    holdsStates = hold;
+    notifyAll();
+  }
+
+  private synchronized void awaitStates() throws InterruptedException {
+    while (holdsStates) {
+      wait();
+    }
   }
 
   /** Returns whether the nodes are done with all requests that they got late. */
@@ -73,6 +87,9 @@ final class ClientNetwork {
           Stall stall = stalls.get(name);
           if (stall != null) {
             hold(request, stall);
+          }
+          if (holdsStates && Frame.decodeFromClient(request).message() instanceof ReadState) {
+            awaitStates();
           }
           Relay.writeFrame(node, request);
         }

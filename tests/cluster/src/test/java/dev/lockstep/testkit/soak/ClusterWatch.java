@@ -58,7 +58,28 @@ final class ClusterWatch {
     nodes.forEach(id -> awaitIndex(database, id, goal));
   }
 
-  private long awaitIndex(String database, String id, long goal) {
+  /** Waits for a node that leads the database. */
+  String awaitLeader(String database) {
+    return database.equals(ProcessCluster.DATABASE)
+        ? cluster.awaitLeader(Soak.PATIENCE)
+        : Soak.awaitValue(
+            "a leader of " + database,
+            () -> cluster.nodes().stream().filter(id -> leads(id, database)).findFirst());
+  }
+
+  private boolean leads(String id, String database) {
+    return cluster
+        .status(id)
+        .flatMap(status -> copyIn(status, database))
+        .filter(copy -> copy.is(CopyReport.Flag.SETTLED))
+        .isPresent();
+  }
+
+  boolean hasApplied(String database, String id, long index) {
+    return cluster.status(id).flatMap(status -> appliedIndex(status, database)).orElse(0L) >= index;
+  }
+
+  long awaitIndex(String database, String id, long goal) {
     return Soak.awaitValue(
         "index " + goal + " of " + database + " on " + id,
         () -> {

@@ -8,14 +8,20 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Two further databases in the standard mode that swap their nodes. The {@link Nemesis#SURVIVOR}
+ * Two further databases in the standard mode that swap their nodes. The {@link SoakCluster#SURVIVOR}
  * always has one of them, so its resources stay level unless a move leaks.
  */
 final class MovingDatabases {
   static final List<String> NAMES = List.of("billing", "stock");
+
+  /** The nodes that always have both databases. */
+  static final List<String> STAYING = List.of("n2", "n3");
+
   private static final List<List<String>> PLACES =
       List.of(List.of("n1", "n2", "n3"), List.of("n2", "n3", "n4"));
 
@@ -90,9 +96,11 @@ final class MovingDatabases {
     return leaders;
   }
 
-  void beginSwap() {
+  /** Returns within a second, so that faults hit the moves in different phases. */
+  void beginSwap(Random random) throws InterruptedException {
     swaps++;
     beginMoves();
+    TimeUnit.MILLISECONDS.sleep(random.nextInt(1_000));
   }
 
   /** Names the nodes that each database should have. */

@@ -1,61 +1,23 @@
 package dev.lockstep.testkit.soak;
 
+import static dev.lockstep.testkit.soak.SoakCluster.SURVIVOR;
+
 import com.google.common.base.Stopwatch;
-import dev.lockstep.server.node.NodeConfig.Member;
-import dev.lockstep.testkit.ContentComparison;
-import dev.lockstep.testkit.FatalSqlAgent;
-import dev.lockstep.testkit.FreePorts;
+import dev.lockstep.server.health.ProblemKind;
 import dev.lockstep.testkit.ProcessCluster;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Owns a cluster of four processes and injects faults into it, as Jepsen's nemesis does. */
-final class Nemesis implements AutoCloseable {
-  /** The node that only {@link Fault#KILL_ALL} ends, because a restart would hide its leaks. */
-  static final String SURVIVOR = "n1";
-
-  /** Nodes listen at this loopback address, so that the relay can take their advertised ports. */
-  private static final String BIND_HOST = "127.0.0.2";
-
-  /** How long databases wait for a node that rejoins with an empty disk. */
-  private static final Duration RETURN_TIME_MAX = Duration.ofSeconds(30);
-
-  /** A fault of nodes. {@link #inject} and {@link #heal} say what it does. */
-  enum Fault {
-    KILL,
-    /** Kills a node, which then returns with an empty disk. */
-    WIPE,
-    RESTART,
-    PAUSE,
-    CUT,
-    CUT_INCOMING,
-    CUT_OUTGOING,
-    FATAL_ENTRY,
-    /** See {@link Recovery}. */
-    RECOVER,
-    KILL_ALL;
-
-    /** Returns whether the other nodes must take writes while the fault lasts. */
-    boolean removesOneNode() {
-      return EnumSet.of(KILL, WIPE, RESTART, PAUSE, CUT, RECOVER).contains(this);
-    }
-  }
-
+/** Injects faults into the cluster, as Jepsen's nemesis does. */
+final class Nemesis {
   /** The node that a fault is aimed at. */
   enum Victim {
     /** Any other node if the survivor leads, and the fault would end it. */
@@ -69,69 +31,23 @@ final class Nemesis implements AutoCloseable {
     void await() throws InterruptedException;
   }
 
-  private final Relay relay = new Relay();
-  private final PeerNetwork network = new PeerNetwork(relay);
-  private final ClientNetwork clientNetwork = new ClientNetwork(relay);
-  private final Map<String, Integer> raftPorts = new HashMap<>();
-  private final List<URI> webPorts = new ArrayList<>();
   private final List<Fault> upcoming = new ArrayList<>();
-  private final SoakOptions options;
+  private final SoakCluster cluster;
+  private final ProcessCluster processes;
+  private final MovingDatabases databases;
+  private final NodeDisks disks;
   private final SoakReport report;
   private final Random random;
-  private final ProcessCluster cluster;
-  private final ClusterWatch watch;
-  private final MovingDatabases databases;
+  private final CopyFaults copyFaults;
 
-  Nemesis(SoakOptions options, SoakReport report) throws IOException, InterruptedException {
-    this.options = options;
+  Nemesis(SoakCluster cluster, NodeDisks disks, SoakReport report, Random random) {
+    this.cluster = cluster;
+    this.processes = cluster.processes();
+    this.databases = cluster.databases();
+    this.disks = disks;
     this.report = report;
-    random = new Random(options.seed);
-    boolean needsAgent = options.faults.isEmpty() || options.faults.contains(Fault.FATAL_ENTRY);
-    Map<String, String> environment =
-        needsAgent ? FatalSqlAgent.environment(options.directory) : Map.of();
-    cluster = ProcessCluster.found(options.directory, 4, environment, this::prepareNode);
-    watch = new ClusterWatch(cluster);
-    databases = new MovingDatabases(url(), report);
-  }
-
-  private List<String> prepareNode(Member member) {
-    try {
-      int webPort = FreePorts.find(1).get(0);
-      network.forward(member.raftPort(), new InetSocketAddress(BIND_HOST, member.raftPort()));
-      clientNetwork.forward(
-          member.clientPort(), new InetSocketAddress(BIND_HOST, member.clientPort()));
-      raftPorts.put(member.id(), member.raftPort());
-      webPorts.add(URI.create("http://127.0.0.1:" + webPort));
-      List<String> flags = new ArrayList<>(options.nodeOptions);
-      flags.add("--bind=" + BIND_HOST);
-      flags.add("--node-bind=" + BIND_HOST);
-      flags.add("--web-port=" + webPort);
-      flags.add("--snapshot-entries=1000");
-      return flags;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  String url() {
-    return cluster.jdbcUrl()
-        + "?failoverTimeout=%1$ss&loginTimeout=%1$ss".formatted(Soak.PATIENCE.toSeconds());
-  }
-
-  MovingDatabases databases() {
-    return databases;
-  }
-
-  ClientNetwork clientNetwork() {
-    return clientNetwork;
-  }
-
-  List<URI> webPorts() {
-    return List.copyOf(webPorts);
-  }
-
-  ProcessHandle survivor() {
-    return cluster.process(SURVIVOR);
+    this.random = random;
+    this.copyFaults = new CopyFaults(cluster, report, random);
   }
 
   /** Draws each fault except the last round's once before it repeats any. */
@@ -154,11 +70,11 @@ final class Nemesis implements AutoCloseable {
       return surviveFatalEntry();
     } else if (fault == Fault.RECOVER) {
       return recover(victim, application, outage);
+    } else if (fault.damagesCopy()) {
+      return copyFaults.injectAndHeal(fault, outage);
     }
-    databases.beginSwap();
-    // Lets the fault hit the moves in different phases.
-    TimeUnit.MILLISECONDS.sleep(random.nextInt(1_000));
-    List<String> ids = cluster.nodes();
+    databases.beginSwap(random);
+    List<String> ids = processes.nodes();
     String kind = SoakReport.words(fault);
     if (fault != Fault.KILL_ALL) {
       List<String> candidates = new ArrayList<>(ids);
@@ -169,7 +85,8 @@ final class Nemesis implements AutoCloseable {
       ids = List.of(choose(victim, candidates));
       kind += ", " + SoakReport.words(victim);
     }
-    watch.requireRunningNodes();
+    cluster.watch().requireRunningNodes();
+    report.progress(kind + " " + ids);
     for (String id : ids) {
       inject(fault, id);
     }
@@ -186,7 +103,7 @@ final class Nemesis implements AutoCloseable {
     return switch (victim) {
       case ANY_NODE -> candidates.get(0);
       case LEADER_OF_FIRST_DATABASE -> {
-        String leader = cluster.awaitLeader(Soak.PATIENCE);
+        String leader = processes.awaitLeader(Soak.PATIENCE);
         yield candidates.contains(leader) ? leader : candidates.get(0);
       }
       case LEADER_OF_MOVING_DATABASE ->
@@ -202,7 +119,8 @@ final class Nemesis implements AutoCloseable {
     List<String> nodes = new ArrayList<>(databases.nodesOf(database));
     Collections.shuffle(nodes, random);
     String chosen = choose(victim, nodes);
-    new Recovery(cluster, options.directory, report)
+    report.progress("recovery of " + database + " on " + chosen);
+    new Recovery(processes, cluster.directory(), report)
         .run(database, nodes, chosen, application, outage);
     report.count("Injected", "recovery");
     return "recovery of " + database + " [" + chosen + "]";
@@ -210,17 +128,18 @@ final class Nemesis implements AutoCloseable {
 
   /** Restarts the nodes that a fatal entry kills, as a supervisor would, until they void it. */
   private String surviveFatalEntry() throws IOException, InterruptedException {
+    report.progress("fatal entry");
     CompletableFuture<Void> write =
         CompletableFuture.runAsync(
             databases::writeFatalEntry, task -> new Thread(task, "soak-fatal").start());
     List<String> died = new ArrayList<>();
     while (!write.isDone()) {
       TimeUnit.MILLISECONDS.sleep(200);
-      for (String id : cluster.nodes()) {
-        if (!id.equals(SURVIVOR) && !cluster.process(id).isAlive()) {
+      for (String id : processes.nodes()) {
+        if (!id.equals(SURVIVOR) && !processes.process(id).isAlive()) {
           died.add(id);
-          cluster.kill(id);
-          cluster.start(id);
+          processes.kill(id);
+          processes.start(id);
         }
       }
     }
@@ -230,97 +149,50 @@ final class Nemesis implements AutoCloseable {
   }
 
   private void inject(Fault fault, String id) throws IOException, InterruptedException {
-    int port = raftPorts.get(id);
     switch (fault) {
-      case KILL, KILL_ALL -> cluster.kill(id);
+      case KILL, KILL_ALL -> processes.kill(id);
       case WIPE -> {
-        cluster.kill(id);
-        files(id).wipe();
+        processes.kill(id);
+        cluster.files(id).wipe();
       }
-      case RESTART -> cluster.stop(id);
-      case FATAL_ENTRY, RECOVER -> throw new IllegalArgumentException(fault + " has its own steps");
-      case PAUSE -> cluster.pause(id);
-      case CUT -> network.cut((from, to) -> from == port || to == port);
-      case CUT_INCOMING -> network.cut((from, to) -> to == port);
-      case CUT_OUTGOING -> network.cut((from, to) -> from == port);
+      case FULL_DISK -> fillDisk(id);
+      case RESTART -> processes.stop(id);
+      case PAUSE -> processes.pause(id);
+      case CUT -> cluster.cut(id, true, true);
+      case CUT_INCOMING -> cluster.cut(id, true, false);
+      case CUT_OUTGOING -> cluster.cut(id, false, true);
+      default -> throw new IllegalArgumentException(fault + " has its own steps");
     }
+  }
+
+  /** Also takes the room that the node frees, until the problem is listed. */
+  private void fillDisk(String id) throws IOException {
+    disks.fill(id);
+    cluster
+        .problems()
+        .awaitProblem(
+            id,
+            "",
+            Set.of(ProblemKind.DISK_FULL),
+            () -> {
+              disks.fill(id);
+              return false;
+            });
+    disks.fill(id);
   }
 
   private void heal(Fault fault, String id) throws IOException, InterruptedException {
     switch (fault) {
-      case KILL, KILL_ALL, RESTART, FATAL_ENTRY, RECOVER -> cluster.start(id);
-      case WIPE -> startEmpty(id);
-      case PAUSE -> cluster.resume(id);
-      case CUT, CUT_INCOMING, CUT_OUTGOING -> network.heal();
-    }
-  }
-
-  private void startEmpty(String id) throws IOException {
-    Stopwatch absence = Stopwatch.createStarted();
-    cluster.start(id);
-    watch.awaitFirstDatabase();
-    if (absence.elapsed().compareTo(RETURN_TIME_MAX) >= 0) {
-      // The machine is so slow that the cluster may rightly have chosen other nodes.
-      databases.beginMoves();
-    }
-  }
-
-  void createDatabases() throws SQLException {
-    watch.awaitFirstDatabase();
-    databases.create();
-    awaitRest();
-  }
-
-  /** Waits until all moves have ended, and every copy votes and has caught up. */
-  void awaitRest() {
-    watch.awaitFirstDatabase();
-    databases.awaitPlaces();
-    for (String name : MovingDatabases.NAMES) {
-      watch.awaitCopies(name, databases.nodesOf(name));
-    }
-  }
-
-  /** Compares the nodes' files, and searches their logs for a divergence that they repaired. */
-  void stopAndCompare() throws IOException, InterruptedException, SQLException {
-    awaitRest();
-    for (String id : cluster.nodes()) {
-      cluster.stop(id);
-    }
-    for (String name : MovingDatabases.NAMES) {
-      List<String> nodes = databases.nodesOf(name);
-      for (String id : nodes) {
-        ContentComparison.firstDifference(
-                files(nodes.get(0)).stateFile(name), files(id).stateFile(name))
-            .ifPresent(difference -> report.violation(name + " on " + id, difference));
-        report.count("Checked", "database files, row by row");
+      case KILL, KILL_ALL, RESTART -> processes.start(id);
+      case WIPE -> {
+        Stopwatch absence = Stopwatch.createStarted();
+        processes.start(id);
+        cluster.awaitReturn(absence);
       }
+      case FULL_DISK -> disks.free(id);
+      case PAUSE -> processes.resume(id);
+      case CUT, CUT_INCOMING, CUT_OUTGOING -> cluster.reconnect();
+      default -> throw new IllegalArgumentException(fault + " has its own steps");
     }
-    for (String id : cluster.nodes()) {
-      ContentComparison.firstDifference(cluster.stateFile(SURVIVOR), cluster.stateFile(id))
-          .ifPresent(difference -> report.violation("the file of " + id, difference));
-      report.count("Checked", "database files, row by row");
-      files(id).setAside().forEach(copy -> report.violation(id, "has set aside " + copy));
-      for (String line :
-          Files.readAllLines(options.directory.resolve(id + ".log"), StandardCharsets.ISO_8859_1)) {
-        if (line.contains(" ERROR ")) {
-          report.count("Errors other than conflicts", "in " + id + ".log");
-        }
-        if (line.contains("condemned")
-            || line.contains("has diverged")
-            || line.contains("OutOfMemoryError")) {
-          report.violation(id + ".log", line);
-        }
-      }
-    }
-  }
-
-  private NodeFiles files(String id) {
-    return new NodeFiles(options.directory.resolve(id));
-  }
-
-  @Override
-  public void close() throws IOException {
-    cluster.close();
-    relay.close();
   }
 }

@@ -34,7 +34,8 @@ final class ResourceLevels {
     Path proc = Path.of("/proc", String.valueOf(process.pid()));
     String status = Files.readString(proc.resolve("status"));
     add(name + " live heap MiB", 4, number(classHistogram(process), "Total\\s+\\d+") >> 20);
-    add(name + " resident MiB", 32, number(status, "VmRSS:") >> 10);
+    // The pages of mapped files are left out, because the databases grow.
+    add(name + " resident MiB", 32, number(status, "RssAnon:") >> 10);
     add(name + " threads", 4, number(status, "Threads:"));
     try (Stream<Path> open = Files.list(proc.resolve("fd"))) {
       add(name + " open files", 4, open.count());

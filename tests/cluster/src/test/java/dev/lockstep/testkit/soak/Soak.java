@@ -4,16 +4,18 @@ import com.google.common.base.Throwables;
 import dev.lockstep.testkit.history.JepsenHistory;
 import dev.lockstep.testkit.history.ListAppendChecker;
 import dev.lockstep.testkit.history.ListTransaction;
-import dev.lockstep.testkit.soak.Nemesis.Fault;
 import dev.lockstep.testkit.soak.Nemesis.Victim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import picocli.CommandLine;
@@ -28,12 +30,15 @@ public final class Soak {
   /** How long a recovery may take, even on an overloaded machine. */
   static final Duration PATIENCE = Duration.ofMinutes(5);
 
+  private static final long STOP_MILLIS = 30_000;
+
   private interface Step {
     void run() throws Exception;
   }
 
   private final SoakOptions options;
   private final SoakReport report;
+  private final SoakCluster cluster;
   private final Nemesis nemesis;
   private final SoakApplication application;
   private final ResourceLevels resources;
@@ -41,10 +46,11 @@ public final class Soak {
   private int round;
 
   private Soak(
-      SoakOptions options, SoakReport report, Nemesis nemesis, SoakApplication application) {
+      SoakOptions options, SoakReport report, SoakCluster cluster, NodeDisks disks, SoakApplication application) {
     this.options = options;
     this.report = report;
-    this.nemesis = nemesis;
+    this.cluster = cluster;
+    this.nemesis = new Nemesis(cluster, disks, report, new Random(options.seed));
     this.application = application;
     this.resources = new ResourceLevels(options.directory.resolve("resources.csv"));
   }
@@ -66,48 +72,59 @@ public final class Soak {
   static SoakReport run(SoakOptions options) throws IOException {
     Files.createDirectories(options.directory);
     System.out.printf("Seed %s in %s%n", options.seed, options.directory);
-    SoakReport report = new SoakReport();
-    try (Nemesis nemesis = new Nemesis(options, report);
-        SoakApplication application = new SoakApplication(options, nemesis, report)) {
-      nemesis.createDatabases();
-      application.start(nemesis.webPorts(), nemesis.databases());
-      new Soak(options, report, nemesis, application).runRounds();
-    } catch (Exception e) {
-      report.violation("the run", Throwables.getStackTraceAsString(e));
+    SoakReport report = new SoakReport(System.out::println);
+    try (NodeDisks disks = new NodeDisks(options.directory, report)) {
+      runOn(disks, options, report);
     }
     System.out.print(report.text());
     Files.writeString(options.directory.resolve("report.txt"), report.text());
     return report;
   }
 
-  private void runRounds() throws Exception {
+  private static void runOn(NodeDisks disks, SoakOptions options, SoakReport report) {
+    try {
+      if (options.includes(Fault.FULL_DISK)) {
+        disks.mount();
+      }
+      try (SoakCluster cluster = new SoakCluster(options, report);
+          SoakApplication application = new SoakApplication(options, cluster, report)) {
+        new Soak(options, report, cluster, disks, application).runRounds();
+      }
+    } catch (Exception e) {
+      report.violation("the run", Throwables.getStackTraceAsString(e));
+    }
+  }
+
+  private void runRounds() throws InterruptedException {
+    step(
+        () -> {
+          cluster.createDatabases();
+          application.start(cluster.webPorts(), cluster.databases());
+        });
     for (Fault fault : options.faults) {
-      runRoundUnlessFailed(fault, Victim.LEADER_OF_MOVING_DATABASE);
+      step(() -> runRound(fault, Victim.LEADER_OF_MOVING_DATABASE));
     }
     while (options.faults.isEmpty() && report.passed() && elapsed().toMinutes() < options.minutes) {
-      runRoundUnlessFailed(nemesis.nextFault(), nemesis.nextVictim());
-      withTimeout(this::sampleResources);
+      step(() -> runRound(nemesis.nextFault(), nemesis.nextVictim()));
+      step(this::sampleResources);
     }
-    resources.judge(report);
-    runRoundUnlessFailed(Fault.KILL_ALL, Victim.ANY_NODE);
-    withTimeout(
+    step(() -> resources.judge(report));
+    step(() -> runRound(Fault.KILL_ALL, Victim.ANY_NODE));
+    step(
         () -> {
           application.tokens().awaitEveryFault();
           application.finish();
-          nemesis.stopAndCompare();
+          cluster.stopAndCompare();
         });
+    if (!report.passed()) {
+      cluster.problems().list().orElse(List.of()).forEach(each -> report.progress(each.toString()));
+    }
   }
 
   private void sampleResources() throws IOException {
-    resources.sample(
-        Nemesis.SURVIVOR, nemesis.survivor(), options.directory.resolve(Nemesis.SURVIVOR));
+    String node = SoakCluster.SURVIVOR;
+    resources.sample(node, cluster.processes().process(node), options.directory.resolve(node));
     resources.sample("application", ProcessHandle.current(), application.replicaDirectory());
-  }
-
-  private void runRoundUnlessFailed(Fault fault, Victim victim) throws Exception {
-    if (report.passed()) {
-      withTimeout(() -> runRound(fault, victim));
-    }
   }
 
   private void runRound(Fault fault, Victim victim) throws Exception {
@@ -120,7 +137,7 @@ public final class Soak {
     }
     application.beginMigration();
     String injected = nemesis.injectAndHeal(fault, victim, application, () -> endure(fault));
-    nemesis.awaitRest();
+    cluster.awaitRest();
     application.awaitProgress();
     List<ListTransaction> history = application.endRound();
     Files.write(
@@ -134,15 +151,9 @@ public final class Soak {
         transaction ->
             report.count(
                 "Checked", "list transactions, " + SoakReport.words(transaction.outcome())));
-    Duration time = elapsed();
-    System.out.printf(
-        "%3d:%02d  round %d: %s; %d list transactions; %s%n",
-        time.toMinutes(),
-        time.toSecondsPart(),
-        round,
-        injected,
-        history.size(),
-        report.passed() ? "ok" : "FAILED");
+    report.progress(
+        "round %d: %s; %d list transactions; %s"
+            .formatted(round, injected, history.size(), report.passed() ? "ok" : "FAILED"));
   }
 
   private void endure(Fault fault) throws InterruptedException {
@@ -156,20 +167,42 @@ public final class Soak {
     return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
-  /** Makes a call that hangs fail the run. */
-  private void withTimeout(Step step) throws Exception {
+  /** Runs a step unless the run has failed. The first violation ends it, and so does a hang. */
+  private void step(Step step) throws InterruptedException {
+    if (!report.passed()) {
+      return;
+    }
     FutureTask<Void> task =
         new FutureTask<>(
             () -> {
               step.run();
               return null;
             });
-    new Thread(task, "soak-round").start();
+    Thread thread = new Thread(task, "soak-round");
+    thread.start();
+    long secondsMax = 3 * PATIENCE.toSeconds() + options.calmSeconds + options.faultSeconds;
     try {
-      task.get(
-          3 * PATIENCE.toSeconds() + options.calmSeconds + options.faultSeconds, TimeUnit.SECONDS);
+      for (long second = 0; !hasEnded(task) && report.passed(); second++) {
+        if (second > secondsMax) {
+          report.violation("the run", "hangs at " + List.of(thread.getStackTrace()));
+        }
+      }
+    } catch (ExecutionException e) {
+      report.violation("the run", Throwables.getStackTraceAsString(e.getCause()));
     } finally {
       task.cancel(true);
+      // Otherwise the step could start a node after the cluster is closed.
+      thread.join(STOP_MILLIS);
+    }
+  }
+
+  private static boolean hasEnded(FutureTask<Void> task)
+      throws ExecutionException, InterruptedException {
+    try {
+      task.get(1, TimeUnit.SECONDS);
+      return true;
+    } catch (TimeoutException e) {
+      return false;
     }
   }
 

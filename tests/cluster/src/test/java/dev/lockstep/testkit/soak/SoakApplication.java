@@ -59,14 +59,14 @@ final class SoakApplication implements AutoCloseable {
   private Clients listClients = new Clients();
   private ListClient.Lists lists;
 
-  SoakApplication(SoakOptions options, Nemesis nemesis, SoakReport report) {
+  SoakApplication(SoakOptions options, SoakCluster cluster, SoakReport report) {
     this.options = options;
-    this.url = nemesis.url();
+    this.url = cluster.url();
     this.report = report;
     random = new Random(options.seed);
     bank = new BankClient.Bank(url, ACCOUNTS, bankClients);
     migrator = new Migrator(url, options.directory.resolve("migrations"), report);
-    tokens = new TokenWorkload(nemesis.databases(), nemesis.clientNetwork(), report);
+    tokens = new TokenWorkload(cluster.databases(), cluster.clientNetwork(), report);
   }
 
   Path replicaDirectory() {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class SoakChecksTest {
   @TempDir Path directory;
-  private final SoakReport report = new SoakReport();
+  private final SoakReport report = new SoakReport(line -> {});
   private final FeedChecker feed = new FeedChecker("feed", 10, Map.of(1L, 50L, 2L, 50L), report);
 
   @Test
@@ -97,6 +99,29 @@ final class SoakChecksTest {
             "warm-up: 40 -> 40, level",
             "spike: 40 -> 40, level",
             "short: 7, too few rounds");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n2, 12:00 ERROR [apply] database stock is not served from this state: damaged, true",
+    "n2, 12:00 ERROR [apply] database shop is not served from this state: damaged, false",
+    "n3, 12:00 ERROR [apply] database stock is not served from this state: damaged, false",
+    "n3, 12:00 INFO [members] database stock is not served from this state: removed, true",
+    "n3, 12:00 WARN the condemned state in 1 is deleted for a newer one, true",
+    "n3, 12:00 ERROR node n3 has diverged: at index 7, false"
+  })
+  void onlyADamagedCopyMayGoOutOfServiceAndOnlyInItsRound(String node, String line, boolean passes)
+      throws IOException {
+    NodeLogs logs = new NodeLogs(directory, report);
+    Path log = Files.writeString(directory.resolve(node + ".log"), line + "\n");
+    logs.expectDamage("n2", "stock");
+    logs.check(List.of(node));
+    logs.check(List.of(node));
+    assertThat(report.passed()).isEqualTo(passes);
+
+    Files.writeString(log, line + "\n" + line + "\n");
+    logs.check(List.of(node));
+    assertThat(report.passed()).isEqualTo(!line.contains("ERROR"));
   }
 
   @Test

@@ -25,7 +25,7 @@ final class SoakOptions {
       description =
           "In place of a duration: a round for each of these faults, at the leader of a moving"
               + " database. Any of ${COMPLETION-CANDIDATES}.")
-  List<Nemesis.Fault> faults = new ArrayList<>();
+  List<Fault> faults = new ArrayList<>();
 
   @Option(names = "--seed", description = "Chooses faults and operations, but not their timing.")
   long seed = System.currentTimeMillis();
@@ -54,6 +54,10 @@ final class SoakOptions {
 
   @Option(names = "--help", usageHelp = true, description = "Prints this help.")
   boolean help;
+
+  boolean includes(Fault fault) {
+    return faults.isEmpty() || faults.contains(fault);
+  }
 
   static SoakOptions parse(String... arguments) {
     SoakOptions options = new SoakOptions();

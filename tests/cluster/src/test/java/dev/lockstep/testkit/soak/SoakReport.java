@@ -1,13 +1,17 @@
 package dev.lockstep.testkit.soak;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Stopwatch;
 import com.google.common.base.Throwables;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Collects counts and violations from all threads of a soak test. */
 final class SoakReport {
@@ -18,8 +22,15 @@ final class SoakReport {
 
   private final Map<String, Map<String, Long>> sections = new TreeMap<>();
   private final List<String> levels = new ArrayList<>();
-  private final Map<String, String> violations = new TreeMap<>();
+  private final Map<String, String> violations = new LinkedHashMap<>();
+  private final Stopwatch time = Stopwatch.createStarted();
+  private final Consumer<String> out;
   private volatile boolean recoveryExpected;
+
+  /** Creates a report that also tells {@code out} of the progress and of the first violation. */
+  SoakReport(Consumer<String> out) {
+    this.out = out;
+  }
 
   static String words(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -37,9 +48,18 @@ final class SoakReport {
     levels.add(line);
   }
 
+  void progress(String line) {
+    Duration elapsed = time.elapsed();
+    out.accept("%3d:%02d  %s".formatted(elapsed.toMinutes(), elapsed.toSecondsPart(), line));
+  }
+
   /** Fails the run. Only the first violation of each check is kept. */
   synchronized void violation(String check, String description) {
-    violations.putIfAbsent(check, Ascii.truncate(description, DESCRIPTION_CHARS_MAX, "..."));
+    String shortened = Ascii.truncate(description, DESCRIPTION_CHARS_MAX, "...");
+    if (violations.isEmpty()) {
+      progress("VIOLATION in " + check + ": " + shortened);
+    }
+    violations.putIfAbsent(check, shortened);
   }
 
   /** Says whether a recovery may end connections now. */

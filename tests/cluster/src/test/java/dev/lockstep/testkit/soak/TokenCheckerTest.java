@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class TokenCheckerTest {
-  private final SoakReport report = new SoakReport();
+  private final SoakReport report = new SoakReport(line -> {});
   private final TokenChecker checker = new TokenChecker("billing", report);
 
   @ParameterizedTest
