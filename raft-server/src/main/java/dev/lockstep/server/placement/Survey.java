@@ -57,8 +57,7 @@ public record Survey(List<NodeReport> reports, Set<String> replaced) {
                   copies
                       .values()
                       .removeIf(copy -> replaced.contains(copy.history()) || !test.test(copy));
-                  return new NodeReport(
-                      report.node(), report.start(), copies, report.problems(), report.replaced());
+                  return report.withCopies(copies);
                 })
             .toList(),
         replaced);
