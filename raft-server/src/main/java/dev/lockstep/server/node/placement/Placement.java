@@ -132,7 +132,7 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
             nodes,
             nodes,
             first.leader(),
-            catalog.first().replica().stateBytes(),
+            catalog.first().replica().storedBytes(),
             "",
             -1));
     all.addAll(DatabaseSummary.ofStatuses(catalog.statuses()));
