@@ -18,9 +18,20 @@ import { sampleBetween } from "./samples.js";
  * @property {boolean} takesWrites
  * @property {string | null} leader
  * @property {number} nodesThatMayFail
- * @property {string[]} problems
+ * @property {string[]} problems the texts of those that make the cluster unhealthy
+ * @property {Problem[]} problemList the worst first
  * @property {Member[]} nodes
  * @property {Database[]} [databases] for the first database's administrators, if there are several
+ */
+
+/**
+ * @typedef {object} Problem
+ * @property {string} kind
+ * @property {"critical" | "warning" | "notice"} severity
+ * @property {string | null} node
+ * @property {string | null} database
+ * @property {string} cause
+ * @property {string} nextStep
  */
 
 /**

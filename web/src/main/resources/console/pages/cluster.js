@@ -10,6 +10,7 @@ import { h, render } from "../ui/dom.js";
 import { eventList } from "../ui/events.js";
 import { bytes, count, duration, plural } from "../ui/format.js";
 import { loadPlots } from "../ui/load-plots.js";
+import { problemCard } from "../ui/problems.js";
 import { roleOf, topology } from "../ui/topology.js";
 import { badge, button, card, dialog, errorNotice, figures, notice, table } from "../ui/widgets.js";
 
@@ -49,12 +50,9 @@ export function clusterPage(root, signal) {
     const { report, error, samples } = state;
     if (signal.aborted) return;
     root.classList.toggle("stale", Boolean(error));
-    render(
-      problems,
-      error
-        ? errorNotice(error)
-        : report?.problems.map((text) => notice(report.takesWrites ? "warn" : "bad", text)),
-    );
+    const listed = report?.problemList ?? [];
+    problems.hidden = !error && listed.length === 0;
+    render(problems, error ? errorNotice(error) : listed.length > 0 && problemCard(listed));
     if (!report) return;
     root.classList.toggle("limited-status", isLimited(report));
     render(controls, demo.card(report.leader));

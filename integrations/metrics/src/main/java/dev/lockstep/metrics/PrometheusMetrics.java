@@ -2,6 +2,7 @@ package dev.lockstep.metrics;
 
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.metrics.MetricsCollector;
+import dev.lockstep.server.metrics.ProblemSample;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -12,7 +13,9 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -42,6 +45,8 @@ public final class PrometheusMetrics implements MetricsCollector {
   private final JvmGcMetrics garbage = new JvmGcMetrics();
   private final DatabaseMeters first = new DatabaseMeters(registry, "");
   private final Map<String, DatabaseMeters> others = new ConcurrentHashMap<>();
+  private final ProblemMetrics problemMetrics = new ProblemMetrics(registry);
+  private volatile Supplier<Optional<List<ProblemSample>>> problems = Optional::empty;
   private volatile Supplier<Map<String, String>> firstStatus = Map::of;
   private volatile Supplier<Map<String, Supplier<Map<String, String>>>> otherStatuses = Map::of;
 
@@ -67,6 +72,11 @@ public final class PrometheusMetrics implements MetricsCollector {
   @Override
   public void ofOtherDatabases(Supplier<Map<String, Supplier<Map<String, String>>>> statuses) {
     otherStatuses = statuses;
+  }
+
+  @Override
+  public void ofProblems(Supplier<Optional<List<ProblemSample>>> source) {
+    problems = source;
   }
 
   @Override
@@ -109,6 +119,7 @@ public final class PrometheusMetrics implements MetricsCollector {
 
   @Override
   public String text() {
+    problemMetrics.refresh(problems.get());
     refresh();
     String samples = UNKNOWN.matcher(registry.scrape()).replaceAll("");
     return EMPTY_LABEL.matcher(samples).replaceAll("");

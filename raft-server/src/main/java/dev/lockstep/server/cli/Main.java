@@ -3,6 +3,7 @@ package dev.lockstep.server.cli;
 import static dev.lockstep.server.command.Command.FORMAT_VERSION;
 
 import dev.lockstep.server.cli.admin.BackupCommand;
+import dev.lockstep.server.cli.admin.CanStopCommand;
 import dev.lockstep.server.cli.admin.DiagnosticsCommand;
 import dev.lockstep.server.cli.admin.DowngradeCommand;
 import dev.lockstep.server.cli.admin.MemberCommand;
@@ -50,6 +51,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       WebCommand.class,
       SettingsCommand.class,
       StatusCommand.class,
+      CanStopCommand.class,
       VerifyCommand.class,
       DoctorCommand.class,
       DiagnosticsCommand.class,

@@ -1,5 +1,6 @@
 package dev.lockstep.server.metrics;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -22,6 +23,9 @@ public interface MetricsCollector extends Measurements, AutoCloseable {
 
   /** Sets the source of the statuses, by name, of the node's databases other than the first. */
   default void ofOtherDatabases(Supplier<Map<String, Supplier<Map<String, String>>>> statuses) {}
+
+  /** Sets the source of the cluster's problems, which is empty while they are unknown. */
+  default void ofProblems(Supplier<Optional<List<ProblemSample>>> problems) {}
 
   /**
    * Returns all current metrics, including values from the node's status, in Prometheus' text

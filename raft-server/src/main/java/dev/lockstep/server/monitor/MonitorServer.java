@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves {@code /metrics}, {@code /health/live} and {@code /health/ready} over HTTP, on its own
- * threads. This server starts before the rest of the node, so that monitoring can see that the node
- * is still starting. Thread-safe.
+ * Serves {@code /metrics} and the checks below {@code /health} over HTTP, on its own threads. This
+ * server starts before the rest of the node, so that monitoring can see that the node is still
+ * starting. Thread-safe.
  */
 public final class MonitorServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MonitorServer.class);
@@ -42,8 +42,8 @@ public final class MonitorServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads;
 
-  /** The node's health check; null until the node has started. */
-  private volatile IntFunction<NodeHealth> health;
+  /** The node's health checks; null until the node has started. */
+  private volatile ClusterWatch watch;
 
   private MonitorServer(HttpServer server, Optional<MetricsCollector> metrics) {
     this.server = server;
@@ -99,13 +99,9 @@ public final class MonitorServer implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  /**
-   * Starts reporting the node's health.
-   *
-   * @param node the health check, which takes a timeout in milliseconds
-   */
-  public void serve(IntFunction<NodeHealth> node) {
-    health = node;
+  /** Starts reporting the node's health. */
+  public void serve(ClusterWatch node) {
+    watch = node;
   }
 
   private void answer(HttpExchange exchange) throws IOException {
@@ -124,16 +120,23 @@ public final class MonitorServer implements AutoCloseable {
           }
         }
         case "/health/live" -> {
-          NodeHealth now = checkHealth(0);
+          NodeHealth now = checkHealth(node -> node.health(0));
           send(exchange, now == null || now.live(), now);
         }
         case "/health/ready" -> {
-          NodeHealth now = checkHealth(LAG_MILLIS_MAX);
+          NodeHealth now = checkHealth(node -> node.health(LAG_MILLIS_MAX));
+          send(exchange, now != null && now.ready(), now);
+        }
+        case "/health/caught-up" -> {
+          NodeHealth now = checkHealth(node -> node.healthOfAllCopies(LAG_MILLIS_MAX));
           send(exchange, now != null && now.ready(), now);
         }
         default ->
             send(
-                exchange, 404, "text/plain", "/metrics, /health/live and /health/ready are here\n");
+                exchange,
+                404,
+                "text/plain",
+                "/metrics, /health/live, /health/ready and /health/caught-up are here\n");
       }
     } catch (RuntimeException e) {
       LOG.warn("{} was not answered", exchange.getRequestURI(), e);
@@ -141,10 +144,10 @@ public final class MonitorServer implements AutoCloseable {
   }
 
   /** Checks the node's health. Returns null while the node is starting. */
-  private NodeHealth checkHealth(int lagMillisMax) {
-    IntFunction<NodeHealth> node = health;
+  private NodeHealth checkHealth(Function<ClusterWatch, NodeHealth> check) {
+    ClusterWatch node = watch;
     try {
-      return node == null ? null : node.apply(lagMillisMax);
+      return node == null ? null : check.apply(node);
     } catch (RuntimeException e) {
       LOG.debug("the node's status is not available", e);
       return new NodeHealth(true, false, List.of("the node's parts are being replaced"));

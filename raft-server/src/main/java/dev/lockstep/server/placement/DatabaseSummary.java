@@ -17,7 +17,7 @@ import java.util.Set;
  * @param state {@code creating}, {@code ready} or {@code moving}
  * @param nodes the members now; empty if no copy answers
  * @param leader "" if there is none
- * @param sizeBytes -1 if no copy answers
+ * @param sizeBytes of the file and its WAL, on the leader if there is one; -1 if no copy answers
  * @param move such as {@code n4 to n2}; "" unless the database moves
  * @param movePercent how much has reached the new nodes; -1 unless the database moves
  */
@@ -71,27 +71,8 @@ public record DatabaseSummary(
     return summaries;
   }
 
-  /**
-   * Returns how many more voters may fail before this database takes no writes.
-   *
-   * @param statuses each answering node's status of the first database
-   */
-  public long spareVoters(Collection<Map<String, String>> statuses) {
-    Survey survey = surveyOf(statuses);
-    Optional<CopyReport.Group> group = survey.leader(id).map(CopyReport::group);
-    if (group.isEmpty()) {
-      return 0;
-    }
-    Set<String> voters = group.get().voters();
-    long healthy =
-        survey.copies(id).stream()
-            .filter(copy -> voters.contains(copy.node()) && copy.is(CopyReport.Flag.HEALTHY))
-            .filter(copy -> copy.incarnation().equals(group.get().members().get(copy.node())))
-            .count();
-    return Math.max(0, healthy - (voters.size() / 2 + 1));
-  }
-
-  private static Survey surveyOf(Collection<Map<String, String>> statuses) {
+  /** Reads the statuses of the first database, and leaves out copies of replaced histories. */
+  public static Survey surveyOf(Collection<Map<String, String>> statuses) {
     return new Survey(statuses.stream().map(NodeReport::ofStatus).toList()).only(copy -> true);
   }
 
@@ -115,7 +96,10 @@ public record DatabaseSummary(
         members,
         wanted,
         leader.map(CopyReport::node).orElse(""),
-        survey.copies(id).stream().mapToLong(CopyReport::sizeBytes).max().orElse(-1),
+        leader
+            .map(CopyReport::sizeBytes)
+            .orElseGet(
+                () -> survey.copies(id).stream().mapToLong(CopyReport::sizeBytes).max().orElse(-1)),
         moves ? move(from, to) : "",
         moves ? (int) percent : -1);
   }

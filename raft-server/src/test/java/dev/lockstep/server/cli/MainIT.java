@@ -154,7 +154,7 @@ final class MainIT {
       assertThat(doctor.out())
           .contains("1 of 1 nodes answer, one leads")
           .contains("is of node n1, cluster test")
-          .contains("the nodes' clocks differ by 0 ms or less");
+          .contains("clocks and versions are in order");
     }
   }
 

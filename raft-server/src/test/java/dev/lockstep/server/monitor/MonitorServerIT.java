@@ -53,25 +53,29 @@ final class MonitorServerIT {
   void nodeIsLiveWhileItStartsAndReadyWhenItServes() throws Exception {
     assertHealth("/health/live", 200, "starting");
     assertHealth("/health/ready", 503, "starting");
+    assertHealth("/health/caught-up", 503, "starting");
 
     try (LockstepNode node = LockstepNode.start(TestNodes.single(data))) {
-      server.serve(node::health);
+      server.serve(new ClusterWatch(node));
       await()
           .atMost(PATIENCE)
           .untilAsserted(() -> assertHealth("/health/ready", 200, "{\"status\":\"up\""));
+      await().atMost(PATIENCE).untilAsserted(() -> assertHealth("/health/caught-up", 200, "up"));
 
       // Nobody else has a state for it.
       node.rebuild("said by the test");
       assertHealth("/health/live", 200, "out of service: said by the test");
       assertHealth("/health/ready", 503, "\"down\"");
+      assertHealth("/health/caught-up", 503, "said by the test");
     }
   }
 
   @Test
   void nodeWithoutMajorityIsNotReady() throws Exception {
     try (LockstepNode node = LockstepNode.start(TestNodes.firstOf(data, 3))) {
-      server.serve(node::health);
+      server.serve(new ClusterWatch(node));
       assertHealth("/health/ready", 503, "no leader is known");
+      assertHealth("/health/caught-up", 503, "down");
       assertHealth("/health/live", 200, "up");
     }
   }

@@ -151,10 +151,10 @@ final class DoctorIT {
       };
       assertThat(doctor(asking))
           .contains("3 of 3 nodes answer, one leads")
-          .contains("warning  n2           its certificate expires at")
+          .contains("BAD      n2           The certificate of n2 expires in")
           .contains("all ports for nodes answer from here")
           .contains("n1, n2, n3 reach each other")
-          .contains("0 bad, 3 warnings");
+          .contains("3 bad, 0 warnings");
 
       cluster.stop("n3");
       cluster.awaitLeader(Duration.ofSeconds(60));
@@ -162,7 +162,7 @@ final class DoctorIT {
           .contains("n3 does not answer")
           .contains("n1, n2 reach each other")
           .doesNotContain("not reach n3", "n3 is not reached")
-          .contains("1 bad, 2 warnings");
+          .contains("3 bad, 0 warnings");
     }
   }
 }

@@ -262,6 +262,7 @@ final class ArchitectureTest {
       "node.repair",
       "node.runtime",
       "node.placement",
+      "health",
       "monitor",
       "web",
       "cli.common",

@@ -121,8 +121,7 @@ public final class Console implements WebService {
 
   private void transferLeadership(WebExchange exchange) throws IOException, HttpException {
     String node = exchange.json().string("node");
-    if (poller(exchange).report().members().stream()
-        .noneMatch(member -> member.id().equals(node))) {
+    if (poller(exchange).statuses().stream().noneMatch(member -> member.id().equals(node))) {
       throw new HttpException(400, "UNKNOWN_NODE", "the cluster has no such node");
     }
     ClusterMember successor = new ClusterMember(node, "", 0, 0, ClusterMember.Role.VOTER, "");

@@ -1,8 +1,8 @@
 package dev.lockstep.web.console;
 
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.cli.admin.ClusterReport;
-import dev.lockstep.server.cli.admin.StatusProbe;
+import dev.lockstep.server.health.MemberStatus;
+import dev.lockstep.server.health.StatusProbe;
 import dev.lockstep.server.history.HistoryReport;
 import java.io.IOException;
 import java.util.List;
@@ -28,7 +28,7 @@ final class PolledNode implements AutoCloseable {
    *
    * @param members the cluster members known to the node; empty if the node did not respond
    */
-  record Status(ClusterReport.Member report, long membersVersion, List<Topology.Member> members) {}
+  record Status(MemberStatus report, long membersVersion, List<Topology.Member> members) {}
 
   PolledNode(String id, StatusProbe probe) {
     this.id = id;
@@ -67,7 +67,7 @@ final class PolledNode implements AutoCloseable {
   }
 
   private Status fetch() {
-    ClusterReport.Member report = probe.report(id);
+    MemberStatus report = probe.report(id);
     long version = report.number("members.version");
     latest = new Status(report, version, report.answers() ? members(version) : List.of());
     return latest;

@@ -1,8 +1,9 @@
 package dev.lockstep.web.console;
 
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.cli.admin.ClusterReport;
-import dev.lockstep.server.cli.admin.StatusProbe;
+import dev.lockstep.server.health.ClusterReport;
+import dev.lockstep.server.health.MemberStatus;
+import dev.lockstep.server.health.StatusProbe;
 import dev.lockstep.server.history.ClusterHistory;
 import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
@@ -15,13 +16,16 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Asks all members for their status on behalf of one user. The connections stay open, because a
@@ -38,10 +42,13 @@ final class StatusPoller implements AutoCloseable {
   private final Account account;
   private final PeerLogin login;
   private final Executor threads;
-  private final Map<Topology.Member, PolledNode> nodes = new HashMap<>();
+  private final Map<Copy, PolledNode> nodes = new HashMap<>();
   private volatile List<Topology.Member> members = List.of();
   private volatile long usedNanos;
   private boolean closed;
+
+  /** A node's copy of a database. The name is empty for the user's database. */
+  private record Copy(String database, Topology.Member node) {}
 
   StatusPoller(Account account, Executor threads) {
     this.account = account;
@@ -69,7 +76,25 @@ final class StatusPoller implements AutoCloseable {
     throw new IOException("no node answers: " + String.join("; ", failures));
   }
 
+  /** Asks about all databases that the user's database knows of. */
   ClusterReport report() throws IOException {
+    List<MemberStatus> statuses = statuses();
+    Set<Copy> asked = new HashSet<>();
+    ClusterReport report =
+        ClusterReport.collect(
+            (database, node) -> {
+              Copy copy = new Copy(database, node);
+              asked.add(copy);
+              return askFurther(copy);
+            },
+            statuses,
+            members);
+    closeIf(copy -> !copy.database().isEmpty() && !asked.contains(copy));
+    return report;
+  }
+
+  /** Asks the members of the user's database. */
+  List<MemberStatus> statuses() throws IOException {
     if (members.isEmpty()) {
       reachableNode();
     }
@@ -83,7 +108,7 @@ final class StatusPoller implements AutoCloseable {
       // The database may have moved away from all of them. The next report searches for it.
       members = List.of();
     }
-    return new ClusterReport(statuses.stream().map(PolledNode.Status::report).toList());
+    return statuses.stream().map(PolledNode.Status::report).toList();
   }
 
   /** Throws unless the nodes treat this user as an administrator. */
@@ -92,13 +117,12 @@ final class StatusPoller implements AutoCloseable {
   }
 
   /** Returns the members that answer with the details that only administrators get. */
-  private List<ClusterReport.Member> detailedStatuses() throws IOException, HttpException {
-    List<ClusterReport.Member> answering =
-        report().members().stream().filter(ClusterReport.Member::answers).toList();
+  private List<MemberStatus> detailedStatuses() throws IOException, HttpException {
+    List<MemberStatus> answering = statuses().stream().filter(MemberStatus::answers).toList();
     if (answering.isEmpty()) {
       throw new IOException("no node answers");
     }
-    if (!answering.stream().allMatch(member -> member.values().containsKey("fault"))) {
+    if (!answering.stream().allMatch(MemberStatus::isDetailed)) {
       throw HttpException.ofSqlState(
           SqlState.INSUFFICIENT_PRIVILEGE.code(), "only an administrator may do this");
     }
@@ -107,7 +131,7 @@ final class StatusPoller implements AutoCloseable {
 
   /** Fetches the history from the node that has run longest. It is empty if no node records one. */
   HistoryReport history(long afterMillis) throws IOException, HttpException {
-    Optional<ClusterReport.Member> source =
+    Optional<MemberStatus> source =
         detailedStatuses().stream()
             .filter(member -> member.values().containsKey(ClusterHistory.SINCE_KEY))
             .max(Comparator.comparingLong(member -> member.number("uptime.seconds")));
@@ -127,8 +151,8 @@ final class StatusPoller implements AutoCloseable {
   private synchronized CompletableFuture<HistoryReport> askHistory(String id, long afterMillis)
       throws IOException {
     requireOpen();
-    for (Map.Entry<Topology.Member, PolledNode> node : nodes.entrySet()) {
-      if (node.getKey().nodeId().equals(id)) {
+    for (Map.Entry<Copy, PolledNode> node : nodes.entrySet()) {
+      if (node.getKey().database().isEmpty() && node.getKey().node().nodeId().equals(id)) {
         return node.getValue().askHistory(threads, afterMillis);
       }
     }
@@ -144,19 +168,30 @@ final class StatusPoller implements AutoCloseable {
   private synchronized List<CompletableFuture<PolledNode.Status>> askAll() throws IOException {
     requireOpen();
     List<Topology.Member> current = members;
-    for (Topology.Member known : List.copyOf(nodes.keySet())) {
-      if (!current.contains(known)) {
-        nodes.remove(known).close();
-      }
-    }
-    return current.stream()
-        .map(member -> nodes.computeIfAbsent(member, this::newNode).ask(threads, WAIT_MILLIS))
-        .toList();
+    closeIf(copy -> !current.contains(copy.node()));
+    return current.stream().map(member -> ask(new Copy("", member))).toList();
   }
 
-  private PolledNode newNode(Topology.Member member) {
+  private synchronized CompletableFuture<MemberStatus> askFurther(Copy copy) {
+    return closed
+        ? CompletableFuture.completedFuture(
+            new MemberStatus(copy.node().nodeId(), "", Map.of(), "the login has ended"))
+        : ask(copy).thenApply(PolledNode.Status::report);
+  }
+
+  private CompletableFuture<PolledNode.Status> ask(Copy copy) {
+    return nodes.computeIfAbsent(copy, this::newNode).ask(threads, WAIT_MILLIS);
+  }
+
+  private PolledNode newNode(Copy copy) {
+    Topology.Member node = copy.node();
+    PeerLogin caller = copy.database().isEmpty() ? login : login.in(copy.database());
     return new PolledNode(
-        member.nodeId(), new StatusProbe(login, member.host(), member.port(), TIMEOUT_MILLIS));
+        node.nodeId(), new StatusProbe(caller, node.host(), node.port(), TIMEOUT_MILLIS));
+  }
+
+  private synchronized void closeIf(Predicate<Copy> unused) {
+    nodes.keySet().stream().filter(unused).toList().forEach(copy -> nodes.remove(copy).close());
   }
 
   void markUsed(long nanoTime) {

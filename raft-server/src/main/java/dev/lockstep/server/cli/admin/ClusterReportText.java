@@ -1,6 +1,11 @@
 package dev.lockstep.server.cli.admin;
 
-import dev.lockstep.server.cli.admin.ClusterReport.Member;
+import dev.lockstep.server.health.ClusterReport;
+import dev.lockstep.server.health.DatabaseReport;
+import dev.lockstep.server.health.MemberStatus;
+import dev.lockstep.server.health.Problem;
+import dev.lockstep.server.health.Quorum;
+import dev.lockstep.server.health.Units;
 import dev.lockstep.server.placement.AsideReport;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,12 +20,14 @@ public final class ClusterReportText {
   private static final List<String> HEADER =
       List.of("NODE", "ADDRESS", "IS", "APPLIED", "BEHIND", "CLIENTS", "UP");
 
+  private static final long MB = 1_000_000;
+
   private ClusterReportText() {}
 
   static List<String> forPeople(ClusterReport report) {
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     report.members().forEach(member -> rows.add(row(report, member)));
-    List<String> lines = new ArrayList<>(List.of(report.summary(), ""));
+    List<String> lines = new ArrayList<>(List.of(summary(report), ""));
     lines.addAll(table(rows, 3));
     List<List<String>> databases = new ArrayList<>(List.of(DatabaseRow.HEADER));
     DatabaseRow.of(report).forEach(database -> databases.add(database.cells()));
@@ -29,8 +36,9 @@ public final class ClusterReportText {
       lines.addAll(table(databases, DatabaseRow.HEADER.size()));
     }
     lines.addAll(setAside(report));
-    report.sqlMode().ifPresent(mode -> lines.addAll(List.of("", "SQL mode: " + mode)));
+    report.main().sqlMode().ifPresent(mode -> lines.addAll(List.of("", "SQL mode: " + mode)));
     report
+        .main()
         .passAgeMillis()
         .ifPresent(
             millis ->
@@ -38,19 +46,61 @@ public final class ClusterReportText {
                     List.of(
                         "",
                         "The last complete comparison of the nodes ended "
-                            + duration(millis / 1_000)
+                            + Units.duration(millis / 1_000)
                             + " ago.")));
-    List<String> problems = report.problems();
+    List<Problem> problems = report.problems();
     if (!problems.isEmpty()) {
       lines.add("");
-      problems.forEach(problem -> lines.add("! " + problem));
+      problems.forEach(
+          problem -> lines.add((problem.isUnhealthy() ? "! " : "- ") + problem.text()));
     }
     return lines;
   }
 
+  /** Summarizes the cluster's state in one sentence. */
+  static String summary(ClusterReport report) {
+    DatabaseReport main = report.main();
+    String name =
+        main.answering().stream()
+            .findFirst()
+            .map(member -> "Cluster " + member.text("cluster") + ", database " + main.name())
+            .orElse("Cluster");
+    if (!main.takesWrites()) {
+      return name + ": takes no writes";
+    }
+    int spare = report.nodesThatMayFail();
+    StringBuilder summary =
+        new StringBuilder(name + ": takes writes, " + main.leader().orElseThrow().id() + " leads; ")
+            .append(
+                switch (spare) {
+                  case 0 -> "no node may fail";
+                  case 1 -> "one node may fail";
+                  default -> spare + " nodes may fail";
+                });
+    List<Quorum> quorums = report.quorums();
+    if (spare < quorums.get(0).spare()) {
+      summary.append(
+          quorums.stream()
+              .filter(quorum -> quorum.spare() == spare)
+              .map(Quorum::database)
+              .collect(Collectors.joining(", ", ", because of ", "")));
+    }
+    main.joining().forEach((id, bytes) -> summary.append("; ").append(joins(id, bytes)));
+    return summary.toString();
+  }
+
+  /** Formats a joining member's progress, such as {@code n2 joins: 12 of 226 MB}. */
+  private static String joins(String id, String bytes) {
+    long received = Long.parseLong(bytes.substring(0, bytes.indexOf('/')));
+    long expected = Long.parseLong(bytes.substring(bytes.indexOf('/') + 1));
+    return id
+        + " joins"
+        + (expected == 0 ? "" : ": %d of %d MB".formatted(received / MB, expected / MB));
+  }
+
   private static List<String> setAside(ClusterReport report) {
     List<List<String>> rows = new ArrayList<>();
-    for (Member member : report.members()) {
+    for (MemberStatus member : report.members()) {
       for (AsideReport copy : AsideReport.ofStatus(member.values())) {
         rows.add(
             List.of(
@@ -87,57 +137,62 @@ public final class ClusterReportText {
     return lines;
   }
 
-  private static List<String> row(ClusterReport report, Member member) {
+  private static List<String> row(ClusterReport report, MemberStatus member) {
     if (!member.answers()) {
-      String is = report.joins(member) ? "joins" : "NO ANSWER";
+      String is = report.main().joins(member) ? "joins" : "NO ANSWER";
       return List.of(member.id(), member.address(), is, "", "", "", "");
     }
     return List.of(
         member.id(),
         member.address(),
-        report.joins(member)
+        report.main().joins(member)
             ? "joins"
             : member.serves() ? member.text("role").toLowerCase(Locale.ROOT) : "OUT OF SERVICE",
         grouped(member.number("applied.index")),
-        grouped(report.behind(member)),
+        grouped(report.main().behind(member)),
         grouped(member.number("connections")),
-        duration(member.number("uptime.seconds")));
+        Units.duration(member.number("uptime.seconds")));
   }
 
   private static String grouped(long number) {
     return String.format(Locale.ROOT, "%,d", number);
   }
 
-  /** Formats a duration in the largest unit that gives a value of at least 2. */
-  static String duration(long seconds) {
-    if (seconds < 120) {
-      return seconds + " s";
-    }
-    if (seconds < 7_200) {
-      return seconds / 60 + " min";
-    }
-    return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " days";
-  }
-
+  /** The field {@code problems} has only the texts of those that make the cluster unhealthy. */
   public static String json(ClusterReport report) {
+    List<Problem> problems = report.problems();
     return "{\"takesWrites\":"
-        + report.takesWrites()
+        + report.main().takesWrites()
         + ",\"leader\":"
-        + report.leader().map(leader -> quoted(leader.id())).orElse("null")
+        + report.main().leader().map(leader -> quoted(leader.id())).orElse("null")
         + ",\"nodesThatMayFail\":"
         + report.nodesThatMayFail()
         + ",\"problems\":"
-        + report.problems().stream()
-            .map(ClusterReportText::quoted)
+        + problems.stream()
+            .filter(Problem::isUnhealthy)
+            .map(problem -> quoted(problem.text()))
             .collect(Collectors.joining(",", "[", "]"))
+        + ",\"problemList\":"
+        + problems.stream().map(ClusterReportText::json).collect(Collectors.joining(",", "[", "]"))
         + ",\"sqlMode\":"
-        + report.sqlMode().map(ClusterReportText::quoted).orElse("null")
+        + report.main().sqlMode().map(ClusterReportText::quoted).orElse("null")
         + databasesField(DatabaseRow.of(report))
         + ",\"nodes\":"
         + report.members().stream()
             .map(member -> json(report, member))
             .collect(Collectors.joining(",\n", "[\n", "\n]"))
         + "}";
+  }
+
+  private static String json(Problem problem) {
+    return "{\"kind\":%s,\"severity\":%s,\"node\":%s,\"database\":%s,\"cause\":%s,\"nextStep\":%s}"
+        .formatted(
+            quoted(problem.kind().id()),
+            quoted(problem.severity().id()),
+            problem.node().isEmpty() ? "null" : quoted(problem.node()),
+            problem.database().isEmpty() ? "null" : quoted(problem.database()),
+            quoted(problem.cause()),
+            quoted(problem.nextStep()));
   }
 
   private static String databasesField(List<DatabaseRow> databases) {
@@ -160,7 +215,7 @@ public final class ClusterReportText {
             quoted(database.state()));
   }
 
-  private static String json(ClusterReport report, Member member) {
+  private static String json(ClusterReport report, MemberStatus member) {
     return "{\"node\":"
         + quoted(member.id())
         + ",\"address\":"
@@ -168,7 +223,7 @@ public final class ClusterReportText {
         + ",\"answers\":"
         + member.answers()
         + (member.answers()
-            ? ",\"behind\":" + report.behind(member) + ",\"status\":" + json(member.values())
+            ? ",\"behind\":" + report.main().behind(member) + ",\"status\":" + json(member.values())
             : ",\"failure\":" + quoted(member.failure()))
         + "}";
   }

@@ -1,15 +1,18 @@
 package dev.lockstep.server.cli.admin;
 
+import dev.lockstep.server.health.ClusterReport;
+import dev.lockstep.server.health.DatabaseReport;
+import dev.lockstep.server.health.MemberStatus;
+import dev.lockstep.server.health.Units;
 import dev.lockstep.server.placement.DatabaseSummary;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
  * One line in the list of databases that {@code lockstep status} and the console show.
  *
  * @param leader empty if there is none
- * @param sizeBytes negative if no copy answers
+ * @param sizeBytes of the file and its WAL; negative if no copy answers
  */
 record DatabaseRow(
     String name, boolean first, String leader, List<String> nodes, long sizeBytes, String state) {
@@ -20,22 +23,23 @@ record DatabaseRow(
     List<DatabaseSummary> others = report.otherDatabases();
     return others.isEmpty()
         ? List.of()
-        : Stream.concat(Stream.of(ofFirst(report)), others.stream().map(DatabaseRow::ofOther))
+        : Stream.concat(
+                Stream.of(ofFirst(report.main())), others.stream().map(DatabaseRow::ofOther))
             .toList();
   }
 
-  private static DatabaseRow ofFirst(ClusterReport report) {
-    ClusterReport.Member source =
+  private static DatabaseRow ofFirst(DatabaseReport report) {
+    MemberStatus source =
         report
             .leader()
-            .or(() -> report.members().stream().filter(ClusterReport.Member::answers).findFirst())
+            .or(() -> report.members().stream().filter(MemberStatus::answers).findFirst())
             .orElseThrow();
     return new DatabaseRow(
         source.text("database"),
         true,
-        report.leader().map(ClusterReport.Member::id).orElse(""),
-        report.members().stream().map(ClusterReport.Member::id).toList(),
-        source.number("file.bytes"),
+        report.leader().map(MemberStatus::id).orElse(""),
+        report.members().stream().map(MemberStatus::id).toList(),
+        source.sizeBytes(),
         report.leader().isPresent() ? "ready" : "no leader");
   }
 
@@ -57,17 +61,7 @@ record DatabaseRow(
         name,
         leader.isEmpty() ? "-" : leader,
         first ? "all" : String.join(" ", nodes),
-        size(),
+        sizeBytes < 0 ? "-" : Units.size(sizeBytes),
         state);
-  }
-
-  private String size() {
-    if (sizeBytes < 0) {
-      return "-";
-    }
-    if (sizeBytes >= 1 << 30) {
-      return String.format(Locale.ROOT, "%.1f GiB", sizeBytes / (double) (1 << 30));
-    }
-    return sizeBytes >= 1 << 20 ? (sizeBytes >> 20) + " MiB" : (sizeBytes >> 10) + " KiB";
   }
 }

@@ -1,16 +1,16 @@
 package dev.lockstep.server.cli.admin;
 
-import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Range;
+import dev.lockstep.server.health.ClusterReport;
+import dev.lockstep.server.health.Problem;
+import dev.lockstep.server.health.StatusProbe;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator;
-import dev.lockstep.server.placement.DatabaseSummary;
-import dev.lockstep.server.request.PeerStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -18,9 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -119,83 +116,32 @@ public final class StatusCommand implements Callable<Integer> {
       return values.getOrDefault("fault", "").isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
     }
     List<Topology.Member> members = found.welcome().topology().members();
-    ClusterReport own = report(found.login(), members);
-    List<String> problems = problemsOfOtherDatabases(own, members);
-    problems.addAll(strangers(found, unasked));
-    ClusterReport report = new ClusterReport(own.members(), problems);
+    ClusterReport.Asker asker = ClusterReport.Asker.once(found.login(), timeoutMillis);
+    ClusterReport report =
+        ClusterReport.collect(asker, members)
+            .withOutsiders(asker.askAll("", outsiders(members, unasked)));
     if (json) {
       out.println(ClusterReportText.json(report));
     } else {
       ClusterReportText.forPeople(report).forEach(out::println);
     }
     out.flush();
-    return report.problems().isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
+    return report.problems().stream().anyMatch(Problem::isUnhealthy)
+        ? ExitCodes.FAILED
+        : ExitCodes.OK;
   }
 
-  /** Names the given addresses at which a node that is no member serves another history. */
-  private List<String> strangers(DatabaseLocator.Located found, List<InetSocketAddress> given) {
-    List<Topology.Member> members = found.welcome().topology().members();
-    List<Topology.Member> unknown =
-        given.stream()
-            .map(address -> new Topology.Member("", address.getHostString(), address.getPort()))
-            .filter(
-                node ->
-                    members.stream()
-                        .noneMatch(
-                            member ->
-                                member.host().equals(node.host()) && member.port() == node.port()))
-            .toList();
-    History own = PeerStatus.parse(found.status()).history();
-    return report(found.login(), unknown).members().stream()
-        .filter(node -> node.answers() && !HistoryProblems.historyOf(node).mayBe(own))
-        .map(node -> HistoryProblems.stranger(node, own))
+  /** Returns the given addresses that are no member's. */
+  private static List<Topology.Member> outsiders(
+      List<Topology.Member> members, List<InetSocketAddress> given) {
+    return given.stream()
+        .map(address -> new Topology.Member("", address.getHostString(), address.getPort()))
+        .filter(
+            node ->
+                members.stream()
+                    .noneMatch(
+                        member ->
+                            member.host().equals(node.host()) && member.port() == node.port()))
         .toList();
-  }
-
-  /** Asks each further database's nodes, unless they have just failed to answer. */
-  private List<String> problemsOfOtherDatabases(ClusterReport first, List<Topology.Member> nodes) {
-    List<String> answering =
-        first.members().stream()
-            .filter(ClusterReport.Member::answers)
-            .map(ClusterReport.Member::id)
-            .toList();
-    List<String> problems = new ArrayList<>();
-    for (DatabaseSummary other : first.otherDatabases()) {
-      // While a database is created or moved, some of its copies are expected not to serve.
-      if (other.state().equals("ready")) {
-        List<Topology.Member> asked =
-            nodes.stream()
-                .filter(
-                    node ->
-                        answering.contains(node.nodeId()) && other.nodes().contains(node.nodeId()))
-                .toList();
-        report(login.in(other.name()), asked)
-            .problemsOfMembers()
-            .forEach(problem -> problems.add("Database " + other.name() + ": " + problem));
-      }
-    }
-    return problems;
-  }
-
-  /** Queries all members in parallel, so that a dead one does not delay the others. */
-  private ClusterReport report(PeerLogin caller, List<Topology.Member> members) {
-    ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, members.size()));
-    try {
-      return new ClusterReport(
-          members.stream()
-              .map(member -> CompletableFuture.supplyAsync(() -> ask(caller, member), threads))
-              .toList()
-              .stream()
-              .map(CompletableFuture::join)
-              .toList());
-    } finally {
-      threads.shutdown();
-    }
-  }
-
-  private ClusterReport.Member ask(PeerLogin caller, Topology.Member member) {
-    try (StatusProbe probe = new StatusProbe(caller, member.host(), member.port(), timeoutMillis)) {
-      return probe.report(member.nodeId());
-    }
   }
 }

@@ -16,6 +16,7 @@ import java.util.Set;
 /** Checks nodes' TLS certificates, both in files and as presented by running nodes. */
 final class CertificateCheck {
   private static final String SUBJECT = "certificate";
+  private static final String EXPIRES = "its certificate expires at ";
   private static final Set<PosixFilePermission> OF_OTHERS =
       Set.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
@@ -34,7 +35,9 @@ final class CertificateCheck {
    */
   void files(TlsFiles files, String host) {
     try {
-      shown(SUBJECT, host, NodeTls.open(files).certificate());
+      X509Certificate certificate = NodeTls.open(files).certificate();
+      expiry(certificate);
+      names(SUBJECT, host, certificate);
     } catch (TlsException e) {
       findings.bad(
           SUBJECT,
@@ -63,25 +66,37 @@ final class CertificateCheck {
     }
   }
 
-  /**
-   * Checks a certificate's expiry and host name.
-   *
-   * @param subject the label for the printed findings, such as a node id
-   * @param host the host name that clients use for the node; empty if unknown
-   */
-  void shown(String subject, String host, X509Certificate certificate) {
+  private void expiry(X509Certificate certificate) {
     Instant end = certificate.getNotAfter().toInstant();
-    String text = "its certificate expires at " + end;
-    if (end.isBefore(now)) {
-      findings.bad(subject, text, "other nodes refuse it: replace the file");
-    } else if (end.isBefore(now.plus(NodeTls.WARN_BEFORE))) {
-      findings.warning(
-          subject,
-          text + ", in " + Duration.between(now, end).toDays() + " days",
-          "replace the files: the node reads them again automatically");
+    if (lasts(end)) {
+      findings.good(SUBJECT, EXPIRES + end);
     } else {
-      findings.good(subject, text);
+      findings.warning(
+          SUBJECT,
+          EXPIRES + end + ", in " + Duration.between(now, end).toDays() + " days",
+          "replace the files: the node reads them again automatically");
     }
+  }
+
+  private boolean lasts(Instant end) {
+    return !end.isBefore(now.plus(NodeTls.WARN_BEFORE));
+  }
+
+  /**
+   * Checks the certificate of a running node. If it expires soon, that is among the cluster's
+   * problems already.
+   *
+   * @param host the host name that clients use for the node
+   */
+  void shown(String node, String host, X509Certificate certificate) {
+    Instant end = certificate.getNotAfter().toInstant();
+    if (lasts(end)) {
+      findings.good(node, EXPIRES + end);
+    }
+    names(node, host, certificate);
+  }
+
+  private void names(String subject, String host, X509Certificate certificate) {
     if (!host.isEmpty() && !CertificateNames.isFor(certificate, host)) {
       findings.warning(
           subject,

@@ -9,9 +9,9 @@ import dev.lockstep.server.cli.common.AdminLoginFlags;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Findings;
-import dev.lockstep.server.cli.common.NodeAnswer;
 import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.cli.start.StartCommand;
+import dev.lockstep.server.health.ClusterReport;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.DatabaseLocator;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -140,27 +139,22 @@ public final class DoctorCommand implements Callable<Integer> {
     try {
       DatabaseLocator.Located found =
           DatabaseLocator.locate(opened, first, database.chosen(), timeoutMillis);
-      database.noteOthers(found, spec.commandLine().getErr());
       opened = found.login();
       topology = found.welcome().topology();
     } catch (IOException e) {
       findings.bad("node", address + " does not answer: " + e.getMessage(), "is it running there?");
       return;
     }
-    Map<String, NodeAnswer> answers = new LinkedHashMap<>();
+    ClusterReport report =
+        ClusterReport.collect(ClusterReport.Asker.once(opened, timeoutMillis), topology.members());
+    new ClusterCheck(findings).run(report);
     Set<String> silent = new HashSet<>();
-    for (Topology.Member member : topology.members()) {
-      try {
-        answers.put(member.nodeId(), ask(member, certificates));
-      } catch (IOException e) {
+    for (int i = 0; i < topology.members().size(); i++) {
+      Topology.Member member = topology.members().get(i);
+      if (!report.members().get(i).answers() || !examineNode(member, findings, certificates)) {
         silent.add(member.nodeId());
-        findings.bad(
-            "node",
-            member.nodeId() + " does not answer: " + e.getMessage(),
-            "start it, and check that clients and the other nodes can reach its ports");
       }
     }
-    new ClusterCheck(findings).run(topology.members().size(), answers);
     examinePorts(findings, silent);
   }
 
@@ -176,23 +170,26 @@ public final class DoctorCommand implements Callable<Integer> {
     ports.betweenNodes();
   }
 
-  private NodeAnswer ask(Topology.Member member, CertificateCheck certificates) throws IOException {
+  /** Checks the names in a node's certificate, and asks whom it reaches. False if that fails. */
+  private boolean examineNode(
+      Topology.Member member, Findings findings, CertificateCheck certificates) {
     try (AdminClient client =
         AdminClient.open(opened, member.host(), member.port(), "", timeoutMillis).client()) {
       client
           .certificate()
           .ifPresent(shown -> certificates.shown(member.nodeId(), member.host(), shown));
-      long asked = System.nanoTime();
-      long askedMillis = System.currentTimeMillis();
-      Map<String, String> values =
-          client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
-      long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
       members = client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).members();
       StringBuilder reached = Diagnosis.ask(client).get(Diagnosis.REACH);
       if (reached != null) {
         reach.put(member.nodeId(), reached.toString());
       }
-      return new NodeAnswer(values, askedMillis + tripMillis / 2, tripMillis);
+      return true;
+    } catch (IOException e) {
+      findings.bad(
+          member.nodeId(),
+          "its ports were not examined: " + e.getMessage(),
+          "log in as an administrator, or allow more time with --timeout-millis");
+      return false;
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.server.cli.start;
 
 import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.metrics.MetricsCollector;
+import dev.lockstep.server.monitor.ClusterWatch;
 import dev.lockstep.server.monitor.MonitorServer;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeStartException;
@@ -24,7 +25,7 @@ final class MonitorFlags {
       defaultValue = "0",
       paramLabel = "PORT",
       description =
-          "Port for /metrics (Prometheus), /health/live and /health/ready; 0 for none."
+          "Port for /metrics (Prometheus) and the checks below /health; 0 for none."
               + " Default: ${DEFAULT-VALUE}.")
   private int port;
 
@@ -78,7 +79,9 @@ final class MonitorFlags {
       metrics.ifPresent(found -> found.of(() -> node.status().values()));
       metrics.ifPresent(found -> found.ofOtherDatabases(() -> otherStatuses(node)));
       if (server != null) {
-        server.serve(node::health);
+        ClusterWatch watch = new ClusterWatch(node);
+        metrics.ifPresent(found -> found.ofProblems(watch::problems));
+        server.serve(watch);
       }
     }
 

@@ -2,7 +2,9 @@ package dev.lockstep.server.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.cli.admin.ClusterReport.Member;
+import dev.lockstep.server.health.ClusterReport;
+import dev.lockstep.server.health.MemberStatus;
+import dev.lockstep.server.health.Problem;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,24 +12,26 @@ import org.junit.jupiter.api.Test;
 
 /** What an operator is told of a cluster. */
 final class ClusterReportTest {
-  private static final Member LEADER = member("n1", "role", "LEADER");
-  private static final Member FOLLOWER = member("n2", "role", "FOLLOWER");
-  private static final Member GONE = new Member("n3", "db3:7400", Map.of(), "Connection refused");
+  private static final MemberStatus LEADER = member("n1", "role", "LEADER");
+  private static final MemberStatus FOLLOWER = member("n2", "role", "FOLLOWER");
+  private static final MemberStatus GONE =
+      new MemberStatus("n3", "db3:7400", Map.of(), "Connection refused");
 
   @Test
   void tieAndRefusedStatementAreProblems() {
-    Member leader = member("n1", "role", "LEADER", "crash.refused", "it kills nodes");
-    Member tied = member("n2", "role", "FOLLOWER", "fault", "no majority of the replicas is alike");
+    MemberStatus leader = member("n1", "role", "LEADER", "crash.refused", "it kills nodes");
+    MemberStatus tied =
+        member("n2", "role", "FOLLOWER", "fault", "no majority of the replicas is alike");
 
-    assertThat(String.join(" ", new ClusterReport(List.of(leader, tied)).problems()))
+    assertThat(String.join(" ", problems(report(leader, tied))))
         .contains("compare the files before", "because it kills nodes")
         .doesNotContain("'lockstep rebuild'");
   }
 
   @Test
   void ageOfTheLastCompleteComparisonIsShown() {
-    Member restarted = member("n1", "role", "LEADER", "checkpoint.passAgeMillis", "");
-    Member other = member("n2", "role", "FOLLOWER", "checkpoint.passAgeMillis", "300000");
+    MemberStatus restarted = member("n1", "role", "LEADER", "checkpoint.passAgeMillis", "");
+    MemberStatus other = member("n2", "role", "FOLLOWER", "checkpoint.passAgeMillis", "300000");
 
     assertThat(ClusterReportText.forPeople(new ClusterReport(List.of(restarted, other))))
         .contains("The last complete comparison of the nodes ended 5 min ago.");
@@ -35,7 +39,7 @@ final class ClusterReportTest {
 
   @Test
   void sqlModeIsThatOfTheNodeThatHasAppliedTheMost() {
-    Member behind = member("n1", "setting.sqlMode", "sqlite", "applied.index", "1");
+    MemberStatus behind = member("n1", "setting.sqlMode", "sqlite", "applied.index", "1");
     ClusterReport report = report(behind, member("n2", "setting.sqlMode", "standard"), GONE);
 
     assertThat(ClusterReportText.forPeople(report)).contains("SQL mode: standard");
@@ -44,9 +48,9 @@ final class ClusterReportTest {
 
   @Test
   void pendingSwitchOfTheSqlModeIsAProblem() {
-    Member leader = member("n1", "role", "LEADER", "setting.sqlModePending", "standard");
+    MemberStatus leader = member("n1", "role", "LEADER", "setting.sqlModePending", "standard");
 
-    assertThat(report(leader, FOLLOWER).problems())
+    assertThat(problems(report(leader, FOLLOWER)))
         .singleElement()
         .asString()
         .contains("switches to the standard SQL mode");
@@ -56,8 +60,8 @@ final class ClusterReportTest {
   void healthyClusterHasNoProblems() {
     ClusterReport report = report(LEADER, FOLLOWER, member("n3", "role", "FOLLOWER"));
 
-    assertThat(report.problems()).isEmpty();
-    assertThat(report.summary())
+    assertThat(problems(report)).isEmpty();
+    assertThat(ClusterReportText.summary(report))
         .isEqualTo("Cluster demo, database shop: takes writes, n1 leads; one node may fail");
   }
 
@@ -65,9 +69,9 @@ final class ClusterReportTest {
   void lostNodeIsNamedWithWhatToDo() {
     ClusterReport report = report(LEADER, FOLLOWER, GONE);
 
-    assertThat(report.takesWrites()).isTrue();
-    assertThat(report.summary()).endsWith("no node may fail");
-    assertThat(report.problems())
+    assertThat(report.main().takesWrites()).isTrue();
+    assertThat(ClusterReportText.summary(report)).endsWith("no node may fail");
+    assertThat(problems(report))
         .singleElement()
         .asString()
         .startsWith("n3 does not answer at db3:7400: Connection refused.");
@@ -75,10 +79,10 @@ final class ClusterReportTest {
 
   @Test
   void nodeThatRefusesToAnswerIsNotTakenForOneThatIsGone() {
-    Member starting =
-        new Member("n3", "db3:7400", Map.of(ClusterReport.RUNS, "true"), "it knows no users yet");
+    MemberStatus starting =
+        new MemberStatus("n3", "db3:7400", Map.of("runs", "true"), "it knows no users yet");
 
-    assertThat(report(LEADER, FOLLOWER, starting).problems())
+    assertThat(problems(report(LEADER, FOLLOWER, starting)))
         .singleElement()
         .asString()
         .startsWith("n3 runs, but its status is not available: it knows no users yet.");
@@ -86,34 +90,36 @@ final class ClusterReportTest {
 
   @Test
   void withoutMajorityNothingIsWritten() {
-    ClusterReport report = report(FOLLOWER, GONE, new Member("n1", "db1:7400", Map.of(), "gone"));
+    ClusterReport report =
+        report(FOLLOWER, GONE, new MemberStatus("n1", "db1:7400", Map.of(), "gone"));
 
-    assertThat(report.summary()).endsWith("takes no writes");
-    assertThat(report.problems().get(0)).startsWith("Only 1 of 3 nodes serve, and writes need 2.");
+    assertThat(ClusterReportText.summary(report)).endsWith("takes no writes");
+    assertThat(problems(report).get(0)).startsWith("Only 1 of 3 nodes serve, and writes need 2.");
   }
 
   @Test
   void learnerHasNoVote() {
-    Member leader = member("n1", "role", "LEADER", "members.learners", "n2,n3");
+    MemberStatus leader = member("n1", "role", "LEADER", "members.learners", "n2,n3");
 
     ClusterReport report = report(leader, FOLLOWER, GONE);
 
-    assertThat(report.takesWrites()).isTrue();
-    assertThat(report.spare()).isZero();
+    assertThat(report.main().takesWrites()).isTrue();
+    assertThat(report.nodesThatMayFail()).isZero();
   }
 
   @Test
   void whoeverJoinsIsNeitherCountedNorMissed() {
     String joining = "n2=12500000/226000000,n3=0/0";
-    Member leader =
+    MemberStatus leader =
         member("n1", "role", "LEADER", "members.voters", "n1", "members.joining", joining);
-    Member n2 = new Member("n2", "db2:7400", Map.of(), "this node does not know any users yet");
+    MemberStatus n2 =
+        new MemberStatus("n2", "db2:7400", Map.of(), "this node does not know any users yet");
 
     ClusterReport report = report(leader, n2, member("n3", "applied.index", "0"));
 
-    assertThat(report.summary())
+    assertThat(ClusterReportText.summary(report))
         .endsWith("takes writes, n1 leads; no node may fail; n2 joins: 12 of 226 MB; n3 joins");
-    assertThat(report.problems()).isEmpty();
+    assertThat(problems(report)).isEmpty();
     assertThat(ClusterReportText.forPeople(report))
         .anyMatch(line -> line.startsWith("  n2 ") && line.endsWith("  joins"))
         .anyMatch(line -> line.startsWith("  n3 ") && line.contains("  joins  "));
@@ -121,16 +127,16 @@ final class ClusterReportTest {
 
   @Test
   void aNodeJoinsThoughItHasNotAnsweredTheLeaderInTime() {
-    Member leader = member("n1", "role", "LEADER", "members.voters", "n1");
-    Member n2 =
+    MemberStatus leader = member("n1", "role", "LEADER", "members.voters", "n1");
+    MemberStatus n2 =
         member("n2", "snapshot.receivedBytes", "12500000", "snapshot.expectedBytes", "226000000");
 
-    assertThat(report(leader, n2).summary()).endsWith("n2 joins: 12 of 226 MB");
+    assertThat(ClusterReportText.summary(report(leader, n2))).endsWith("n2 joins: 12 of 226 MB");
   }
 
   @Test
   void missingLeaderIsToldIfThereIsAMajority() {
-    assertThat(report(FOLLOWER, member("n1", "role", "CANDIDATE")).problems())
+    assertThat(problems(report(FOLLOWER, member("n1", "role", "CANDIDATE"))))
         .singleElement()
         .asString()
         .startsWith("There is no leader.");
@@ -138,7 +144,8 @@ final class ClusterReportTest {
 
   @Test
   void writesNeedAMajorityWithRoom() {
-    assertThat(report(LEADER, member("n2", "disk.full", "3 MiB left")).takesWrites()).isFalse();
+    assertThat(report(LEADER, member("n2", "disk.full", "3 MiB left")).main().takesWrites())
+        .isFalse();
   }
 
   @Test
@@ -157,16 +164,16 @@ final class ClusterReportTest {
   @Test
   void clockThatIsWrongIsNamedAndNotTheRightOnes() {
     assertThat(
-            report(clocks("n1", 0, 90_000), clocks("n2", 90_000, 0), clocks("n3", 0, 0)).problems())
+            problems(report(clocks("n1", 0, 90_000), clocks("n2", 90_000, 0), clocks("n3", 0, 0))))
         .containsExactly("The clock of n2 is 90 s ahead of the others'. Use NTP.");
-    assertThat(report(clocks("n1", 0, 0), clocks("n2", -2_500, 2_500)).problems())
+    assertThat(problems(report(clocks("n1", 0, 0), clocks("n2", -2_500, 2_500))))
         .containsExactly("The clocks of n1 and n2 differ by 2500 ms. Use NTP on both.");
   }
 
   @Test
   void clockOfANodeAloneIsComparedWithThatOfWhoAsks() {
-    assertThat(ClockReport.problems(List.of(clocks("n1", 90_000, 0)))).isEmpty();
-    assertThat(ClockReport.problems(List.of(clocks("n1", 31_536_001_000L, 0))))
+    assertThat(problems(report(clocks("n1", 90_000, 0)))).isEmpty();
+    assertThat(problems(report(clocks("n1", 31_536_001_000L, 0))))
         .containsExactly("The clock of n1 is 365 days ahead of this machine's. Use NTP on both.");
   }
 
@@ -174,7 +181,7 @@ final class ClusterReportTest {
   void timeOfTheDatabaseThatIsAheadOfAllClocksIsToldWithTheWayBack() {
     long year = 31_536_001_000L;
 
-    assertThat(report(clocks("n1", 0, year), clocks("n2", 5, year - 5)).problems())
+    assertThat(problems(report(clocks("n1", 0, year), clocks("n2", 5, year - 5))))
         .singleElement()
         .asString()
         .startsWith("The time of the database is 365 days ahead of all clocks")
@@ -185,12 +192,12 @@ final class ClusterReportTest {
    * @param aheadMillis of whoever asks
    * @param databaseAheadMillis time of the database before the node's
    */
-  private static Member clocks(String id, long aheadMillis, long databaseAheadMillis) {
+  private static MemberStatus clocks(String id, long aheadMillis, long databaseAheadMillis) {
     return member(
         id,
         "role",
         id.equals("n1") ? "LEADER" : "FOLLOWER",
-        ClockReport.OFFSET,
+        "clock.aheadOfAskerMillis",
         String.valueOf(aheadMillis),
         "clock.aheadMillis",
         String.valueOf(databaseAheadMillis));
@@ -198,23 +205,23 @@ final class ClusterReportTest {
 
   @Test
   void whoeverHoldsANewerFormatBackIsNamed() {
-    Member leader = member("n1", "role", "LEADER", "format", "2", "format.agreed", "1");
-    Member old = member("n2", "role", "FOLLOWER", "format", "1", "format.agreed", "1");
-    Member upgraded = member("n2", "role", "FOLLOWER", "format", "2", "format.agreed", "1");
+    MemberStatus leader = member("n1", "role", "LEADER", "format", "2", "format.agreed", "1");
+    MemberStatus old = member("n2", "role", "FOLLOWER", "format", "1", "format.agreed", "1");
+    MemberStatus upgraded = member("n2", "role", "FOLLOWER", "format", "2", "format.agreed", "1");
 
-    assertThat(report(leader, old, GONE).problems())
+    assertThat(problems(report(leader, old, GONE)))
         .contains(
             "Features of format 2 are not available, and the cluster stays at format 1, until all"
                 + " nodes can read it: n2 runs 0.1.0, n3 does not answer. Upgrade and start them,"
                 + " or remove them.");
     // It is raised within seconds.
-    assertThat(report(leader, upgraded).problems()).isEmpty();
+    assertThat(problems(report(leader, upgraded))).isEmpty();
   }
 
   private static void assertTold(String name, String value, String problem) {
     ClusterReport report = report(LEADER, member("n2", "role", "FOLLOWER", name, value));
 
-    assertThat(report.problems()).anyMatch(told -> told.startsWith(problem));
+    assertThat(problems(report)).anyMatch(told -> told.startsWith(problem));
   }
 
   @Test
@@ -230,13 +237,33 @@ final class ClusterReportTest {
     assertThat(ClusterReportText.json(report))
         .startsWith(
             "{\"takesWrites\":false,\"leader\":\"n1\",\"nodesThatMayFail\":0,\"problems\":[\"")
+        .contains(
+            "{\"kind\":\"node-down\",\"severity\":\"warning\",\"node\":\"n3\",\"database\":null,\"cause\":\"n3"
+                + " does not answer at db3:7400: Connection refused.\",\"nextStep\":\"")
         .contains("\"fault\":\"a \\\"fault\\\"\\u000a\"")
         .contains("\"answers\":false,\"failure\":\"Connection refused\"}");
   }
 
   @Test
+  void sizeOfTheFirstDatabaseIncludesItsWal() {
+    MemberStatus leader =
+        member(
+            "n1",
+            "role",
+            "LEADER",
+            "file.bytes",
+            "4096",
+            "file.walBytes",
+            "5000000",
+            "placement.database.billing",
+            "7 creating n1");
+
+    assertThat(ClusterReportText.json(report(leader))).contains("\"sizeBytes\":5004096");
+  }
+
+  @Test
   void twoLeadersAreAProblem() {
-    assertThat(report(LEADER, member("n2", "role", "LEADER", "term", "1")).problems())
+    assertThat(problems(report(LEADER, member("n2", "role", "LEADER", "term", "1"))))
         .singleElement()
         .asString()
         .startsWith("Several nodes lead: n1, n2.");
@@ -244,23 +271,24 @@ final class ClusterReportTest {
 
   @Test
   void lastCopyOfAnotherHistoryIsNamedWithoutAdviceThatDestroysIt() {
-    Member empty = member("n1", "role", "LEADER", "cluster.id", "new");
-    Member last = member("n3", "cluster.id", "old", "fault", "it has other data");
+    MemberStatus empty = member("n1", "role", "LEADER", "cluster.id", "new");
+    MemberStatus last = member("n3", "cluster.id", "old", "fault", "it has other data");
 
-    assertThat(report(empty, member("n2", "cluster.id", "new"), last).problems())
+    assertThat(problems(report(empty, member("n2", "cluster.id", "new"), last)))
         .anyMatch(problem -> problem.contains("new on n1, n2; old on n3"))
         .noneMatch(problem -> problem.contains("lockstep rebuild"));
   }
 
   @Test
   void copyThatIsSetAsideIsListedAndFailsOnlyIfWritesMayBeMissing() {
-    Member kept = member("n2", "aside.1", "shop\th1\t7\t10\tkeep\t/data/1\tit was set back");
-    Member lost = member("n2", "aside.1", "shop\th1\t7\t10\texamine\t/data/1\tit was replaced");
+    MemberStatus kept = member("n2", "aside.1", "shop\th1\t7\t10\tkeep\t/data/1\tit was set back");
+    MemberStatus lost =
+        member("n2", "aside.1", "shop\th1\t7\t10\texamine\t/data/1\tit was replaced");
 
-    assertThat(report(LEADER, kept).problems()).isEmpty();
+    assertThat(problems(report(LEADER, kept))).isEmpty();
     assertThat(ClusterReportText.forPeople(report(LEADER, kept)))
         .anyMatch(line -> line.contains("/data/1"));
-    assertThat(report(LEADER, lost).problems())
+    assertThat(problems(report(LEADER, lost)))
         .singleElement()
         .asString()
         .contains("acknowledged writes", "/data/1");
@@ -268,17 +296,17 @@ final class ClusterReportTest {
 
   @Test
   void skippingAnEntryIsAdvisedOnlyIfWaitingCannotHelp() {
-    Member waiting = member("n1", "role", "LEADER", "stuck", "it waits");
-    Member unable = member("n2", "stuck", "it cannot agree", "stuck.undecidable", "20001");
+    MemberStatus waiting = member("n1", "role", "LEADER", "stuck", "it waits");
+    MemberStatus unable = member("n2", "stuck", "it cannot agree", "stuck.undecidable", "20001");
 
-    assertThat(String.join(" ", report(waiting, unable).problems()))
+    assertThat(String.join(" ", problems(report(waiting, unable))))
         .containsSubsequence("it cannot agree", "acknowledged", "--skip-entry 20001");
     for (ClusterReport mayHeal :
         List.of(
             report(waiting, member("n2", "stuck", "it waits")),
             report(LEADER, unable),
             report(waiting, unable, GONE))) {
-      assertThat(mayHeal.problems()).noneMatch(problem -> problem.contains("--skip-entry"));
+      assertThat(problems(mayHeal)).noneMatch(problem -> problem.contains("--skip-entry"));
     }
   }
 
@@ -286,13 +314,15 @@ final class ClusterReportTest {
   void noNodeMayFailUntilAnEmptiedNodeHasItsFurtherDatabasesBack() {
     ClusterReport copying = withBilling("moving", "n1,n2", "c", "HEALTHY");
 
-    assertThat(copying.summary()).endsWith("n1 leads; no node may fail, because of billing");
+    assertThat(ClusterReportText.summary(copying))
+        .endsWith("n1 leads; no node may fail, because of billing");
     assertThat(ClusterReportText.json(copying)).contains("\"nodesThatMayFail\":0");
     assertThat(withBilling("ready", "n1,n2,n3", "new", "HEALTHY").nodesThatMayFail()).isZero();
     assertThat(withBilling("ready", "n1,n2,n3", "c", "").nodesThatMayFail()).isZero();
-    assertThat(withBilling("ready", "n1,n2,n3", "c", "HEALTHY").summary())
+    assertThat(ClusterReportText.summary(withBilling("ready", "n1,n2,n3", "c", "HEALTHY")))
         .endsWith("one node may fail");
-    assertThat(withBilling("creating", "n1", "c", "").summary()).endsWith("one node may fail");
+    assertThat(ClusterReportText.summary(withBilling("creating", "n1", "c", "")))
+        .endsWith("one node may fail");
   }
 
   /** Returns three healthy nodes with a further database, whose copy on n3 is as given. */
@@ -311,11 +341,16 @@ final class ClusterReportTest {
         member("n3", "node", "n3", entry, wanted, key, copy.formatted(incarnation, flags, "")));
   }
 
-  private static ClusterReport report(Member... members) {
+  /** Returns the texts of the problems that make the cluster unhealthy. */
+  private static List<String> problems(ClusterReport report) {
+    return report.problems().stream().filter(Problem::isUnhealthy).map(Problem::text).toList();
+  }
+
+  private static ClusterReport report(MemberStatus... members) {
     return new ClusterReport(List.of(members));
   }
 
-  private static Member member(String id, String... more) {
+  private static MemberStatus member(String id, String... more) {
     Map<String, String> values =
         new HashMap<>(
             Map.of(
@@ -330,6 +365,6 @@ final class ClusterReportTest {
     for (int i = 0; i < more.length; i += 2) {
       values.put(more[i], more[i + 1]);
     }
-    return new Member(id, "db-of-" + id + ":7400", values, "");
+    return new MemberStatus(id, "db-of-" + id + ":7400", values, "");
   }
 }

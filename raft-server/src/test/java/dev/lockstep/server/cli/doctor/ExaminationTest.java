@@ -3,14 +3,16 @@ package dev.lockstep.server.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.cli.common.Findings;
-import dev.lockstep.server.cli.common.NodeAnswer;
 import dev.lockstep.server.cli.start.HeapCheck;
+import dev.lockstep.server.health.ClusterReport;
+import dev.lockstep.server.health.MemberStatus;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,11 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code lockstep doctor} makes of what it finds. */
 final class ExaminationTest {
-  private static final long NOW = 1_700_000_000_000L;
-
   private final StringWriter text = new StringWriter();
   private final Findings findings = new Findings(new PrintWriter(text, true));
-  private final Map<String, NodeAnswer> answers = new LinkedHashMap<>();
+  private final List<MemberStatus> answers = new ArrayList<>();
 
   private void node(String id, String... changes) {
     Map<String, String> values =
@@ -37,15 +37,15 @@ final class ExaminationTest {
                 "applied.index", "50000",
                 "version.lockstep", "0.1.0",
                 "version.sqlite", "3.54.1",
-                "clock.millis", String.valueOf(NOW)));
+                "clock.aheadOfAskerMillis", "0"));
     for (int i = 0; i < changes.length; i += 2) {
       values.put(changes[i], changes[i + 1]);
     }
-    answers.put(id, new NodeAnswer(values, NOW, 2));
+    answers.add(new MemberStatus(id, "", values, ""));
   }
 
-  private String examine(int members) {
-    new ClusterCheck(findings).run(members, answers);
+  private String examine() {
+    new ClusterCheck(findings).run(new ClusterReport(answers));
     return text.toString();
   }
 
@@ -73,34 +73,34 @@ final class ExaminationTest {
     node("n1");
     node("n2");
     node("n3");
-    assertThat(examine(3))
-        .contains("3 of 3 nodes answer, one leads")
-        .contains("0.1.0 on all nodes");
+    assertThat(examine()).contains("3 of 3 nodes answer, one leads").contains("are in order");
     assertThat(findings.bad() + findings.warnings()).isZero();
   }
 
   @Test
   void eachFaultIsNamedWithWhatToDo() {
-    node("n1", "role", "FOLLOWER", "clock.millis", String.valueOf(NOW + 60_000));
+    node("n1", "role", "FOLLOWER", "clock.aheadOfAskerMillis", "60000");
     node("n2", "fault", "the disk fails", "rebuild", "");
     node("n3", "disk.full", "3 MiB are free", "version.lockstep", "0.2.0");
     node("n4", "applied.index", "100");
-    assertThat(examine(5))
-        .contains("there is no leader; 4 of 5 nodes answer")
-        .contains("the nodes' clocks differ by 59998 ms")
-        .contains("n2           out of service: the disk fails")
-        .contains("n3           3 MiB are free")
-        .contains("{0.1.0=n1, n2, n4, 0.2.0=n3}")
-        .contains("is 49900 log entries behind");
-    assertThat(findings.bad()).isEqualTo(4);
-    assertThat(findings.warnings()).isEqualTo(2);
+    node("n5", "archive.failure", "no such bucket");
+    assertThat(examine())
+        .contains("BAD      cluster      There is no leader.")
+        .contains("The clock of n1 is 60 s ahead")
+        .contains("BAD      n2           n2 is out of service: the disk fails")
+        .contains("The disk of n3 is full: 3 MiB are free")
+        .contains("different versions: 0.1.0 with SQLite 3.54.1, 0.2.0")
+        .contains("n4 is 49,900 log entries behind")
+        .contains("n5 does not archive: no such bucket");
+    assertThat(findings.summary()).isEqualTo("7 bad, 0 warnings");
   }
 
   @Test
   void evenNumberOfNodesIsNoBetterThanOneLess() {
     node("n1");
     node("n2");
-    assertThat(examine(2)).contains("2 nodes survive no more failures than 1 do");
+    assertThat(examine()).contains("2 nodes survive no more failures than 1 do");
+    assertThat(findings.summary()).isEqualTo("0 bad, 1 warning");
   }
 
   @Test

@@ -1,10 +1,8 @@
-package dev.lockstep.server.cli.admin;
+package dev.lockstep.server.health;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.cli.common.Addresses;
-import dev.lockstep.server.cli.common.NodeAnswer;
 import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
@@ -62,23 +60,31 @@ public final class StatusProbe implements AutoCloseable {
    * Returns the node's entry for a cluster report: its status, or the reason why the status is
    * unavailable.
    */
-  public ClusterReport.Member report(String id) {
-    String address = Addresses.text(host, port);
+  public MemberStatus report(String id) {
+    String address = address(host, port);
     try {
+      // Log in first, so that the round trip is that of the request alone.
+      connection();
       long askedNanos = System.nanoTime();
       Map<String, String> values = new LinkedHashMap<>(values());
       long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
-      NodeAnswer answer =
-          new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
+      long answeredMillis = System.currentTimeMillis() - tripMillis / 2;
       // The clock value may be missing, because nodes report it only to administrators.
       if (tripMillis < TRIP_MILLIS_MAX && values.containsKey("clock.millis")) {
-        values.put(ClockReport.OFFSET, String.valueOf(answer.clockAheadMillis()));
+        long aheadMillis = Long.parseLong(values.get("clock.millis")) - answeredMillis;
+        values.put(MemberStatus.CLOCK_OFFSET, String.valueOf(aheadMillis));
       }
-      return new ClusterReport.Member(id, address, values, "");
+      // An older node does not report its certificate, but has shown it.
+      connection()
+          .client()
+          .certificate()
+          .map(shown -> String.valueOf(shown.getNotAfter().toInstant().toEpochMilli()))
+          .ifPresent(end -> values.putIfAbsent(MemberStatus.CERTIFICATE_END, end));
+      return new MemberStatus(id, address, values, "");
     } catch (AdminClient.RefusedException e) {
-      return new ClusterReport.Member(id, address, Map.of(ClusterReport.RUNS, "true"), reason(e));
+      return new MemberStatus(id, address, Map.of(MemberStatus.RUNS, "true"), reason(e));
     } catch (IOException e) {
-      return new ClusterReport.Member(id, address, Map.of(), reason(e));
+      return new MemberStatus(id, address, Map.of(), reason(e));
     }
   }
 
@@ -109,12 +115,16 @@ public final class StatusProbe implements AutoCloseable {
     }
     String message = String.valueOf(failure.getMessage());
     // Try both address forms, because the message may contain an IPv6 address without brackets.
-    for (String where : List.of(Addresses.text(host, port) + ": ", host + ":" + port + ": ")) {
+    for (String where : List.of(address(host, port) + ": ", host + ":" + port + ": ")) {
       if (message.startsWith(where)) {
         return message.substring(where.length());
       }
     }
     return message;
+  }
+
+  private static String address(String host, int port) {
+    return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
   }
 
   private AdminClient.Opened connection() throws IOException {

@@ -1,0 +1,23 @@
+/** @file The cluster's problems, as `lockstep status` lists them. */
+import { h } from "./dom.js";
+import { badge, card, table } from "./widgets.js";
+
+const TONES = /** @type {const} */ ({ critical: "bad", warning: "warn", notice: "plain" });
+
+/** @param {import("../data/cluster.js").Problem[]} problems */
+export function problemCard(problems) {
+  return card(
+    { title: "Problems" },
+    table(problems, [
+      ["Severity", ({ severity }) => badge(severity, TONES[severity])],
+      ["Kind", ({ kind }) => h("code", kind)],
+      ["Node", ({ node }) => node ?? ""],
+      ["Database", ({ database }) => database ?? ""],
+      [
+        "Cause and next step",
+        ({ cause, nextStep }) => h("div.problem", h("p", cause), h("p.hint", nextStep)),
+        "wide",
+      ],
+    ]),
+  );
+}
