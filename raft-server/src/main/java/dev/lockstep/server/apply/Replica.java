@@ -99,6 +99,10 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final ApplyingMark applying;
   private final AtomicBoolean read = new AtomicBoolean();
   private final DiskSpace room;
+
+  /** Whether the log has had a leader since it opened. Until then, a wait would block a start. */
+  private volatile boolean hasFollowed;
+
   private final ResourceShortage shortage;
   private final ReplicaHealth health;
   private final StateWriter writer;
@@ -577,12 +581,18 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   @Override
+  public boolean isDiskExhausted() {
+    return room.isExhausted();
+  }
+
+  @Override
   public boolean isTrusted() {
     return health.distrust() == null;
   }
 
   @Override
   public void opening() {
+    hasFollowed = false;
     shortage.logOpens();
     snapshotPace.begin();
     applying.stopping(false);
@@ -734,8 +744,27 @@ public final class Replica implements StateMachine, AutoCloseable {
       // no data.
       return;
     }
-    writer.install(install, snapshot, index, directory);
+    if (hasFollowed) {
+      installWhenThereIsRoom(install, snapshot, index);
+    } else {
+      writer.install(install, snapshot, index, directory);
+    }
     waiters.release();
+  }
+
+  /** Waits like an entry that finds the disk full, because a failure would stop this member. */
+  private void installWhenThereIsRoom(SnapshotInstall install, Path snapshot, long index)
+      throws IOException, SQLException {
+    while (true) {
+      try {
+        install.requireRoom(snapshot);
+        writer.install(install, snapshot, index, directory);
+        shortage.end(appliedIndex());
+        return;
+      } catch (DiskFullException e) {
+        shortage.await(new ReplicaFault(e.getMessage(), e, true), appliedIndex(), index);
+      }
+    }
   }
 
   @Override
@@ -752,6 +781,7 @@ public final class Replica implements StateMachine, AutoCloseable {
 
   @Override
   public void leaderChanged(String leader, long term) {
+    hasFollowed = true;
     listeners.tell(listener -> listener.leaderChanged(leader, term));
   }
 

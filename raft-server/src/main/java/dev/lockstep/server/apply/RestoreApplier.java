@@ -93,6 +93,10 @@ final class RestoreApplier {
             after,
             options);
         RestoredState.install(restored, file);
+        if (connection.readApplied().index() != pending.index()) {
+          // SQLite's driver reports no error if the disk fills during that copy.
+          DiskSpace.require(work, Files.size(restored), "the restore");
+        }
       } finally {
         StateCopy.remove(work);
       }

@@ -6,6 +6,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.RestoreUpload;
 import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
+import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
@@ -496,6 +497,9 @@ final class StateWriter {
         use(directory.file());
       }
       directory.removeFormer();
+    } catch (DiskFullException e) {
+      // The former state is still in use, so the caller may try again.
+      throw e;
     } catch (SQLException | IOException | RuntimeException e) {
       health.stop("the snapshot at index " + index + " cannot be installed: " + e.getMessage());
       throw e;

@@ -1,6 +1,7 @@
 package dev.lockstep.server.client;
 
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.apply.RestoreTrial;
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.command.Command;
@@ -24,6 +25,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,10 +77,7 @@ final class RestoreInPlace {
     try {
       Path file = StateCopy.fileIn(Files.createDirectories(directory));
       Files.move(upload, file);
-      DiskSpace.require(
-          directory,
-          FURTHER_COPIES * Files.size(file) + database.replica().storedBytes(),
-          "the restore");
+      requireRoom(directory, FURTHER_COPIES * Files.size(file) + database.replica().storedBytes());
       BackupFile.checkIntegrity(file);
       UploadedState.prepare(directory, database.replica().currentFile(), database.isFirst());
       RestoreTrial.run(database.replica(), file);
@@ -91,6 +90,17 @@ final class RestoreInPlace {
     } finally {
       remove(directory);
     }
+  }
+
+  /** Every member needs the room. One that does not answer waits for it when it returns. */
+  private void requireRoom(Path directory, long bytes) throws IOException, RefusedException {
+    DiskSpace.require(directory, bytes, "the restore");
+    List<String> others =
+        database.membership().members().stream()
+            .map(Topology.Member::nodeId)
+            .filter(node -> !node.equals(database.options().nodeId()))
+            .toList();
+    database.first().cluster().requireRoom(others, bytes, "the restore");
   }
 
   private ServerMessage send(Path file, boolean setBack) throws IOException, RefusedException {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.disk;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,9 @@ public final class DiskSpace {
 
   /** The reserve of free space is at most the disk's size divided by this number. */
   static final long RESERVE_PART = 20;
+
+  /** With fewer free bytes than this, even a small write may fail. */
+  private static final long EXHAUSTED_BYTES = 64 << 10;
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long MIB = 1 << 20;
@@ -86,6 +90,36 @@ public final class DiskSpace {
     return least == Long.MAX_VALUE ? 0 : least;
   }
 
+  /** Whether even the reserve of a disk is used up, as when other programs have filled it. */
+  public boolean isExhausted() {
+    return isLow() && freeBytes() < EXHAUSTED_BYTES;
+  }
+
+  /** Returns the free bytes beyond the reserve, which are negative if the reserve is in use. */
+  public static long roomBytes(Path directory) throws IOException {
+    return roomBytes(new FileOperations(), directory);
+  }
+
+  private static long roomBytes(FileOperations disk, Path directory) throws IOException {
+    return disk.usableBytes(directory) - reserveOf(disk.totalBytes(directory));
+  }
+
+  /**
+   * Returns the size of all files below a directory, or 0 if it is missing. Files may come and go
+   * meanwhile.
+   */
+  public static long bytesIn(Path directory) {
+    File[] entries = directory.toFile().listFiles();
+    if (entries == null) {
+      return 0;
+    }
+    long bytes = 0;
+    for (File entry : entries) {
+      bytes += entry.isDirectory() ? bytesIn(entry.toPath()) : entry.length();
+    }
+    return bytes;
+  }
+
   private static long reserveOf(long totalBytes) {
     return Math.min(RESERVE_BYTES_MAX, totalBytes / RESERVE_PART);
   }
@@ -103,9 +137,9 @@ public final class DiskSpace {
 
   public static void require(FileOperations disk, Path directory, long bytes, String what)
       throws IOException {
-    long reserve = reserveOf(disk.totalBytes(directory));
-    long usable = disk.usableBytes(directory);
-    if (usable - reserve < bytes) {
+    long room = roomBytes(disk, directory);
+    if (room < bytes) {
+      long reserve = reserveOf(disk.totalBytes(directory));
       throw new DiskFullException(
           "there is no room for "
               + what
@@ -116,7 +150,7 @@ public final class DiskSpace {
               + "): "
               + bytes
               + " bytes are needed, "
-              + usable
+              + (room + reserve)
               + " are free, of which "
               + reserve
               + " are to stay free");

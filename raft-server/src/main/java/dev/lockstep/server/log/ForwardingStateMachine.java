@@ -64,6 +64,11 @@ public abstract class ForwardingStateMachine implements StateMachine {
   }
 
   @Override
+  public boolean isDiskExhausted() {
+    return delegate.isDiskExhausted();
+  }
+
+  @Override
   public boolean isTrusted() {
     return delegate.isTrusted();
   }

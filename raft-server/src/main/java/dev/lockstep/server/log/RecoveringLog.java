@@ -127,6 +127,10 @@ public final class RecoveringLog implements ReplicatedLog {
     Optional<String> refusal = machine.refusal(proposal.command());
     if (refusal.isPresent()) {
       proposal.failed(new LogFailure(LogFailure.Kind.NOT_READABLE, refusal.get()));
+    } else if (machine.isDiskExhausted()) {
+      // A failed append would cost this member the leadership, and with it the reads: while the
+      // others' disks are full too, nobody can store a vote.
+      proposal.failed(new LogFailure(LogFailure.Kind.BUSY, "the disk of " + group + " is full"));
     } else {
       proposing.incrementAndGet();
       try {

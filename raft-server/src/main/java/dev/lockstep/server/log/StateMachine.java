@@ -93,6 +93,14 @@ public interface StateMachine {
   }
 
   /**
+   * Whether not even a small entry could be stored and applied. Called by any thread, for each
+   * proposal; must not block.
+   */
+  default boolean isDiskExhausted() {
+    return false;
+  }
+
+  /**
    * Whether snapshots, including earlier ones, may be sent to other members. False once the state
    * is known to be wrong. Called by any thread; must not block.
    */

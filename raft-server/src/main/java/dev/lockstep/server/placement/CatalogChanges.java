@@ -40,10 +40,10 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
           "a cluster holds at most " + DATABASES_MAX + " further databases");
     }
     checkNoUnlistedCopy(name);
-    choice.check(create.nodes(), List.of());
+    choice.check(id, create.nodes(), List.of());
     boolean pinned = !create.nodes().isEmpty();
-    List<String> nodes = pinned ? create.nodes() : choice.forNewDatabase();
-    String founder = create.upload() == null ? nodes.get(0) : nodeOfUpload(create);
+    List<String> nodes = pinned ? create.nodes() : choice.forNewDatabase(id);
+    String founder = create.upload() == null ? nodes.get(0) : nodeOfUpload(id, create);
     DatabaseEntry.Origin origin =
         new DatabaseEntry.Origin(
             founder,
@@ -79,14 +79,14 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
     }
   }
 
-  private String nodeOfUpload(DatabaseCommand.Create create) throws StatementException {
+  private String nodeOfUpload(String id, DatabaseCommand.Create create) throws StatementException {
     if (!UPLOAD.matcher(create.upload()).matches() || create.sqlMode() != null) {
       throw Refusal.of(
           SqlState.INVALID_PARAMETER_VALUE,
           "UPLOAD takes 'node/token' and no sql_mode; use 'lockstep restore --into'");
     }
     String node = create.upload().substring(0, create.upload().indexOf('/'));
-    choice.check(List.of(node), List.of());
+    choice.check(id, List.of(node), List.of());
     return node;
   }
 
@@ -95,7 +95,10 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
     if (entry.state() == State.CREATING) {
       throw refusal(SqlState.OBJECT_IN_USE, entry.name(), "is still being created");
     }
-    choice.check(move.nodes(), entry.nodes());
+    // The present members need neither room nor to answer, so that a move can always be given up.
+    List<String> present = new ArrayList<>(entry.nodes());
+    present.addAll(choice.survey().members(entry.id()));
+    choice.check(entry.id(), move.nodes(), present);
     return List.of(entry.movingTo(move.nodes(), move.nodes().size(), ""));
   }
 
@@ -150,9 +153,15 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
       }
       NodeChoice rest = new NodeChoice(choice.catalog().with(changed), others, choice.survey());
       List<String> kept = entry.nodes().stream().filter(each -> !each.equals(node)).toList();
-      List<String> nodes = rest.filled(kept, entry.copies(), "");
+      List<String> nodes = rest.filled(entry.id(), kept, entry.copies(), "");
       if (nodes.isEmpty()
           || nodes.size() < Math.min(entry.nodes().size(), rest.eligible().size())) {
+        rest.requireRoom(
+            entry.id(),
+            rest.eligible().stream()
+                .map(ClusterMember::id)
+                .filter(id -> !nodes.contains(id))
+                .toList());
         throw refusal(
             SqlState.INSUFFICIENT_RESOURCES,
             entry.name(),

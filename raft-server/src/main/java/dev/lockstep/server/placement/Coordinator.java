@@ -161,7 +161,7 @@ public final class Coordinator {
                     choice.member(node).isPresent()
                         || !hasLasted(entry, "absence of " + node, RETURN_MILLIS_MAX))
             .toList();
-    List<String> nodes = choice.filled(kept, entry.copies(), entry.avoided());
+    List<String> nodes = choice.filled(entry.id(), kept, entry.copies(), entry.avoided());
     if (!nodes.isEmpty() && !nodes.equals(entry.nodes())) {
       return List.of(entry.movingTo(choice.leaderFirst(nodes), entry.copies(), entry.avoided()));
     } else if (entry.state() == State.MOVING) {

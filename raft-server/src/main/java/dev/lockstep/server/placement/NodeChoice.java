@@ -40,13 +40,14 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
   }
 
   /** Returns the nodes of a new database, its preferred leader first. */
-  List<String> forNewDatabase() throws StatementException {
+  List<String> forNewDatabase(String id) throws StatementException {
     int copies = Math.min(COPIES, eligible().size());
-    if (eligible().stream().filter(member -> hasRoom(member.id())).count() < copies) {
+    if (eligible().stream().filter(member -> hasSlot(member.id())).count() < copies) {
       throw full("the cluster");
     }
-    List<String> nodes = filled(List.of(), COPIES, "");
+    List<String> nodes = filled(id, List.of(), COPIES, "");
     if (nodes.size() <= copies / 2) {
+      requireRoom(id, eligible().stream().map(ClusterMember::id).toList());
       throw Refusal.of(
           SqlState.INSUFFICIENT_RESOURCES,
           "too few nodes with room for a database answer; see 'lockstep status'");
@@ -54,8 +55,8 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
     return leaderFirst(nodes);
   }
 
-  /** Adds the answering nodes with the fewest databases, as far as there are any. */
-  List<String> filled(List<String> kept, int copies, String avoidedIncarnation) {
+  /** Adds the answering nodes with room and the fewest databases, as far as there are any. */
+  List<String> filled(String id, List<String> kept, int copies, String avoidedIncarnation) {
     Stream<String> added =
         eligible().stream()
             .filter(
@@ -63,7 +64,8 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
                     avoidedIncarnation.isEmpty()
                         || !member.incarnation().equals(avoidedIncarnation))
             .map(ClusterMember::id)
-            .filter(node -> !kept.contains(node) && survey.answers(node) && hasRoom(node))
+            .filter(node -> !kept.contains(node) && survey.answers(node) && hasSlot(node))
+            .filter(node -> room().shortage(id, node).isEmpty())
             .sorted(Comparator.comparingLong(this::databasesOn));
     return Stream.concat(kept.stream(), added).limit(copies).toList();
   }
@@ -73,7 +75,7 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
   }
 
   /** Checks the nodes that a statement names. Those that the database has already may be down. */
-  void check(List<String> nodes, List<String> present) throws StatementException {
+  void check(String id, List<String> nodes, List<String> present) throws StatementException {
     if (Set.copyOf(nodes).size() < nodes.size()) {
       throw Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "a node is named twice");
     }
@@ -85,7 +87,7 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
                 + node
                 + "; there are "
                 + members.stream().map(ClusterMember::id).collect(Collectors.joining(", ")));
-      } else if (!present.contains(node) && !hasRoom(node)) {
+      } else if (!present.contains(node) && !hasSlot(node)) {
         throw full("node " + node);
       } else if (!present.contains(node) && !survey.answers(node)) {
         throw Refusal.of(
@@ -93,6 +95,20 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
             "node " + node + " does not answer: start it, or choose another");
       }
     }
+    requireRoom(id, nodes.stream().filter(node -> !present.contains(node)).toList());
+  }
+
+  /** Refuses with the figures of each node that has no room for a copy. */
+  void requireRoom(String id, List<String> nodes) throws StatementException {
+    List<String> shortages =
+        nodes.stream().flatMap(node -> room().shortage(id, node).stream()).toList();
+    if (!shortages.isEmpty()) {
+      throw Refusal.of(SqlState.DISK_FULL, String.join("; ", shortages));
+    }
+  }
+
+  public Room room() {
+    return new Room(catalog, survey);
   }
 
   List<ClusterMember> eligible() {
@@ -110,7 +126,7 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
             + " databases; drop one, or add nodes");
   }
 
-  private boolean hasRoom(String node) {
+  private boolean hasSlot(String node) {
     return databasesOn(node) < DATABASES_PER_NODE_MAX;
   }
 

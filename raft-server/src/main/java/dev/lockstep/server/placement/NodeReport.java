@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param waits why a move, a new copy or a repair does not go on, by the database's id, or by
  *     {@link #FIRST}; each a phrase without a full stop
  * @param roomBytes the free space beyond the disk's reserve; empty if the node does not report it
+ * @param footprints the disk space of the copies, by the database's id
  */
 public record NodeReport(
     String node,
@@ -26,7 +27,8 @@ public record NodeReport(
     Set<String> replaced,
     Map<String, CopyTrouble> troubles,
     Map<String, String> waits,
-    OptionalLong roomBytes) {
+    OptionalLong roomBytes,
+    Map<String, Footprint> footprints) {
   /** Stands for the id of the first database, which is in no catalog. */
   public static final String FIRST = "";
 
@@ -35,6 +37,7 @@ public record NodeReport(
   private static final String REPLACED = "placement.replaced";
   private static final String TROUBLE = "placement.trouble.";
   private static final String WAIT = "placement.wait.";
+  private static final String FOOTPRINT = "placement.footprint.";
   private static final String ROOM = "placement.roomBytes";
 
   /** Creates a report without troubles and waits, whose room is unknown. */
@@ -44,24 +47,49 @@ public record NodeReport(
       Map<String, CopyReport> copies,
       Map<String, String> problems,
       Set<String> replaced) {
-    this(node, start, copies, problems, replaced, Map.of(), Map.of(), OptionalLong.empty());
+    this(
+        node,
+        start,
+        copies,
+        problems,
+        replaced,
+        Map.of(),
+        Map.of(),
+        OptionalLong.empty(),
+        Map.of());
   }
 
   public NodeReport withCopies(Map<String, CopyReport> copies) {
-    return new NodeReport(node, start, copies, problems, replaced, troubles, waits, roomBytes);
+    return new NodeReport(
+        node, start, copies, problems, replaced, troubles, waits, roomBytes, footprints);
   }
 
   public NodeReport withTroubles(Map<String, CopyTrouble> troubles) {
-    return new NodeReport(node, start, copies, problems, replaced, troubles, waits, roomBytes);
+    return new NodeReport(
+        node, start, copies, problems, replaced, troubles, waits, roomBytes, footprints);
   }
 
   public NodeReport withWaits(Map<String, String> waits) {
-    return new NodeReport(node, start, copies, problems, replaced, troubles, waits, roomBytes);
+    return new NodeReport(
+        node, start, copies, problems, replaced, troubles, waits, roomBytes, footprints);
   }
 
   public NodeReport withRoom(long bytes) {
     return new NodeReport(
-        node, start, copies, problems, replaced, troubles, waits, OptionalLong.of(bytes));
+        node,
+        start,
+        copies,
+        problems,
+        replaced,
+        troubles,
+        waits,
+        OptionalLong.of(bytes),
+        footprints);
+  }
+
+  public NodeReport withFootprints(Map<String, Footprint> footprints) {
+    return new NodeReport(
+        node, start, copies, problems, replaced, troubles, waits, roomBytes, footprints);
   }
 
   /** Adds the report to a status, which has the node and its start already. */
@@ -73,6 +101,7 @@ public record NodeReport(
     }
     troubles.forEach((id, trouble) -> status.put(TROUBLE + id, trouble.encode()));
     waits.forEach((id, why) -> status.put(WAIT + id, why));
+    footprints.forEach((id, footprint) -> status.put(FOOTPRINT + id, footprint.encode()));
     roomBytes.ifPresent(bytes -> status.put(ROOM, String.valueOf(bytes)));
   }
 
@@ -82,6 +111,8 @@ public record NodeReport(
     below(COPY, status).forEach((id, text) -> copies.put(id, CopyReport.decode(node, id, text)));
     Map<String, CopyTrouble> troubles = new TreeMap<>();
     below(TROUBLE, status).forEach((id, text) -> troubles.put(id, CopyTrouble.decode(text)));
+    Map<String, Footprint> footprints = new TreeMap<>();
+    below(FOOTPRINT, status).forEach((id, text) -> footprints.put(id, Footprint.decode(text)));
     Set<String> replaced =
         Set.copyOf(
             Splitter.on(' ').omitEmptyStrings().splitToList(status.getOrDefault(REPLACED, "")));
@@ -95,7 +126,8 @@ public record NodeReport(
         below(WAIT, status),
         status.containsKey(ROOM)
             ? OptionalLong.of(Long.parseLong(status.get(ROOM)))
-            : OptionalLong.empty());
+            : OptionalLong.empty(),
+        footprints);
   }
 
   /** Returns the values whose keys have this prefix, by the rest of the key. */

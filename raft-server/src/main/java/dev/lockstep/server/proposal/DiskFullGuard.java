@@ -7,8 +7,14 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.thread.DaemonThreads;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -18,7 +24,10 @@ import org.slf4j.LoggerFactory;
  * Keeps clients from waiting indefinitely while this node cannot apply log entries for lack of disk
  * space or memory, or because the members cannot agree to void an entry. A leader rejects new
  * writes and tries to transfer leadership. Pending writes fail with an unknown outcome, and reads
- * that wait for unapplied entries are aborted. Thread-safe.
+ * that wait for unapplied entries are aborted.
+ *
+ * <p>While full disks leave no majority that can store entries, no other leader would do better.
+ * The leader then stays, serves reads, and rejects writes with 53100. Thread-safe.
  */
 public final class DiskFullGuard {
   private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
@@ -37,13 +46,29 @@ public final class DiskFullGuard {
    */
   private static final long MEMORY_WAIT_MILLIS = 5_000;
 
+  /** How often the voters are asked for their room, and how long writes must stall before that. */
+  private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final String STUCK = "cannot apply a log entry; see 'lockstep status'";
 
   private final String node;
   private final ServedDatabase database;
   private final ReplicatedLog log;
   private final Replica replica;
+  private final NodeStatuses others;
   private final Set<PendingWrite> writes = ConcurrentHashMap.newKeySet();
+
+  /** What the other voters have said about their disks. Unknown unless writes are in trouble. */
+  private volatile VoterRoom voters = VoterRoom.UNKNOWN;
+
+  /** The question to the other voters that is under way, or null. Confined to {@link #sweep}. */
+  private CompletableFuture<Map<String, PeerStatus>> asking;
+
+  private long askedNanos = System.nanoTime() - ASK_NANOS;
+
+  // When writes last made progress, and the applied index then. Confined to {@link #sweep}.
+  private long progressNanos = System.nanoTime();
+  private long progressIndex;
 
   /**
    * Whether this node has already tried to hand over leadership during its current shortage of disk
@@ -58,7 +83,8 @@ public final class DiskFullGuard {
   private long nextHandOverNanos;
   private long handOverNanos = HAND_OVER_NANOS_MIN;
 
-  public DiskFullGuard(ServedDatabase database) {
+  public DiskFullGuard(ServedDatabase database, NodeStatuses others) {
+    this.others = others;
     this.database = database;
     this.node = database.options().nodeId();
     this.log = database.log();
@@ -69,6 +95,10 @@ public final class DiskFullGuard {
   public Failure refusal() {
     String full = database.fullDisk();
     if (full.isEmpty()) {
+      VoterRoom known = voters;
+      if (known.blocksWrites()) {
+        return Failures.diskFull("no majority can store the write: " + known.describeFull());
+      }
       if (isStuck()) {
         return Failures.busy("node " + node + " " + STUCK);
       }
@@ -77,7 +107,9 @@ public final class DiskFullGuard {
     String message = "the disk of node " + node + " is full: " + full;
     // Report "busy", which makes the client retry, as long as another member may still become
     // leader.
-    return hasOthers() && !offerFailed ? Failures.busy(message) : Failures.diskFull(message);
+    return hasOthers() && !offerFailed && !voters.rulesOutSuccessor()
+        ? Failures.busy(message)
+        : Failures.diskFull(message);
   }
 
   private boolean hasOthers() {
@@ -134,8 +166,15 @@ public final class DiskFullGuard {
    */
   public void sweep(long nanoTime) {
     String lack = lack();
+    LogStatus status = log.status();
+    boolean stalls = writesStall(nanoTime);
+    if (status.leads() && hasOthers() && (!lack.isEmpty() || stalls || voters.blocksWrites())) {
+      askVoters(nanoTime);
+    } else {
+      asking = null;
+      voters = VoterRoom.UNKNOWN;
+    }
     if (!lack.isEmpty()) {
-      LogStatus status = log.status();
       boolean waits = replica.diskFull().isPresent() || isStarved() || isStuck();
       if (waits) {
         LogFailure unknown =
@@ -148,7 +187,7 @@ public final class DiskFullGuard {
         replica.releaseWaiting("the state of " + node + " is behind: it " + lack);
       }
       if (status.leads() && hasOthers()) {
-        offerLeadership(nanoTime, lack);
+        successor().ifPresent(successor -> offerLeadership(successor, nanoTime, lack));
       }
     } else if (offered) {
       offered = false;
@@ -157,7 +196,38 @@ public final class DiskFullGuard {
     }
   }
 
-  private void offerLeadership(long nanoTime, String lack) {
+  private boolean writesStall(long nanoTime) {
+    if (writes.isEmpty() || replica.appliedIndex() != progressIndex) {
+      progressIndex = replica.appliedIndex();
+      progressNanos = nanoTime;
+    }
+    return nanoTime - progressNanos > ASK_NANOS;
+  }
+
+  /** Takes the last answers, and asks again on another thread, because asking blocks. */
+  private void askVoters(long nanoTime) {
+    if (asking != null && asking.isDone()) {
+      Map<String, PeerStatus> answers = asking.exceptionally(failure -> Map.of()).join();
+      voters = VoterRoom.of(node, replica.members(), answers, log.silentVoters());
+      asking = null;
+    }
+    if (asking == null && nanoTime - askedNanos >= ASK_NANOS) {
+      askedNanos = nanoTime;
+      asking =
+          CompletableFuture.supplyAsync(
+              others::ask, task -> DaemonThreads.create("lockstep-ask-room", task).start());
+    }
+  }
+
+  /** Returns the member that should lead instead, "" for any, or empty if this node stays. */
+  private Optional<String> successor() {
+    if (!database.fullDisk().isEmpty()) {
+      return voters.successor();
+    }
+    return voters.full().isEmpty() ? Optional.of("") : voters.fittest();
+  }
+
+  private void offerLeadership(String successor, long nanoTime, String lack) {
     if (offered) {
       if (nanoTime - nextHandOverNanos < 0) {
         return;
@@ -168,7 +238,7 @@ public final class DiskFullGuard {
     nextHandOverNanos = nanoTime + handOverNanos;
     LOG.warn("node {} offers the leadership to the others: it {}", node, lack);
     log.transferLeadership(
-        "",
+        successor,
         failure -> {
           if (failure != null) {
             LOG.warn("nobody took the leadership over: {}", failure.message());

@@ -29,6 +29,9 @@ public interface ClusterDatabases {
   /** Returns the further databases that have a copy on the node, and no leader. Blocks. */
   List<String> leaderlessOn(String node);
 
+  /** Refuses with 53100 if one of the nodes reports less room than {@code bytes}. Blocks. */
+  void requireRoom(List<String> nodes, long bytes, String what) throws RefusedException;
+
   /** Adds the databases' names to a status, and to that of the first also their placement. */
   void describe(boolean first, Map<String, String> status);
 }

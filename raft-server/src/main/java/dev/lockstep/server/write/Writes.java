@@ -94,7 +94,7 @@ public final class Writes implements AutoCloseable {
             database.limits().proposalsMax(),
             database.limits().proposalBytesMax(),
             database.share(Resource.PROPOSAL_BYTES));
-    this.room = new DiskFullGuard(database);
+    this.room = new DiskFullGuard(database, others);
     this.proposals = new Proposals(database, admission, room, measurements);
     this.lockWaits = new NamedLockWaiters(database.timer());
     this.longWrites =

@@ -12,8 +12,10 @@ import dev.lockstep.server.placement.CopyReport;
 import dev.lockstep.server.placement.DatabaseSummary;
 import dev.lockstep.server.placement.NodeChoice;
 import dev.lockstep.server.placement.NodePlan;
+import dev.lockstep.server.placement.Room;
 import dev.lockstep.server.placement.Survey;
 import dev.lockstep.server.request.ClusterDatabases;
+import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
@@ -39,13 +41,15 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
   private final Databases databases;
   private final ClusterCatalog catalog;
   private final LocalCopies copies;
+  private final LocalRoom room;
   private final PlacementReconciler reconciler;
 
   private Placement(Databases databases) {
     this.databases = databases;
     this.catalog = new ClusterCatalog(databases.first());
     this.copies = new LocalCopies(databases);
-    this.reconciler = new PlacementReconciler(databases.first(), catalog, copies);
+    this.room = new LocalRoom(databases);
+    this.reconciler = new PlacementReconciler(databases.first(), catalog, copies, room);
   }
 
   /** Call once the first database is open, and before the node accepts clients. */
@@ -168,6 +172,16 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
             .toList();
   }
 
+  @Override
+  public void requireRoom(List<String> nodes, long bytes, String what) throws RefusedException {
+    Room rule = catalog.patientChoice().room();
+    List<String> shortages =
+        nodes.stream().flatMap(node -> rule.shortage(node, bytes, what).stream()).toList();
+    if (!shortages.isEmpty()) {
+      throw new RefusedException(Failures.diskFull(String.join("; ", shortages)));
+    }
+  }
+
   private static MemberChangeException busy(String why) {
     return new MemberChangeException(new LogFailure(LogFailure.Kind.BUSY, why));
   }
@@ -185,7 +199,7 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
             .collect(Collectors.joining(" ")));
     if (first) {
       DatabaseSummary.describe(known, status);
-      copies.report(known).describe(status);
+      room.addTo(copies.report(known)).describe(status);
     }
     AsideCopies.describe(databases, first ? "" : status.get("database"), status);
   }

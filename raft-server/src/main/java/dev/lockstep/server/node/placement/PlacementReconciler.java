@@ -41,6 +41,7 @@ final class PlacementReconciler implements AutoCloseable {
   private final HostedDatabase first;
   private final ClusterCatalog catalog;
   private final LocalCopies copies;
+  private final LocalRoom room;
   private final PollBackoff backoff = new PollBackoff(BRISK_MILLIS);
 
   /** The ids of the databases for which an action runs, and {@link #CATALOG}. */
@@ -54,7 +55,9 @@ final class PlacementReconciler implements AutoCloseable {
 
   private boolean started;
 
-  PlacementReconciler(HostedDatabase first, ClusterCatalog catalog, LocalCopies copies) {
+  PlacementReconciler(
+      HostedDatabase first, ClusterCatalog catalog, LocalCopies copies, LocalRoom room) {
+    this.room = room;
     this.first = first;
     this.catalog = catalog;
     this.copies = copies;
@@ -94,6 +97,7 @@ final class PlacementReconciler implements AutoCloseable {
       coordinator = null;
       // A follower relies on its leader to look out for a recovery.
       if (!plan.needsSurvey() && follows()) {
+        room.clearWaits();
         return IDLE_MILLIS;
       }
     } else if (coordinator == null) {
@@ -110,7 +114,7 @@ final class PlacementReconciler implements AutoCloseable {
     if (plan.catalog().version() != catalog.local().version()) {
       return BRISK_MILLIS;
     }
-    begin(copies.plan(choice.catalog()).next(choice.survey()), skipped);
+    begin(copies.plan(choice.catalog()).next(room.admit(choice)), skipped);
     if (coordinator != null) {
       coordinate(choice, skipped);
     }

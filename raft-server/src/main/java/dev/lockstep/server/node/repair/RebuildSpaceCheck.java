@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /**
  * Checks that there is enough disk space to replace this node's database with a copy from another
@@ -49,7 +48,7 @@ final class RebuildSpaceCheck {
     FileStore receivedDisk = Files.getFileStore(received);
     FileStore stateDisk = Files.getFileStore(state);
     String reason = mark.read();
-    long freed = reason != null && condemned.isExpendable(reason) ? sizeOf(state) : 0;
+    long freed = reason != null && condemned.isExpendable(reason) ? DiskSpace.bytesIn(state) : 0;
     long asState = Math.max(0, bytes - freed);
     boolean together = receivedDisk.equals(stateDisk);
     condemned.makeRoom(together ? bytes + asState : asState);
@@ -60,16 +59,5 @@ final class RebuildSpaceCheck {
     if (!Files.getFileStore(log).equals(receivedDisk)) {
       DiskSpace.require(log, bytes, "the state of another node");
     }
-  }
-
-  /** Returns the total size of the files under the directory, which deleting them would free. */
-  private static long sizeOf(Path directory) throws IOException {
-    long bytes = 0;
-    try (Stream<Path> walk = Files.walk(directory)) {
-      for (Path file : walk.filter(Files::isRegularFile).toList()) {
-        bytes += Files.size(file);
-      }
-    }
-    return bytes;
   }
 }

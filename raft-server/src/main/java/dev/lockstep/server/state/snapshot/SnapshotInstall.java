@@ -1,5 +1,7 @@
 package dev.lockstep.server.state.snapshot;
 
+import dev.lockstep.server.disk.DiskFullException;
+import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.state.AppliedState;
@@ -64,8 +66,37 @@ public final class SnapshotInstall {
     }
   }
 
-  /** Copies the snapshot, and switches to the copy only if the copy matches the manifest. */
+  /** Checks that a copy of the snapshot leaves the reserve of the state's disk free. */
+  public void requireRoom(Path snapshot) throws IOException {
+    DiskSpace.require(
+        disk, options.directory(), DiskSpace.bytesIn(snapshot), "the state from a snapshot");
+  }
+
+  /**
+   * Copies the snapshot, and switches to the copy only if the copy matches the manifest.
+   *
+   * @throws DiskFullException if the disk has filled meanwhile; the unfinished copy is deleted
+   */
   public void run(Path snapshot, StateDirectory directory) throws IOException {
+    try {
+      copy(snapshot, directory);
+    } catch (IOException | StateException e) {
+      requireReserve(directory);
+      throw e;
+    }
+  }
+
+  /** Java does not say why a write has failed, so a disk without its reserve takes the blame. */
+  private void requireReserve(StateDirectory directory) throws IOException {
+    try {
+      DiskSpace.require(disk, options.directory(), 0, "the state from a snapshot");
+    } catch (DiskFullException e) {
+      directory.removeFormer();
+      throw e;
+    }
+  }
+
+  private void copy(Path snapshot, StateDirectory directory) throws IOException {
     directory.install(
         target -> {
           disk.copy(snapshot.resolve(StateDirectory.FILE), target, throttle);

@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.jraft.transport;
 
 import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -33,12 +34,21 @@ final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
   @Override
   protected Message processRequest0(
       RaftServerService member, AppendEntriesRequest request, RpcRequestClosure done) {
-    if (request.getEntriesCount() > 0 && !hasRoom(member)) {
-      // The disk is full, so reject the new log entries. Heartbeats carry no entries and still
-      // succeed.
+    if (hasCommands(request) && !hasRoom(member)) {
+      // The disk is full, so reject the new log entries. Heartbeats still succeed, and Raft's own
+      // entries may use the reserve: a new leader serves no read until its first is committed.
       return busy(request.getPeerId() + " of " + request.getGroupId() + " has no room on its disk");
     }
     return member.handleAppendEntriesRequest(request, done);
+  }
+
+  private static boolean hasCommands(AppendEntriesRequest request) {
+    for (int i = 0; i < request.getEntriesCount(); i++) {
+      if (request.getEntries(i).getType() == EntryType.ENTRY_TYPE_DATA) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static Message busy(String why) {
