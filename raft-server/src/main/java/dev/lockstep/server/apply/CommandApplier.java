@@ -46,6 +46,7 @@ import dev.lockstep.server.state.StoredVoids;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
@@ -200,7 +201,11 @@ final class CommandApplier {
         yield Done.INSTANCE;
       }
       case RECORD_HISTORY -> {
-        connection.recordHistory(((RecordHistory) command).history());
+        RecordHistory record = (RecordHistory) command;
+        connection.recordHistory(record.history());
+        if (record.isNewCluster()) {
+          DatabaseSettings.storeDefaultsOfNewCluster(connection.writer());
+        }
         runner.schemaMayHaveChanged();
         yield Done.INSTANCE;
       }

@@ -24,6 +24,7 @@ public final class BackupSettings {
       Map<String, String> settings = new HashMap<>(DatabaseSettings.read(connection).values());
       // The plain file records its SQL mode itself.
       settings.remove("sql_mode");
+      settings.remove(DatabaseSettings.REPLACE_COPIES_AFTER);
       return settings;
     }
   }

@@ -7,8 +7,16 @@ import dev.lockstep.protocol.WireWriter;
 /**
  * Stores the database's history in the replicated state, from where it reaches every member,
  * snapshot and backup. The leader proposes it once for each history.
+ *
+ * @param isNewCluster whether the history begins a cluster, which then gets the default settings of
+ *     this version. An upgraded or recovered cluster keeps its behaviour.
  */
-public record RecordHistory(String database, History history) implements Command {
+public record RecordHistory(String database, History history, boolean isNewCluster)
+    implements Command {
+  public RecordHistory(String database, History history) {
+    this(database, history, false);
+  }
+
   @Override
   public CommandType type() {
     return CommandType.RECORD_HISTORY;
@@ -27,9 +35,10 @@ public record RecordHistory(String database, History history) implements Command
   @Override
   public void encodeBody(WireWriter out) {
     history.encode(out);
+    out.writeBoolean(isNewCluster);
   }
 
   static RecordHistory decode(String database, WireReader in) {
-    return new RecordHistory(database, History.decode(in));
+    return new RecordHistory(database, History.decode(in), in.readBoolean());
   }
 }

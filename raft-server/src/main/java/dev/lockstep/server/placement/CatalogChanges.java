@@ -95,11 +95,15 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
     if (entry.state() == State.CREATING) {
       throw refusal(SqlState.OBJECT_IN_USE, entry.name(), "is still being created");
     }
+    if (move.nodes().isEmpty()) {
+      List<String> kept = entry.nodes().stream().limit(NodeChoice.COPIES).toList();
+      return List.of(entry.movingTo(kept, NodeChoice.COPIES, entry.avoided()).pinned(false));
+    }
     // The present members need neither room nor to answer, so that a move can always be given up.
     List<String> present = new ArrayList<>(entry.nodes());
     present.addAll(choice.survey().members(entry.id()));
     choice.check(entry.id(), move.nodes(), present);
-    return List.of(entry.movingTo(move.nodes(), move.nodes().size(), ""));
+    return List.of(entry.movingTo(move.nodes(), move.nodes().size(), "").pinned(true));
   }
 
   public List<DatabaseEntry> drop(DatabaseCommand.Drop drop) throws StatementException {
@@ -156,12 +160,7 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
       List<String> nodes = rest.filled(entry.id(), kept, entry.copies(), "");
       if (nodes.isEmpty()
           || nodes.size() < Math.min(entry.nodes().size(), rest.eligible().size())) {
-        rest.requireRoom(
-            entry.id(),
-            rest.eligible().stream()
-                .map(ClusterMember::id)
-                .filter(id -> !nodes.contains(id))
-                .toList());
+        rest.requireRoomBeside(entry.id(), nodes);
         throw refusal(
             SqlState.INSUFFICIENT_RESOURCES,
             entry.name(),

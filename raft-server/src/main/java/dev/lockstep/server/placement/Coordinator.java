@@ -1,10 +1,12 @@
 package dev.lockstep.server.placement;
 
+import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.placement.CopyReport.Flag;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry.State;
 import dev.lockstep.sql.syntax.DatabaseCommand;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,9 +18,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What the leader of the first database does for the others: it advances their states, removes
- * unwanted members, and spreads leaders. It remembers only how long conditions have lasted, so a
- * new leader can take over at any time. Not thread-safe.
+ * What the leader of the first database does for the others: it advances their states, replaces the
+ * copies of dead nodes, removes unwanted members, and spreads leaders. It remembers only how long
+ * conditions have lasted, so a new leader can take over at any time. Not thread-safe.
  */
 public final class Coordinator {
   static final long SILENCE_MILLIS_MAX = 10_000;
@@ -38,11 +40,27 @@ public final class Coordinator {
   private Map<String, Long> held = Map.of();
   private long nowMillis;
 
-  /** The entries to store, if the catalog is still the same, and the steps to take. */
-  public record Decisions(List<DatabaseEntry> changes, List<Action> actions) {}
+  private long deathMillis = Long.MAX_VALUE;
+
+  /** The waits of this round. */
+  private Map<String, String> waits = Map.of();
+
+  /**
+   * The outcome of a round.
+   *
+   * @param changes the entries to store, if the catalog is still the same
+   * @param waits why a database does not get a copy that it lacks, by its id
+   */
+  public record Decisions(
+      List<DatabaseEntry> changes, List<Action> actions, Map<String, String> waits) {}
 
   public Coordinator(Supplier<String> newId) {
     this.newId = newId;
+  }
+
+  /** Sets how long a node may be silent before its copies are replaced; empty for ever. */
+  public void replaceCopiesAfter(Optional<Duration> silence) {
+    deathMillis = silence.map(Duration::toMillis).orElse(Long.MAX_VALUE);
   }
 
   /** Decides one round. The survey must have begun after the catalog was read. */
@@ -50,6 +68,14 @@ public final class Coordinator {
     nowMillis = millis;
     heldBefore = held;
     held = new HashMap<>();
+    waits = new HashMap<>();
+    List<String> dead =
+        choice.members().stream()
+            .map(ClusterMember::id)
+            .filter(
+                node ->
+                    !choice.survey().answers(node) && hasLasted("silence of " + node, deathMillis))
+            .toList();
     List<DatabaseEntry> changes = new ArrayList<>();
     List<Action> actions = new ArrayList<>();
     Survey survey = choice.survey().within(choice.catalog());
@@ -64,15 +90,15 @@ public final class Coordinator {
       List<DatabaseEntry> changed =
           entry.state() == State.CREATING
               ? whileCreating(entry, leader, current)
-              : whileServing(entry, leader, current);
+              : whileServing(entry, leader, current, dead);
       changes.addAll(changed);
       if (changed.isEmpty() && leader != null) {
-        removal(entry, leader, survey)
+        removal(entry, leader, survey, choice)
             .or(() -> handOver(entry, leader, survey))
             .ifPresent(actions::add);
       }
     }
-    return new Decisions(changes, actions);
+    return new Decisions(changes, actions, waits);
   }
 
   /**
@@ -150,7 +176,7 @@ public final class Coordinator {
   }
 
   private List<DatabaseEntry> whileServing(
-      DatabaseEntry entry, CopyReport leader, NodeChoice choice) {
+      DatabaseEntry entry, CopyReport leader, NodeChoice choice, List<String> dead) {
     if (leader == null) {
       return List.of();
     }
@@ -162,6 +188,11 @@ public final class Coordinator {
                         || !hasLasted(entry, "absence of " + node, RETURN_MILLIS_MAX))
             .toList();
     List<String> nodes = choice.filled(entry.id(), kept, entry.copies(), entry.avoided());
+    if (nodes.size() < entry.copies()) {
+      noteLackOfRoom(entry, nodes, choice);
+    } else if (nodes.equals(entry.nodes())) {
+      nodes = withoutDead(entry, choice, dead);
+    }
     if (!nodes.isEmpty() && !nodes.equals(entry.nodes())) {
       return List.of(entry.movingTo(choice.leaderFirst(nodes), entry.copies(), entry.avoided()));
     } else if (entry.state() == State.MOVING) {
@@ -172,24 +203,73 @@ public final class Coordinator {
         : List.of(entry.in(State.MOVING));
   }
 
+  /**
+   * Returns the wanted nodes with a dead one exchanged, if another can take its place. The dead one
+   * stays a member until its successor votes, as in any move, so it is welcome to return meanwhile.
+   */
+  private List<String> withoutDead(DatabaseEntry entry, NodeChoice choice, List<String> dead) {
+    List<String> alive = entry.nodes().stream().filter(node -> !dead.contains(node)).toList();
+    if (alive.equals(entry.nodes())
+        || hasNamedNodes(entry)
+        || !hasHealthyMajority(entry, choice.survey().within(choice.catalog()))) {
+      return entry.nodes();
+    }
+    List<String> nodes = choice.filled(entry.id(), alive, entry.copies(), entry.avoided());
+    if (nodes.size() < entry.copies()) {
+      noteLackOfRoom(entry, nodes, choice);
+      return entry.nodes();
+    }
+    return nodes;
+  }
+
+  /**
+   * Version 0.3.0 did not record SET NODES, but only that can have changed the number of copies.
+   */
+  private static boolean hasNamedNodes(DatabaseEntry entry) {
+    return entry.origin().pinned() || entry.copies() != NodeChoice.COPIES;
+  }
+
+  private void noteLackOfRoom(DatabaseEntry entry, List<String> chosen, NodeChoice choice) {
+    choice.shortageBeside(entry.id(), chosen).ifPresent(why -> waits.put(entry.id(), why));
+  }
+
   /** Once all wanted nodes vote, removes the others: silent ones first, and the leader last. */
-  private static Optional<Action> removal(DatabaseEntry entry, CopyReport leader, Survey survey) {
+  private static Optional<Action> removal(
+      DatabaseEntry entry, CopyReport leader, Survey survey, NodeChoice choice) {
     if (!leader.group().voters().containsAll(entry.nodes()) || !hasHealthyMajority(entry, survey)) {
       return Optional.empty();
     }
     return survey.members(entry.id()).stream()
-        .filter(node -> !entry.nodes().contains(node))
+        .filter(
+            node -> !entry.nodes().contains(node) && !isStillNeeded(node, entry, survey, choice))
         .min(
             Comparator.comparing((String node) -> survey.copy(entry.id(), node).isPresent())
                 .thenComparing(node -> node.equals(leader.node())))
         .map(node -> new Action.Remove(entry.id(), leader, node));
   }
 
+  /**
+   * Whether a node that nobody has asked to leave is healthy again, while a wanted one is not. Its
+   * removal would cost a good copy.
+   */
+  private static boolean isStillNeeded(
+      String node, DatabaseEntry entry, Survey survey, NodeChoice choice) {
+    return !hasNamedNodes(entry)
+        && choice
+            .member(node)
+            .filter(member -> !member.incarnation().equals(entry.avoided()))
+            .isPresent()
+        && isHealthy(node, entry, survey)
+        && !entry.nodes().stream().allMatch(wanted -> isHealthy(wanted, entry, survey));
+  }
+
+  private static boolean isHealthy(String node, DatabaseEntry entry, Survey survey) {
+    return survey.copy(entry.id(), node).filter(copy -> copy.is(Flag.HEALTHY)).isPresent();
+  }
+
   /** A condemned or failed copy is still a voter, but cannot replace one that has the data. */
   private static boolean hasHealthyMajority(DatabaseEntry entry, Survey survey) {
-    return survey.copies(entry.id()).stream()
-            .filter(copy -> entry.nodes().contains(copy.node()) && copy.is(Flag.HEALTHY))
-            .count()
+    return entry.nodes().stream().filter(node -> isHealthy(node, entry, survey)).count()
         > entry.nodes().size() / 2;
   }
 
@@ -212,7 +292,10 @@ public final class Coordinator {
 
   /** Notes that a condition holds in this round, and tells whether it has held for so long. */
   private boolean hasLasted(DatabaseEntry entry, String condition, long millis) {
-    String key = entry.id() + " " + condition;
+    return hasLasted(entry.id() + " " + condition, millis);
+  }
+
+  private boolean hasLasted(String key, long millis) {
     long since = heldBefore.getOrDefault(key, nowMillis);
     held.put(key, since);
     return nowMillis - since >= millis;

@@ -47,7 +47,7 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
     }
     List<String> nodes = filled(id, List.of(), COPIES, "");
     if (nodes.size() <= copies / 2) {
-      requireRoom(id, eligible().stream().map(ClusterMember::id).toList());
+      requireRoomBeside(id, nodes);
       throw Refusal.of(
           SqlState.INSUFFICIENT_RESOURCES,
           "too few nodes with room for a database answer; see 'lockstep status'");
@@ -95,15 +95,29 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
             "node " + node + " does not answer: start it, or choose another");
       }
     }
-    requireRoom(id, nodes.stream().filter(node -> !present.contains(node)).toList());
+    refuse(shortage(id, nodes.stream().filter(node -> !present.contains(node))));
   }
 
-  /** Refuses with the figures of each node that has no room for a copy. */
-  void requireRoom(String id, List<String> nodes) throws StatementException {
-    List<String> shortages =
-        nodes.stream().flatMap(node -> room().shortage(id, node).stream()).toList();
-    if (!shortages.isEmpty()) {
-      throw Refusal.of(SqlState.DISK_FULL, String.join("; ", shortages));
+  /** Refuses with the figures if a lack of room keeps further nodes from being chosen. */
+  void requireRoomBeside(String id, List<String> chosen) throws StatementException {
+    refuse(shortageBeside(id, chosen));
+  }
+
+  /** Returns the figures of the eligible nodes, other than these, that have no room for a copy. */
+  Optional<String> shortageBeside(String id, List<String> chosen) {
+    return shortage(
+        id, eligible().stream().map(ClusterMember::id).filter(node -> !chosen.contains(node)));
+  }
+
+  private Optional<String> shortage(String id, Stream<String> nodes) {
+    return nodes
+        .flatMap(node -> room().shortage(id, node).stream())
+        .reduce((one, other) -> one + "; " + other);
+  }
+
+  private static void refuse(Optional<String> shortage) throws StatementException {
+    if (shortage.isPresent()) {
+      throw Refusal.of(SqlState.DISK_FULL, shortage.get());
     }
   }
 

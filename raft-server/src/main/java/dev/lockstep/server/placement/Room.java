@@ -2,8 +2,11 @@ package dev.lockstep.server.placement;
 
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -49,6 +52,37 @@ public record Room(DatabaseCatalog catalog, Survey survey) {
     return waits;
   }
 
+  /**
+   * Returns the deletions of a node's unfinished copies that must give their room back: because the
+   * disk is down to its reserve, or because they are no longer wanted and cannot be finished. Such
+   * a copy has never voted, and without room it cannot catch up and get a vote.
+   */
+  public List<Action> releasesOf(String node) {
+    boolean isFull = roomOf(node) < 0;
+    List<Action> releases = new ArrayList<>();
+    for (DatabaseEntry entry : catalog.live()) {
+      if (isUnfinished(entry, node)
+          && (isFull
+              || (!entry.nodes().contains(node)
+                  && missingBytes(entry.id(), node) > roomOf(node)))) {
+        releases.add(new Action.Delete(entry.id(), true));
+      }
+    }
+    return releases;
+  }
+
+  private boolean isUnfinished(DatabaseEntry entry, String node) {
+    Survey current = survey.within(catalog);
+    return current
+            .copy(entry.id(), node)
+            .filter(copy -> copy.is(CopyReport.Flag.JOINING))
+            .isPresent()
+        && current
+            .leader(entry.id())
+            .filter(leader -> !leader.group().voters().contains(node))
+            .isPresent();
+  }
+
   /** Leaves out the databases that the node has no room for, so that it does not join them. */
   public Survey surveyFor(String node) {
     Map<String, String> waits = waitsOf(node);
@@ -56,11 +90,7 @@ public record Room(DatabaseCatalog catalog, Survey survey) {
   }
 
   private Optional<String> shortage(String node, long bytes, long promised, String what) {
-    long room =
-        survey
-            .of(node)
-            .map(report -> report.roomBytes().orElse(Long.MAX_VALUE))
-            .orElse(Long.MAX_VALUE);
+    long room = roomOf(node);
     if (bytes + promised <= room) {
       return Optional.empty();
     }
@@ -74,6 +104,14 @@ public record Room(DatabaseCatalog catalog, Survey survey) {
                 promised == 0
                     ? ""
                     : ", of which other moves need " + mebibytes(promised) + " MiB"));
+  }
+
+  private long roomOf(String node) {
+    return survey
+        .of(node)
+        .map(NodeReport::roomBytes)
+        .orElse(OptionalLong.empty())
+        .orElse(Long.MAX_VALUE);
   }
 
   private static long mebibytes(long bytes) {

@@ -236,6 +236,9 @@ public final class Permissions {
           checkInFirstDatabase(statement.access().summary());
         } else if (DatabaseSettings.isChange(statement.sql())) {
           checkFormat("ALTER DATABASE", DatabaseSettings.formatOf(statement.sql()));
+          if (DatabaseSettings.isOfCluster(statement.sql())) {
+            checkInFirstDatabase(DatabaseSettings.REPLACE_COPIES_AFTER);
+          }
         } else if (statement.kind() == StatementKind.DDL
             && FeedStatement.isMeantBy(statement.sql())) {
           checkFormat("a feed", Feed.FORMAT);

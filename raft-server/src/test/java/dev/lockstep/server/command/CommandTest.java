@@ -119,7 +119,7 @@ final class CommandTest {
   void commandsOfFormat5HaveFixedBytes() {
     check(
         new RecordHistory("shop", History.founded("a", 7)),
-        "05 0e 04 73686f70 0d 612c612c666f756e6465642c37");
+        "05 0e 04 73686f70 0d 612c612c666f756e6465642c37 00");
     check(new RestoreUpload("shop", 7, 5, true, 9), "05 10 04 73686f70 0000000000000007 05 01 09");
   }
 

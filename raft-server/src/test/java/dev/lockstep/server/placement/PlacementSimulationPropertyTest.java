@@ -9,12 +9,14 @@ import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry.State;
 import dev.lockstep.sql.syntax.DatabaseCommand;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -131,6 +133,7 @@ final class PlacementSimulationPropertyTest {
 
     private void coordinate() {
       NodeChoice choice = choice();
+      coordinator.replaceCopiesAfter(Optional.of(Duration.ofSeconds(2)));
       Coordinator.Decisions decisions = coordinator.next(choice, millis);
       continuations.put(
           "coordinator",
@@ -176,7 +179,8 @@ final class PlacementSimulationPropertyTest {
             switch (random.nextInt(10)) {
               case 0 -> rules.drop(new DatabaseCommand.Drop(true, name, true));
               case 1 -> rules.evacuate(nodes.get(0));
-              case 2, 3, 4, 5 -> rules.move(new DatabaseCommand.Move(name, three));
+              case 2, 3, 4 -> rules.move(new DatabaseCommand.Move(name, three));
+              case 5 -> rules.move(new DatabaseCommand.Move(name, List.of()));
               default ->
                   rules.create(
                       new DatabaseCommand.Create(

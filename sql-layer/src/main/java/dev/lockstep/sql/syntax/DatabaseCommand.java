@@ -16,7 +16,11 @@ public sealed interface DatabaseCommand extends AccessCommand {
   record Create(boolean ifNotExists, String name, List<String> nodes, String sqlMode, String upload)
       implements DatabaseCommand {}
 
-  /** ALTER DATABASE name SET NODES. */
+  /**
+   * ALTER DATABASE name SET NODES.
+   *
+   * @param nodes empty for DEFAULT, which leaves them to the cluster
+   */
   record Move(String name, List<String> nodes) implements DatabaseCommand {}
 
   /** DROP DATABASE. */

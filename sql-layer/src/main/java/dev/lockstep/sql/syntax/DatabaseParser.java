@@ -110,7 +110,7 @@ final class DatabaseParser {
   private DatabaseCommand move() throws StatementException {
     String name = name();
     if (tokens.accept("SET", "NODES")) {
-      return new DatabaseCommand.Move(name, nodes());
+      return new DatabaseCommand.Move(name, tokens.accept("DEFAULT") ? List.of() : nodes());
     } else if (tokens.atAny("RENAME", "OWNER")) {
       throw Refusal.of(
           SqlState.NOT_SUPPORTED,

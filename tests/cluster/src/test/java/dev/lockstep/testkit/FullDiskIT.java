@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.NodeStatus;
+import dev.lockstep.server.placement.NodeReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -319,5 +321,121 @@ final class FullDiskIT {
           .until(() -> cluster.status(first).digest().equals(cluster.status(second).digest()));
       assertThat(count(connection)).isEqualTo(2);
     }
+  }
+
+  @Test
+  void withoutAMajorityWithRoomTheLeaderStaysServesReadsAndRefusesWrites() throws Exception {
+    for (String id : List.of("n1", "n2", "n3")) {
+      mount(id, id, 200);
+    }
+    cluster = LocalCluster.start(directory, 3);
+    String leader = cluster.awaitLeader(PATIENCE);
+    try (Connection connection = connect("")) {
+      createTable(connection);
+      insert(connection, 1_000);
+      for (SmallDisk disk : disks.values()) {
+        disk.fill(0);
+      }
+      for (String id : disks.keySet()) {
+        await().atMost(PATIENCE).until(() -> !full(cluster.status(id)).isEmpty());
+      }
+
+      assertDiskFull(() -> insert(connection, 1_000), "disk of node " + leader + " is full");
+      try (Connection fresh = connect("")) {
+        assertThat(count(fresh)).isEqualTo(1);
+        assertDiskFull(() -> insert(fresh, 1_000), "is full");
+      }
+      assertThat(cluster.leader()).contains(leader);
+
+      // The first write is in the log before the leader learns that the followers cannot store it.
+      disks.get(leader).empty();
+      await().atMost(PATIENCE).until(() -> full(cluster.status(leader)).isEmpty());
+      CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(this::insertMuch);
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () -> {
+                try (Connection other = connect("?failoverTimeout=1s")) {
+                  assertDiskFull(() -> execute(other, "DELETE FROM t WHERE 0"), "no majority");
+                }
+              });
+      assertThat(count(connection)).isEqualTo(1);
+
+      for (SmallDisk disk : disks.values()) {
+        disk.empty();
+      }
+      int rows = waiting.get() ? 2 : 1;
+      await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> insert(connection, 1_000));
+      assertThat(count(connection)).isEqualTo(rows + 1);
+    }
+  }
+
+  @Test
+  void moveThatDoesNotFitIsRefusedOrWaitsAndCanBeGivenUp() throws Exception {
+    SmallDisk disk = mount("n2", "n2", 200);
+    cluster = LocalCluster.start(directory, 3);
+    String big = cluster.createDatabase("big", "n1");
+    try (Connection first = connect("");
+        Connection connection = DriverManager.getConnection(big)) {
+      createTable(connection);
+      for (int i = 0; i < 12; i++) {
+        insert(connection, MIB);
+      }
+      disk.fill(30 * MIB);
+      assertDiskFull(
+          () -> execute(first, "ALTER DATABASE big SET NODES (n1, n2)"),
+          "node n2 has no room for a copy: it needs");
+
+      // Without a leader of the database, the move is accepted but cannot begin.
+      disk.empty();
+      cluster.stop("n1");
+      execute(first, "ALTER DATABASE big SET NODES (n1, n2)");
+      disk.fill(30 * MIB);
+      start("n1");
+      await()
+          .atMost(PATIENCE)
+          .until(() -> waits("n2").contains("node n2 has no room for a copy: it needs"));
+      assertThat(full(cluster.status("n2"))).isEmpty();
+
+      execute(first, "ALTER DATABASE big SET NODES (n1)");
+      awaitPlacement(first, "ready n1");
+      await().atMost(PATIENCE).until(() -> waits("n2").isEmpty());
+
+      disk.empty();
+      execute(first, "ALTER DATABASE big SET NODES (n2)");
+      awaitPlacement(first, "ready n2");
+      assertThat(count(connection)).isEqualTo(12);
+    }
+  }
+
+  private String waits(String id) {
+    return String.join("; ", NodeReport.ofStatus(cluster.status(id).values()).waits().values());
+  }
+
+  private static void awaitPlacement(Connection first, String placement) {
+    String query =
+        "SELECT 1 FROM lockstep.all_databases WHERE NOT is_first AND state || ' ' || nodes = ?";
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              try (PreparedStatement statement = first.prepareStatement(query)) {
+                statement.setString(1, placement);
+                return statement.executeQuery().next();
+              }
+            });
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static void assertDiskFull(ThrowingCallable call, String message) {
+    assertThatThrownBy(call)
+        .hasMessageContaining(message)
+        .extracting(e -> ((SQLException) e).getSQLState())
+        .isEqualTo("53100");
   }
 }

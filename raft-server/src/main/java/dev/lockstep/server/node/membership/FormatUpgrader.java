@@ -8,6 +8,7 @@ import dev.lockstep.server.request.InitialFormat;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,11 @@ public final class FormatUpgrader implements InitialFormat {
 
   private static final long RETRY_MILLIS = 100;
   private static final long INITIAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Orders the members' views of one history by how much they know of its beginning. */
+  private static final Comparator<History> BY_KNOWLEDGE =
+      Comparator.comparingInt((History history) -> history.ancestors().size())
+          .thenComparing(history -> history.beganMillis() > 0);
 
   private final NodeConfig config;
   private final Members members;
@@ -120,13 +126,16 @@ public final class FormatUpgrader implements InitialFormat {
     if (members.identity().joined()) {
       for (PeerStatus status : statuses.ask().values()) {
         History other = status.history();
-        if (other.clusterId().equals(own.clusterId())
-            && other.ancestors().size() > fullest.ancestors().size()) {
+        if (other.clusterId().equals(own.clusterId()) && BY_KNOWLEDGE.compare(other, fullest) > 0) {
           fullest = other;
         }
       }
     }
-    proposer.record(fullest.completed(UUID.randomUUID().toString(), System.currentTimeMillis()));
+    // Older versions have not noted when a history began.
+    boolean isNewCluster =
+        isFirst && fullest.beganMillis() > 0 && fullest.beginning() != History.Beginning.RECOVERED;
+    proposer.record(
+        fullest.completed(UUID.randomUUID().toString(), System.currentTimeMillis()), isNewCluster);
   }
 
   /**

@@ -106,10 +106,10 @@ public final class MembershipProposer {
    *
    * @throws MemberChangeException if this node is not the leader, or the change fails
    */
-  synchronized void record(History history) throws MemberChangeException {
+  synchronized void record(History history, boolean isNewCluster) throws MemberChangeException {
     long term = termToWrite();
     if (replica.members().history().isEmpty()) {
-      write(term, new RecordHistory(database, history));
+      write(term, new RecordHistory(database, history, isNewCluster));
     }
   }
 

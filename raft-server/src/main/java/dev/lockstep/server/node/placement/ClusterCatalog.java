@@ -21,10 +21,12 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -54,6 +56,11 @@ final class ClusterCatalog {
   /** Returns this node's catalog. It may be outdated, and is empty during a repair. */
   DatabaseCatalog local() {
     return first().replica().databases();
+  }
+
+  /** Returns how long a node may be silent before its copies are replaced; empty for ever. */
+  Optional<Duration> replaceCopiesAfter() {
+    return first().replica().settings().replaceCopiesAfter();
   }
 
   /** Completes with null once the local catalog is current, or else with the reason. */

@@ -25,6 +25,9 @@ final class LocalRoom {
   /** Why this node does not begin a copy, by the database's id. */
   private volatile Map<String, String> waits = Map.of();
 
+  /** Why no node is chosen for a missing copy, while this node is the coordinator. */
+  private volatile Map<String, String> coordinatorWaits = Map.of();
+
   LocalRoom(Databases databases) {
     this.databases = databases;
   }
@@ -48,8 +51,13 @@ final class LocalRoom {
     waits = Map.of();
   }
 
+  void coordinatorWaits(Map<String, String> reasons) {
+    coordinatorWaits = Map.copyOf(reasons);
+  }
+
   NodeReport addTo(NodeReport report) {
-    Map<String, String> allWaits = new TreeMap<>(waits);
+    Map<String, String> allWaits = new TreeMap<>(coordinatorWaits);
+    allWaits.putAll(waits);
     Map<String, Footprint> footprints = new TreeMap<>();
     for (HostedDatabase copy : databases.all()) {
       if (!copy.isFirst()) {

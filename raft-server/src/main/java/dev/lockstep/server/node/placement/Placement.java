@@ -198,6 +198,9 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
                 known.live().stream().filter(DatabaseEntry::admitsClients).map(DatabaseEntry::name))
             .collect(Collectors.joining(" ")));
     if (first) {
+      status.put(
+          "setting.replaceCopiesAfter",
+          catalog.replaceCopiesAfter().map(time -> time.toSeconds() + "s").orElse("off"));
       DatabaseSummary.describe(known, status);
       room.addTo(copies.report(known)).describe(status);
     }

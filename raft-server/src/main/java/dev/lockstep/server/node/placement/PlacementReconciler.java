@@ -95,6 +95,7 @@ final class PlacementReconciler implements AutoCloseable {
     List<DatabaseEntry> live = plan.catalog().live();
     if (!catalog.first().leads() || live.isEmpty()) {
       coordinator = null;
+      room.coordinatorWaits(Map.of());
       // A follower relies on its leader to look out for a recovery.
       if (!plan.needsSurvey() && follows()) {
         room.clearWaits();
@@ -114,6 +115,7 @@ final class PlacementReconciler implements AutoCloseable {
     if (plan.catalog().version() != catalog.local().version()) {
       return BRISK_MILLIS;
     }
+    begin(choice.room().releasesOf(first.config().node()), skipped);
     begin(copies.plan(choice.catalog()).next(room.admit(choice)), skipped);
     if (coordinator != null) {
       coordinate(choice, skipped);
@@ -133,8 +135,10 @@ final class PlacementReconciler implements AutoCloseable {
   }
 
   private void coordinate(NodeChoice choice, Set<String> skipped) {
+    coordinator.replaceCopiesAfter(catalog.replaceCopiesAfter());
     Coordinator.Decisions decisions =
         coordinator.next(choice, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    room.coordinatorWaits(decisions.waits());
     begin(decisions.actions(), skipped);
     if (!decisions.changes().isEmpty() && skipped.add(CATALOG)) {
       begin(CATALOG, () -> catalog.store(choice.catalog(), decisions.changes()));

@@ -12,6 +12,7 @@ import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -71,6 +72,7 @@ public final class RestoredState {
         }
       }
       keepUsers(running, users, restored);
+      keepSettingOfCluster(running, restored);
       // A feed that was created or restarted during the upload is ahead of the file's.
       FeedStorage.restartAll(restored.connection(), applied.clockMillis());
       execute(restored, "COMMIT");
@@ -81,6 +83,18 @@ public final class RestoredState {
         restored.recordHistory(provenance.get().addTo(history.get()));
       }
       restored.writeApplied(applied);
+    }
+  }
+
+  private static void keepSettingOfCluster(Connection running, SqliteWriter restored)
+      throws SQLException {
+    String row = " WHERE name = '" + DatabaseSettings.REPLACE_COPIES_AFTER + "'";
+    if (definitionOf(restored.connection(), DatabaseSettings.TABLE) != null) {
+      execute(restored, "DELETE FROM " + DatabaseSettings.TABLE + row);
+    }
+    if (definitionOf(running, DatabaseSettings.TABLE) != null) {
+      DatabaseSettings.createTable(restored);
+      copyRows(running, restored, DatabaseSettings.TABLE, row, List.of());
     }
   }
 

@@ -46,7 +46,7 @@ public record DatabaseEntry(
    * @param founder the node that makes the first copy
    * @param founderStart the id of the founder's process. No later process may found the database,
    *     because it cannot know whether it has lost an earlier copy
-   * @param pinned whether the statement has named the nodes
+   * @param pinned whether the latest statement about the nodes has named them
    * @param upload the token of a file on the founder, or "" for an empty database
    */
   public record Origin(
@@ -79,6 +79,12 @@ public record DatabaseEntry(
   public DatabaseEntry movingTo(List<String> wanted, int wantedCopies, String newAvoided) {
     return new DatabaseEntry(
         id, name, State.MOVING, wanted, wantedCopies, newAvoided, origin, problem, recoveries);
+  }
+
+  public DatabaseEntry pinned(boolean pinned) {
+    Origin changed =
+        new Origin(origin.founder, origin.founderStart, pinned, origin.standardMode, origin.upload);
+    return new DatabaseEntry(id, name, state, nodes, copies, avoided, changed, problem, recoveries);
   }
 
   /** Returns the tombstone of a creation that has failed. */

@@ -7,10 +7,15 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The settings made with {@code ALTER DATABASE SET name = value}. Like CREATE USER, that statement
@@ -27,7 +32,20 @@ public record DatabaseSettings(Map<String, String> values) {
   /** The first log format in which DROP TABLE is checked for changes to other tables. */
   public static final int CASCADING_DROP_FORMAT = 4;
 
-  private static final String TABLE = InternalTables.PREFIX + "setting";
+  /**
+   * How long a node may be silent before its further databases get another copy: {@code off}, or
+   * seconds. It is stored in the first database, but describes the cluster, so no restore changes
+   * it.
+   */
+  public static final String REPLACE_COPIES_AFTER = "replace_copies_after";
+
+  private static final int REPLACE_COPIES_FORMAT = 5;
+  private static final Duration REPLACE_COPIES_OF_NEW_CLUSTER = Duration.ofMinutes(10);
+  private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,8}) ?(s|min|h|d)?");
+  private static final Map<String, Integer> SECONDS_OF_UNIT =
+      Map.of("s", 1, "min", 60, "h", 3_600, "d", 86_400);
+
+  public static final String TABLE = InternalTables.PREFIX + "setting";
   private static final String STORE = "INSERT OR REPLACE INTO " + TABLE + " VALUES ";
   private static final String AUTO_ANALYZE = "auto_analyze";
   private static final String CASCADING_DROP = "cascading_drop";
@@ -60,6 +78,13 @@ public record DatabaseSettings(Map<String, String> values) {
 
   public boolean standardMode() {
     return STANDARD.equals(values.get(SQL_MODE));
+  }
+
+  /** Returns how long a node may be silent before its copies are replaced; empty for ever. */
+  public Optional<Duration> replaceCopiesAfter() {
+    return Optional.ofNullable(values.get(REPLACE_COPIES_AFTER))
+        .filter(value -> !value.equals("off"))
+        .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)));
   }
 
   /** Reads the settings from the database through the given connection. */
@@ -110,7 +135,23 @@ public record DatabaseSettings(Map<String, String> values) {
 
   /** Returns the first log format that knows the setting of a {@linkplain #isChange change}. */
   public static int formatOf(String change) {
+    if (isOfCluster(change)) {
+      return REPLACE_COPIES_FORMAT;
+    }
     return change.startsWith(STORE + "('" + CASCADING_DROP + "'") ? CASCADING_DROP_FORMAT : FORMAT;
+  }
+
+  /** Whether a {@linkplain #isChange change} has a meaning only in a cluster's first database. */
+  public static boolean isOfCluster(String change) {
+    return change.startsWith(STORE + "('" + REPLACE_COPIES_AFTER + "'");
+  }
+
+  /** Stores what a new cluster has, unlike an upgraded one, unless somebody has chosen already. */
+  public static void storeDefaultsOfNewCluster(InternalTables.Writer writer) throws SQLException {
+    createTable(writer);
+    writer.execute(
+        "INSERT OR IGNORE INTO %s VALUES ('%s', '%s')"
+            .formatted(TABLE, REPLACE_COPIES_AFTER, REPLACE_COPIES_OF_NEW_CLUSTER.toSeconds()));
   }
 
   /**
@@ -127,11 +168,15 @@ public record DatabaseSettings(Map<String, String> values) {
 
   /** Returns the SQL that stores a setting, whose name and value are in lower case. */
   public static String change(String name, String value) throws StatementException {
+    if (name.equals(REPLACE_COPIES_AFTER)) {
+      return STORE + "('" + name + "', '" + secondsOrOff(name, value) + "')";
+    }
     List<String> choices = CHOICES.get(name);
     if (choices == null) {
+      Set<String> names = new TreeSet<>(CHOICES.keySet());
+      names.add(REPLACE_COPIES_AFTER);
       throw Refusal.of(
-          SqlState.UNDEFINED_OBJECT,
-          "no such setting: " + name + "; there are " + new TreeSet<>(CHOICES.keySet()));
+          SqlState.UNDEFINED_OBJECT, "no such setting: " + name + "; there are " + names);
     }
     if (name.equals(SQL_MODE) && !value.equals(STANDARD)) {
       throw Refusal.of(
@@ -144,5 +189,19 @@ public record DatabaseSettings(Map<String, String> values) {
           name + " can be " + String.join(" or ", choices) + ", not " + value);
     }
     return STORE + "('" + name + "', '" + value + "')";
+  }
+
+  private static String secondsOrOff(String name, String value) throws StatementException {
+    if (value.equals("off")) {
+      return value;
+    }
+    Matcher time = TIME.matcher(value);
+    if (!time.matches()) {
+      throw Refusal.of(
+          SqlState.INVALID_PARAMETER_VALUE,
+          name + " can be off, or a time such as '90s', '10min', '2h' or '1d', not " + value);
+    }
+    String unit = time.group(2) == null ? "s" : time.group(2);
+    return String.valueOf(Long.parseLong(time.group(1)) * SECONDS_OF_UNIT.get(unit));
   }
 }

@@ -110,6 +110,37 @@ final class PlacementIT {
     }
   }
 
+  @Test
+  void copyOnDeadNodeIsReplacedUnlessItsNodesWereNamed() throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory, 4)) {
+      String first = in(cluster.jdbcUrl(), "shop");
+      run(first, "CREATE DATABASE billing");
+      run(first, "CREATE DATABASE pinned ON NODES (n1, n2, n3)");
+      assertThat(listed(first, "billing", "nodes")).isEqualTo("n1 n2 n3");
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> cluster.status("n1").values().get("setting.replaceCopiesAfter").equals("600s"));
+      String sooner = "ALTER DATABASE SET replace_copies_after = '3s'";
+      Sql.assertFails("55000", () -> run(in(first, "billing"), sooner));
+      Sql.assertFails("22023", () -> run(first, "ALTER DATABASE SET replace_copies_after = 0"));
+      Path replaced = copyOf(first, "billing", "n3");
+      try (CountingWriter billing = new CountingWriter(in(first, "billing"))) {
+        cluster.kill("n3");
+        run(first, sooner);
+
+        awaitReadyOn(first, "billing", "n1 n2 n4");
+        assertThat(listed(first, "pinned", "state || ' ' || nodes")).isEqualTo("ready n1 n2 n3");
+        run(first, "ALTER DATABASE pinned SET NODES DEFAULT");
+        awaitReadyOn(first, "pinned", "n1 n2 n4");
+
+        cluster.start("n3");
+        await().atMost(PATIENCE).until(() -> !Files.exists(replaced));
+        billing.verify();
+      }
+    }
+  }
+
   private Path copyOf(String first, String database, String node) throws SQLException {
     return directory
         .resolve(node)

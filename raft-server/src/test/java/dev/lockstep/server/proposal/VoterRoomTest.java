@@ -1,0 +1,73 @@
+package dev.lockstep.server.proposal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.request.PeerStatus;
+import dev.lockstep.server.state.MemberList;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class VoterRoomTest {
+  private enum Peer {
+    ROOM,
+    FULL,
+    DEAD,
+    SLOW
+  }
+
+  @Test
+  void fullLeaderHandsOverOnlyIfAMajorityHasRoom() {
+    assertThat(of(Peer.ROOM, Peer.ROOM).successor()).contains("n2");
+    assertThat(of(Peer.ROOM, Peer.ROOM, Peer.ROOM, Peer.FULL).successor()).contains("n3");
+    for (VoterRoom voters :
+        List.of(of(Peer.ROOM), of(Peer.ROOM, Peer.FULL), of(Peer.ROOM, Peer.DEAD))) {
+      assertThat(voters.successor()).isEmpty();
+      assertThat(voters.rulesOutSuccessor()).isTrue();
+    }
+  }
+
+  @Test
+  void slowAnswerDecidesNothing() {
+    assertThat(of(Peer.ROOM, Peer.SLOW).successor()).isEmpty();
+    assertThat(of(Peer.ROOM, Peer.SLOW).rulesOutSuccessor()).isFalse();
+    assertThat(of(Peer.FULL, Peer.SLOW).blocksWrites()).isFalse();
+    assertThat(VoterRoom.UNKNOWN.rulesOutSuccessor()).isFalse();
+    assertThat(VoterRoom.UNKNOWN.blocksWrites()).isFalse();
+  }
+
+  @Test
+  void writesAreBlockedIfAFullDiskCostsTheMajority() {
+    assertThat(of(Peer.FULL, Peer.FULL).blocksWrites()).isTrue();
+    assertThat(of(Peer.FULL, Peer.DEAD).blocksWrites()).isTrue();
+    assertThat(of(Peer.FULL, Peer.ROOM).blocksWrites()).isFalse();
+    assertThat(of(Peer.DEAD, Peer.DEAD).blocksWrites()).isFalse();
+  }
+
+  /** The leader is n0. Each further voter has applied more than the one before. */
+  private static VoterRoom of(Peer... peers) {
+    List<ClusterMember> members = new ArrayList<>();
+    Map<String, PeerStatus> answers = new HashMap<>();
+    Set<String> silent = new HashSet<>();
+    for (int i = 0; i <= peers.length; i++) {
+      String id = "n" + i;
+      members.add(new ClusterMember(id, id, 1, 2, ClusterMember.Role.VOTER, id));
+      Peer peer = i == 0 ? Peer.SLOW : peers[i - 1];
+      if (peer == Peer.DEAD) {
+        silent.add(id);
+      } else if (peer != Peer.SLOW) {
+        String full = peer == Peer.FULL ? "0 MiB are free" : "";
+        answers.put(
+            id,
+            PeerStatus.parse(
+                Map.of("node", id, "cluster.id", "c", "applied.index", "" + i, "disk.full", full)));
+      }
+    }
+    return VoterRoom.of("n0", new MemberList("c", 1, members), answers, silent);
+  }
+}
