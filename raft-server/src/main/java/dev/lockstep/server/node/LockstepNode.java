@@ -129,6 +129,14 @@ public final class LockstepNode implements AutoCloseable {
    * @param lagMillisMax how long the node may take to catch up; 0 to skip the request
    */
   public NodeHealth health(int lagMillisMax) {
+    NodeHealth health = healthOfDatabases(lagMillisMax);
+    // A restart would only interrupt a repair.
+    return databases.first().trouble().isPresent()
+        ? new NodeHealth(true, health.ready(), health.reasons())
+        : health;
+  }
+
+  private NodeHealth healthOfDatabases(int lagMillisMax) {
     Database first = first();
     Database serving =
         databases.all().stream()

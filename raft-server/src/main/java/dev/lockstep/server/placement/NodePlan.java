@@ -18,8 +18,15 @@ import java.util.Set;
  *
  * @param own this node's report, made while none of its actions for that database was running
  * @param founded the databases that this process has tried to found
+ * @param stalled the databases whose data does not arrive, and which therefore delay no other
  */
-public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> founded) {
+public record NodePlan(
+    DatabaseCatalog catalog, NodeReport own, Set<String> founded, Set<String> stalled) {
+  /** Creates the plan of a node on which nothing is stalled. */
+  public NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> founded) {
+    this(catalog, own, founded, Set.of());
+  }
+
   /** Whether any step could depend on what other nodes report. */
   public boolean needsSurvey() {
     return catalog.live().stream()
@@ -56,7 +63,7 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
       boolean moves = action instanceof Action.Join && entry.admitsClients();
       if (action != null && !(moves && receives)) {
         actions.add(action);
-        receives |= moves;
+        receives |= moves && !stalled.contains(entry.id());
       }
     }
     return actions;
@@ -131,7 +138,8 @@ public record NodePlan(DatabaseCatalog catalog, NodeReport own, Set<String> foun
   }
 
   private boolean isArriving(CopyReport copy, Survey survey) {
-    return catalog.withId(copy.id()).filter(this::isWanted).isPresent()
+    return !stalled.contains(copy.id())
+        && catalog.withId(copy.id()).filter(this::isWanted).isPresent()
         && survey
             .leader(copy.id())
             .map(CopyReport::group)

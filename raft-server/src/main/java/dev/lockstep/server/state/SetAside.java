@@ -35,6 +35,9 @@ public final class SetAside {
   /** The index of a copy that cannot be read. */
   public static final long UNKNOWN_INDEX = -1;
 
+  /** How many expendable copies of one database are kept, while the disk has room. */
+  private static final int EXPENDABLE_MAX = 2;
+
   /** Makes choosing a number and taking it one step. */
   private static final Object NUMBERING = new Object();
 
@@ -127,6 +130,31 @@ public final class SetAside {
     disk.force(copy.getParent());
     LOG.warn("{} is set aside as {}, because {}", copy, target, note.reason());
     return target;
+  }
+
+  /** Returns the copies that the node may delete, the oldest first. */
+  public List<Copy> expendable() throws IOException {
+    return list().stream().filter(copy -> copy.note().retention() == Retention.EXPENDABLE).toList();
+  }
+
+  /** Deletes all but the newest expendable copies of a database. */
+  public void prune(String database) throws IOException {
+    List<Copy> own =
+        expendable().stream().filter(copy -> copy.note().database().equals(database)).toList();
+    for (Copy old : own.subList(0, Math.max(0, own.size() - EXPENDABLE_MAX))) {
+      delete(old, "there are newer ones");
+    }
+  }
+
+  /** Deletes a copy. Its note goes last, so that what a crash leaves is still expendable. */
+  public void delete(Copy copy, String reason) throws IOException {
+    LOG.warn("the copy in {} is deleted, because {}", copy.directory(), reason);
+    try (Stream<Path> entries = Files.list(copy.directory())) {
+      for (Path entry : entries.filter(each -> !each.endsWith(NOTE)).toList()) {
+        disk.deleteTree(entry);
+      }
+    }
+    disk.deleteTree(copy.directory());
   }
 
   /** Adds values to the note in a directory. A failure, as on a full disk, is only logged. */

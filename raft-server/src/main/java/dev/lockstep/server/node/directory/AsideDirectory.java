@@ -1,5 +1,7 @@
 package dev.lockstep.server.node.directory;
 
+import dev.lockstep.server.disk.DiskFullException;
+import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.state.SetAside;
@@ -16,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * The directory {@code node.aside}, which keeps whole copies of databases that a node must no
- * longer use. Each has the layout of a data directory, and only an operator deletes it.
+ * longer use. A copy of another history has the layout of a data directory, and only an operator
+ * deletes it. A copy that has lost its log is usually expendable. Thread-safe.
  */
 public final class AsideDirectory {
   private static final String NAME = "node.aside";
@@ -47,6 +50,39 @@ public final class AsideDirectory {
       throws IOException {
     long index = StateQuarantine.appliedIndexIn(directory.resolve(database).resolve("state"));
     aside.keep(directory, new SetAside.Note(database, history, index, reason, Retention.EXAMINE));
+  }
+
+  /**
+   * Takes the folder of a closed copy, if it exists, and deletes the oldest expendable copies of
+   * that database.
+   */
+  public synchronized void takeFolder(SetAside.Copy copy) throws IOException {
+    if (Files.exists(copy.directory())) {
+      aside.keep(copy.directory(), copy.note());
+    }
+    aside.prune(copy.note().database());
+  }
+
+  /**
+   * Checks that {@link #makeRoom} would succeed. Deletes nothing.
+   *
+   * @throws DiskFullException if it would not
+   */
+  public synchronized void requireRoom(long bytes) throws IOException {
+    long freeable = aside.expendable().stream().mapToLong(SetAside.Copy::bytes).sum();
+    DiskSpace.require(disk, data, bytes - freeable, "a new copy");
+  }
+
+  /** Deletes expendable copies, the oldest first, until the disk has room for so many bytes. */
+  public synchronized void makeRoom(long bytes) throws IOException {
+    for (SetAside.Copy copy : aside.expendable()) {
+      try {
+        DiskSpace.require(disk, data, bytes, "a new copy");
+        return;
+      } catch (DiskFullException e) {
+        aside.delete(copy, "a new copy needs the disk space");
+      }
+    }
   }
 
   /** Takes the condemned states that must outlive the copy of a database in which they lie. */

@@ -51,7 +51,7 @@ public final class DataDirectory implements AutoCloseable {
           "lost+found");
 
   private final Path path;
-  private final FileChannel lockChannel;
+  private volatile FileChannel lockChannel;
   private volatile Identity identity;
 
   private DataDirectory(Path path, FileChannel lockChannel, Identity identity) {
@@ -206,8 +206,7 @@ public final class DataDirectory implements AutoCloseable {
   public static String databaseIn(Path path) throws NodeStartException {
     try (Stream<Path> entries = Files.list(path)) {
       return entries
-          .filter(entry -> Files.exists(entry.resolve("members")))
-          .map(entry -> entry.getFileName().toString())
+          .flatMap(entry -> MembersFile.databaseOf(entry).stream())
           .findFirst()
           .orElse(null);
     } catch (IOException e) {
@@ -223,6 +222,23 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized void allowDatabases() throws IOException {
     PrivateFiles.createDirectories(path.resolve(NodeConfig.DATABASES_DIRECTORY));
     writeIdentity(path, identity);
+  }
+
+  /** Makes the directory, its lock and its identity again, if they were deleted while in use. */
+  public synchronized void recreate() throws IOException {
+    if (Files.notExists(path.resolve(LOCK_FILE))) {
+      try {
+        createDirectories(path);
+        FileChannel deleted = lockChannel;
+        lockChannel = lock(path);
+        deleted.close();
+      } catch (NodeStartException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
+    if (Files.notExists(path.resolve(IDENTITY_FILE))) {
+      writeIdentity(path, identity);
+    }
   }
 
   public Identity identity() {
@@ -309,6 +325,14 @@ public final class DataDirectory implements AutoCloseable {
    */
   public Path rebuildMarkOf(String database) {
     return path.resolve(database).resolve("rebuild");
+  }
+
+  /**
+   * Returns the path of the marker file which says that the copy has lost its log, and has asked
+   * for its removal. It lies outside the folder that is set aside.
+   */
+  public Path lossMark() {
+    return path.resolve("node.lost");
   }
 
   /** Returns the file that names the member of which the state is an unconfirmed copy. */

@@ -105,7 +105,8 @@ public final class DatabaseDirectories {
     clearPartial(id);
   }
 
-  private Path of(String id) {
+  /** Returns the directory of a database, which need not exist. */
+  public Path of(String id) {
     NodeConfig.checkName("directory", id);
     return root.resolve(id);
   }

@@ -9,19 +9,38 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Stores the last known member list in a file outside the database, because a node must find its
  * peers before its database is open, or when it has none. The file has a header line and one line
  * per member.
+ *
+ * <p>A committed list is also stored beside the database's folder, as {@code <database>.members}.
+ * So a node whose folder is deleted still knows that it was a member, and whom to ask.
  */
 public final class MembersFile {
   private static final String NOTHING = "-";
 
+  private static final String SPARE = ".members";
+
   private final Path file;
+  private final Path spare;
 
   public MembersFile(Path file) {
     this.file = file;
+    this.spare = file.getParent().resolveSibling(file.getParent().getFileName() + SPARE);
+  }
+
+  /** Returns the name of the database if this entry of a data directory has its member list. */
+  static Optional<String> databaseOf(Path entry) {
+    String name = entry.getFileName().toString();
+    if (Files.exists(entry.resolve("members"))) {
+      return Optional.of(name);
+    }
+    return name.endsWith(SPARE)
+        ? Optional.of(name.substring(0, name.length() - SPARE.length()))
+        : Optional.empty();
   }
 
   /**
@@ -33,6 +52,19 @@ public final class MembersFile {
 
   /** Reads the stored member list. Returns null if the file does not exist yet. */
   public Content read() throws IOException {
+    try {
+      Content content = read(file);
+      return content != null ? content : read(spare);
+    } catch (IOException e) {
+      Content content = read(spare);
+      if (content == null) {
+        throw e;
+      }
+      return content;
+    }
+  }
+
+  private static Content read(Path file) throws IOException {
     try {
       List<String> lines = Files.readAllLines(file);
       String[] head = lines.get(0).split(" ");
@@ -57,8 +89,23 @@ public final class MembersFile {
     }
   }
 
+  /** Whether one of the two files of a committed list is missing, though the folder exists. */
+  public boolean isIncomplete() {
+    return Files.exists(file.getParent()) && !(Files.exists(file) && Files.exists(spare));
+  }
+
   /** Replaces the file atomically and durably. */
   public void write(Content content) throws IOException {
+    Files.createDirectories(file.getParent());
+    write(file, content);
+    if (content.list().version() > 0) {
+      write(spare, content);
+    } else {
+      Files.deleteIfExists(spare);
+    }
+  }
+
+  private static void write(Path file, Content content) throws IOException {
     MemberList list = content.list();
     StringBuilder text = new StringBuilder();
     text.append(list.clusterId()).append(' ').append(list.version()).append(' ');
@@ -69,7 +116,6 @@ public final class MembersFile {
       text.append(member.role()).append(' ');
       text.append(member.incarnation().isEmpty() ? NOTHING : member.incarnation()).append('\n');
     }
-    Files.createDirectories(file.getParent());
-    AtomicFile.write(file, file.resolveSibling("members.new"), text.toString());
+    AtomicFile.write(file, file.resolveSibling(file.getFileName() + ".new"), text.toString());
   }
 }

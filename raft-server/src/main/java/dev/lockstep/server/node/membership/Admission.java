@@ -163,15 +163,7 @@ public final class Admission {
   private ServerMessage.Members withoutFormerSelf(
       Consumer<ServerMessage.Members> check, Alternative alternative)
       throws IOException, NodeStartException {
-    List<InetSocketAddress> leader = List.of(findLeader(check, alternative));
-    ServerMessage.Members known =
-        LeaderCall.ask(
-            login,
-            leader,
-            ServerMessage.Members.class,
-            new ClientMessage.GetMembers(),
-            ANSWER_MILLIS);
-    check.accept(known);
+    ServerMessage.Members known = leadersList(check, alternative);
     ClusterMember former = rowIn(known).orElse(null);
     if (former == null) {
       return known;
@@ -182,14 +174,33 @@ public final class Admission {
         throw KnownCluster.memberAlready(known.cluster(), former);
       }
       learner = former.role() == Role.LEARNER;
-      askForRemoval(leader.get(0), known.clusterId(), former);
+      askForRemoval(known, former, false);
     }
     throw new IOException("the cluster is removing the member that had this node's lost data");
   }
 
-  private void askForRemoval(InetSocketAddress leader, String clusterId, ClusterMember former)
+  /** Returns the member list as the leader has it. */
+  ServerMessage.Members leadersList(Consumer<ServerMessage.Members> check, Alternative alternative)
+      throws IOException, NodeStartException {
+    ServerMessage.Members known =
+        LeaderCall.ask(
+            login,
+            List.of(findLeader(check, alternative)),
+            ServerMessage.Members.class,
+            new ClientMessage.GetMembers(),
+            ANSWER_MILLIS);
+    check.accept(known);
+    return known;
+  }
+
+  /**
+   * Asks the leader to remove this node's former self.
+   *
+   * @param running whether the node runs on its own directory, and has lost only this copy
+   */
+  void askForRemoval(ServerMessage.Members known, ClusterMember former, boolean running)
       throws IOException {
-    AdminClient.Opened opened = AdminClient.open(login, leader, "", REMOVAL_MILLIS);
+    AdminClient.Opened opened = AdminClient.open(login, leaderIn(known), "", REMOVAL_MILLIS);
     try (AdminClient client = opened.client()) {
       if (opened.welcome().version() < History.VERSION) {
         throw new IOException(
@@ -197,7 +208,8 @@ public final class Admission {
                 + self.id());
       }
       client.ask(
-          ServerMessage.Done.class, new ChangeMember(clusterId, Change.REPLACE, former, false));
+          ServerMessage.Done.class,
+          new ChangeMember(known.clusterId(), Change.REPLACE, former, running));
     }
   }
 
@@ -222,6 +234,10 @@ public final class Admission {
     alternative.clusterAnswers();
     ServerMessage.Members chosen = choose(answers);
     check.accept(chosen);
+    return leaderIn(chosen);
+  }
+
+  private static InetSocketAddress leaderIn(ServerMessage.Members chosen) throws IOException {
     return chosen.members().stream()
         .filter(member -> member.id().equals(chosen.leader()))
         .map(member -> LeaderCall.address(member.host(), member.clientPort()))

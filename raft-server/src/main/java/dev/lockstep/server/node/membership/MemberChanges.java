@@ -116,16 +116,33 @@ public final class MemberChanges implements Membership {
       case PROMOTE -> ledger.write(clusterId, list -> promote(list, member.id()));
       case MOVE -> move(member);
       case LEAD -> lead(member.id());
-      case REPLACE -> removeLost(member);
+      case REPLACE -> removeLost(member, request.force());
       case CLAIM -> checkClaim(member);
     }
   }
 
   /**
-   * Removes a member whose node has come back with an empty disk. No person has decided this, so it
-   * is refused if the lost disk might be needed: a volume may merely not be mounted.
+   * Removes a member that has lost its log, and will join again.
+   *
+   * @param running whether the member's own process asks, which keeps its other databases
    */
-  private void removeLost(ClusterMember lost) throws MemberChangeException {
+  private void removeLost(ClusterMember lost, boolean running) throws MemberChangeException {
+    if (!running) {
+      checkDiskNotNeeded(lost);
+    }
+    ledger.write(
+        members.identity().clusterId(),
+        list ->
+            required(list, lost.id()).incarnation().equals(lost.incarnation())
+                ? remove(list, lost.id(), false)
+                : null);
+  }
+
+  /**
+   * Checks a member whose node has come back with an empty disk. No person has decided on its
+   * removal, so it is refused if the lost disk might be needed: a volume may merely not be mounted.
+   */
+  private void checkDiskNotNeeded(ClusterMember lost) throws MemberChangeException {
     if (statusOf(lost).isFrom(lost.id(), members.identity().clusterId())) {
       throw new MemberChangeException(
           lost.id() + " still runs at " + lost.host() + ":" + lost.clientPort());
@@ -140,12 +157,6 @@ public final class MemberChanges implements Membership {
               + lost.id()
               + "; start its other nodes, and check that all volumes are mounted");
     }
-    ledger.write(
-        members.identity().clusterId(),
-        list ->
-            required(list, lost.id()).incarnation().equals(lost.incarnation())
-                ? remove(list, lost.id(), false)
-                : null);
   }
 
   private void checkClaim(ClusterMember claimant) throws MemberChangeException {

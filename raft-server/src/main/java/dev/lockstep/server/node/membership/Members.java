@@ -132,6 +132,9 @@ public final class Members implements ReplicaListener {
       list = known.list();
       seen = known.seen();
       removal = removalBy(list);
+      if (list.version() > 0 && file.isIncomplete()) {
+        save(list);
+      }
     } else {
       begins = true;
       List<ClusterMember> initial = new ArrayList<>();
@@ -153,7 +156,9 @@ public final class Members implements ReplicaListener {
     if (loss.isPresent()) {
       // If this start has just created the data directory, make it empty again, so that it can be
       // reused with --join.
-      directory.disown(config.database());
+      if (known == null) {
+        directory.disown(config.database());
+      }
       throw new NodeStartException(Reason.FAILED, loss.get());
     }
     if (begins) {
@@ -293,6 +298,10 @@ public final class Members implements ReplicaListener {
     if (own.isPresent() ? own.get().role() != Role.LEAVING : !seen) {
       return null;
     }
+    return removalAdvice();
+  }
+
+  String removalAdvice() {
     return config.databaseId().isEmpty()
         ? Advice.removed(identity())
         : "database " + config.database() + " has moved off node " + config.node();
@@ -358,12 +367,7 @@ public final class Members implements ReplicaListener {
     }
     removal = removalBy(changed);
     seen |= rowIn(changed).isPresent();
-    try {
-      file.write(new MembersFile.Content(changed, seen));
-    } catch (IOException e) {
-      // Only log the failure: the member list can be recovered from the Raft log.
-      LOG.warn("the members of {} could not be saved to disk", config.cluster(), e);
-    }
+    save(changed);
     list = changed;
     LOG.info(
         "the members of {} are {}",
@@ -372,6 +376,38 @@ public final class Members implements ReplicaListener {
             .map(member -> member.id() + "=" + MemberPlan.address(member) + " " + member.role())
             .toList());
     return true;
+  }
+
+  private void save(MemberList changed) {
+    try {
+      file.write(new MembersFile.Content(changed, seen));
+    } catch (IOException e) {
+      // Only log the failure: the member list can be recovered from the Raft log.
+      LOG.warn("the members of {} could not be saved to disk", config.cluster(), e);
+    }
+  }
+
+  /**
+   * Makes this node a newcomer with a new incarnation, which asks the given members to add it in
+   * its former role. The copy must be closed, and its folder set aside.
+   */
+  public synchronized void beginAnew(History history, List<ClusterMember> others)
+      throws IOException {
+    boolean learner =
+        list.members().stream()
+            .anyMatch(row -> row.id().equals(config.node()) && row.role() == Role.LEARNER);
+    String incarnation = UUID.randomUUID().toString();
+    directory.become(
+        new Identity(config.cluster(), config.node(), history, incarnation, true, false, true));
+    List<ClusterMember> known = new ArrayList<>();
+    others.stream()
+        .filter(member -> !member.id().equals(config.node()) && member.role() != Role.LEAVING)
+        .forEach(member -> known.add(member.born("")));
+    known.add(own(learner ? Role.LEARNER : Role.VOTER));
+    list = new MemberList(history.clusterId(), 0, known);
+    seen = false;
+    removal = null;
+    file.write(new MembersFile.Content(list, false));
   }
 
   /**
@@ -419,7 +455,7 @@ public final class Members implements ReplicaListener {
   /**
    * Returns a message saying that this node was removed from the cluster, or empty if it was not.
    */
-  Optional<String> removal() {
+  public Optional<String> removal() {
     return Optional.ofNullable(removal);
   }
 

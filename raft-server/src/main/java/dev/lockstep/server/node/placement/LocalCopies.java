@@ -9,12 +9,15 @@ import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.node.directory.Identity;
+import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.membership.PeerStatuses;
 import dev.lockstep.server.node.runtime.Database;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
 import dev.lockstep.server.placement.Action;
 import dev.lockstep.server.placement.CopyReport;
 import dev.lockstep.server.placement.CopyReport.Flag;
+import dev.lockstep.server.placement.CopyTrouble;
 import dev.lockstep.server.placement.NodePlan;
 import dev.lockstep.server.placement.NodeReport;
 import dev.lockstep.server.request.PeerStatus;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Reports on this node's copies of further databases, and carries out actions. Thread-safe. */
@@ -46,6 +50,7 @@ final class LocalCopies {
   private final Set<String> admitted = ConcurrentHashMap.newKeySet();
   private final Set<String> founded = ConcurrentHashMap.newKeySet();
   private final Map<String, String> problems = new ConcurrentHashMap<>();
+  private final Stalls stalls = new Stalls();
 
   LocalCopies(Databases databases) {
     this.databases = databases;
@@ -67,7 +72,20 @@ final class LocalCopies {
 
   NodePlan plan(DatabaseCatalog catalog) {
     problems.keySet().removeIf(catalog::isDropped);
-    return new NodePlan(catalog, report(catalog), Set.copyOf(founded));
+    Map<String, Long> progress = new HashMap<>();
+    further().forEach(copy -> progress.put(copy.id(), progressOf(copy)));
+    Set<String> stalled = stalls.among(progress, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    return new NodePlan(catalog, report(catalog), Set.copyOf(founded), stalled);
+  }
+
+  private static long progressOf(HostedDatabase copy) {
+    return copy.current()
+        .map(
+            open ->
+                open.replica().stateBytes()
+                    + open.replica().appliedIndex()
+                    + download(open).snapshotReceivedBytes())
+        .orElse(0L);
   }
 
   NodeReport report(DatabaseCatalog catalog) {
@@ -81,8 +99,21 @@ final class LocalCopies {
         replaced.addAll(replacedByRecoveries(copy, catalog));
       }
     }
+    Map<String, CopyTrouble> troubles = new TreeMap<>();
+    Map<String, String> waits = new TreeMap<>();
+    databases
+        .unreadable()
+        .forEach((id, why) -> troubles.put(id, new CopyTrouble(CopyTrouble.State.DAMAGED, why)));
+    for (HostedDatabase copy : databases.all()) {
+      copy.trouble().ifPresent(trouble -> troubles.put(copy.id(), trouble));
+      waits.put(copy.id(), copy.obstacle());
+    }
+    troubles.keySet().removeIf(catalog::isDropped);
+    waits.values().removeIf(String::isEmpty);
     return new NodeReport(
-        first.config().node(), first.members().start(), copies, Map.copyOf(problems), replaced);
+            first.config().node(), first.members().start(), copies, Map.copyOf(problems), replaced)
+        .withTroubles(troubles)
+        .withWaits(waits);
   }
 
   /** Leaves out the histories of other databases, which a restore may have made ancestors. */
@@ -122,7 +153,7 @@ final class LocalCopies {
         flags,
         group,
         open.map(database -> database.replica().appliedIndex()).orElse(0L),
-        open.map(database -> database.replica().stateBytes()).orElse(-1L),
+        open.map(database -> database.replica().storedBytes()).orElse(-1L),
         copy.clients(),
         open.map(LocalCopies::receivedPercent).orElse(0));
   }
@@ -167,13 +198,17 @@ final class LocalCopies {
     if (database.replica().appliedIndex() > 0) {
       return 100;
     }
-    Map<String, String> values = new HashMap<>();
-    database.log().describe(values);
-    PeerStatus status = PeerStatus.parse(values);
+    PeerStatus status = download(database);
     return (int)
         Math.min(
             100,
             100 * status.snapshotReceivedBytes() / Math.max(1, status.snapshotExpectedBytes()));
+  }
+
+  private static PeerStatus download(Database database) {
+    Map<String, String> values = new HashMap<>();
+    database.log().describe(values);
+    return PeerStatus.parse(values);
   }
 
   /** Blocks. Only one action for each database may run at a time. */
@@ -182,16 +217,12 @@ final class LocalCopies {
     if (action instanceof Action.Found found) {
       found(found);
     } else if (action instanceof Action.Join join) {
-      databases.join(join.leader().name(), id, membersOf(join.leader()));
+      join(join);
     } else if (action instanceof Action.Admit) {
       DatabaseDirectories.admit(databases.withId(id).orElseThrow().config().dataDirectory());
       admitted.add(id);
     } else if (action instanceof Action.Delete delete) {
-      HostedDatabase copy = databases.withId(id).orElseThrow();
-      if (!delete.ifJoining() || isJoining(copy, copy.members().list())) {
-        databases.delete(id, first.latest().replica().databases().isDropped(id));
-        admitted.remove(id);
-      }
+      delete(delete);
     } else if (action instanceof Action.SetAside) {
       databases.setAside(id, "lockstep recover has continued the database without this copy");
       admitted.remove(id);
@@ -199,6 +230,56 @@ final class LocalCopies {
       ask(remove.leader(), ClientMessage.ChangeMember.Change.REMOVE, remove.node());
     } else if (action instanceof Action.HandOver handOver) {
       ask(handOver.leader(), ClientMessage.ChangeMember.Change.LEAD, handOver.node());
+    }
+  }
+
+  private void join(Action.Join join) throws IOException {
+    boolean failed = true;
+    try {
+      checkStillANode();
+      databases.join(join.leader().name(), join.id(), membersOf(join.leader()));
+      failed = false;
+    } finally {
+      stalls.stepEnded(join.id(), failed);
+    }
+  }
+
+  /**
+   * A node that was removed keeps the catalog in which it was wanted. It hears from no leader, and
+   * learns of its removal only from the others' newer list of members.
+   */
+  private void checkStillANode() throws IOException {
+    Members members = first.members();
+    if (members.removal().isPresent()) {
+      throw new IOException(members.removal().get());
+    }
+    if (!first.latest().log().status().leader().isEmpty()) {
+      return;
+    }
+    for (PeerStatus other : new PeerStatuses(members, first.config()).ask().values()) {
+      long version = Long.parseLong(other.values().getOrDefault("members.version", "0"));
+      if (other.belongsTo(members.identity().clusterId()) && version > members.list().version()) {
+        throw new IOException("this node may no longer be a member of the cluster");
+      }
+    }
+  }
+
+  private void delete(Action.Delete delete) throws IOException {
+    HostedDatabase copy = databases.withId(delete.id()).orElseThrow();
+    DatabaseCatalog catalog = first.latest().replica().databases();
+    boolean dropped = catalog.isDropped(copy.id());
+    boolean wanted =
+        catalog
+            .withId(copy.id())
+            .filter(its -> its.nodes().contains(copy.config().node()))
+            .isPresent();
+    if (copy.isReturning() && wanted && !dropped) {
+      // The group has removed the copy at its own request, and the repair sets it aside.
+      return;
+    }
+    if (!delete.ifJoining() || isJoining(copy, copy.members().list())) {
+      databases.delete(copy.id(), dropped);
+      admitted.remove(copy.id());
     }
   }
 

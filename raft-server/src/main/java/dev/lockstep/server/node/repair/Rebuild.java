@@ -6,15 +6,16 @@ import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a database that is known to be wrong with a copy from another node. Runs on a thread
- * that exists only during a rebuild, and retries until the rebuild succeeds or the node stops.
- * Thread-safe.
+ * Repairs a copy of a database from the other nodes. A wrong state is replaced by another node's. A
+ * copy that has lost its log is replaced as a whole. Runs on a thread that exists only during a
+ * rebuild, and retries with backoff until the rebuild succeeds or the node stops. Thread-safe.
  */
 public final class Rebuild implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
@@ -37,6 +38,7 @@ public final class Rebuild implements AutoCloseable {
   private final AtomicInteger count = new AtomicInteger();
   private volatile String doing = "";
   private volatile String last = "";
+  private volatile String obstacle = "";
 
   /**
    * The rebuild thread, or null. Guarded by this object's lock, as are {@link #closed} and {@link
@@ -60,6 +62,16 @@ public final class Rebuild implements AutoCloseable {
      * @param reason why the current database is considered wrong
      */
     void install(StateCopy copy, String reason) throws IOException;
+
+    /** Returns why the copy's log or vote is lost, or empty if only its state is wrong. */
+    Optional<String> loss();
+
+    /**
+     * Has the copy removed from its group, sets it aside, and opens an empty one that joins.
+     *
+     * @throws IOException with the reason to wait
+     */
+    void rejoin() throws IOException;
   }
 
   /**
@@ -114,7 +126,8 @@ public final class Rebuild implements AutoCloseable {
       return;
     }
     if (isAlone.getAsBoolean()) {
-      doing = "impossible: there is no other node to take the state from";
+      obstacle = "there is no other node to take the state from";
+      doing = "impossible: " + obstacle;
       return;
     }
     doing = "beginning: " + reason;
@@ -126,6 +139,11 @@ public final class Rebuild implements AutoCloseable {
   public String progress() {
     String receiving = source.progress();
     return receiving.isEmpty() ? doing : receiving;
+  }
+
+  /** Says why the last attempt has failed; empty unless the rebuild waits for the next. */
+  public String obstacle() {
+    return obstacle;
   }
 
   /** Returns the number of rebuilds completed since the process started. */
@@ -173,25 +191,42 @@ public final class Rebuild implements AutoCloseable {
     long pauseMillis = PAUSE_MILLIS_MIN;
     while (!isClosed()) {
       try {
-        mark.write(reason);
-        StateCopy copy = source.receive();
-        doing = REPLACING;
-        expectNone();
-        installation.install(copy, reason);
-        if (mark.read() == null) {
-          last = reason;
+        Optional<String> loss = installation.loss();
+        if (loss.isPresent()) {
+          expectNone();
+          installation.rejoin();
+        }
+        if (loss.isPresent() || replaceState(reason)) {
+          last = loss.orElse(reason);
           count.incrementAndGet();
-          LOG.info("{} has a new state: {}", config.node(), copy.state());
           return true;
         }
       } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
-        doing = "waiting to try again: " + e.getMessage();
-        LOG.warn("{}: the state could not be replaced yet", config.node(), e);
+        String why = String.valueOf(e.getMessage());
+        if (!why.equals(obstacle)) {
+          LOG.warn("{}: the copy of {} is not repaired yet", config.node(), config.database(), e);
+        }
+        obstacle = why;
+        doing = "waiting to try again: " + why;
       }
       pause(pauseMillis);
       pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
     }
     return false;
+  }
+
+  private boolean replaceState(String reason) throws IOException, SQLException {
+    mark.write(reason);
+    StateCopy copy = source.receive();
+    obstacle = "";
+    doing = REPLACING;
+    expectNone();
+    installation.install(copy, reason);
+    if (mark.read() != null) {
+      return false;
+    }
+    LOG.info("{} has a new state: {}", config.node(), copy.state());
+    return true;
   }
 
   /**
@@ -217,6 +252,7 @@ public final class Rebuild implements AutoCloseable {
   private synchronized void end() {
     thread = null;
     doing = "";
+    obstacle = "";
     notifyAll();
   }
 

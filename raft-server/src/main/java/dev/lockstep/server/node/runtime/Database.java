@@ -7,6 +7,7 @@ import dev.lockstep.server.backup.SpoolCleanup;
 import dev.lockstep.server.client.DatabaseService;
 import dev.lockstep.server.lock.AlarmThread;
 import dev.lockstep.server.log.RecoveringLog;
+import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.net.DatabaseClients;
 import dev.lockstep.server.node.LogFactory;
@@ -26,6 +27,7 @@ import dev.lockstep.server.node.membership.Successors;
 import dev.lockstep.server.node.repair.ConfirmingPeers;
 import dev.lockstep.server.node.repair.DivergenceDetector;
 import dev.lockstep.server.node.repair.DivergenceSearch;
+import dev.lockstep.server.node.repair.FileCheck;
 import dev.lockstep.server.node.repair.LeaderStepDown;
 import dev.lockstep.server.node.repair.LeadershipHistory;
 import dev.lockstep.server.node.repair.StateOrigin;
@@ -308,6 +310,15 @@ public final class Database {
 
     divergence.start();
     reconciler.start();
+    RepeatedTask.schedule(
+        pools.timer(),
+        FileCheck.INTERVAL_MILLIS,
+        "the check of the files",
+        new FileCheck(
+            directory.logOf(config.database()),
+            log,
+            replica,
+            reason -> context.whenLogIsLost().accept(this, reason)));
     Runnable pushTopology = () -> clients.push(service.topology());
     members.replaceListener(
         () -> {

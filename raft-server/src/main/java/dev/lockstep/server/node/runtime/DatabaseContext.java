@@ -9,6 +9,7 @@ import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  *
  * @param quarantine keeps the replaced states, and records where each one diverged
  * @param listener is notified of the replica's events from the start
+ * @param whenLogIsLost is told the opening and the reason, and must not block
  * @param extraStatus further values for the status
  */
 record DatabaseContext(
@@ -25,6 +27,7 @@ record DatabaseContext(
     LogFactory logs,
     StateQuarantine quarantine,
     ReplicaListener listener,
+    BiConsumer<Database, String> whenLogIsLost,
     Supplier<Map<String, String>> extraStatus,
     Measurements measurements,
     ClusterHistory history) {}

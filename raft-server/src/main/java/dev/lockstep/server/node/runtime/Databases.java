@@ -1,7 +1,6 @@
 package dev.lockstep.server.node.runtime;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.disk.NativeLibraries;
 import dev.lockstep.server.disk.TemporaryFiles;
 import dev.lockstep.server.metrics.Measurements;
@@ -9,7 +8,6 @@ import dev.lockstep.server.net.ClientListener;
 import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
-import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.node.membership.ClockSkewMonitor;
@@ -17,6 +15,7 @@ import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.membership.PeerStatuses;
 import dev.lockstep.server.request.ClusterDatabases;
 import dev.lockstep.server.request.PeerStatus;
+import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.file.PlainFileMode;
@@ -49,7 +48,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Databases {
   private static final Logger LOG = LoggerFactory.getLogger(Databases.class);
-  private static final long RETRY_MILLIS = 5_000;
+  private static final long RETRY_MILLIS_MIN = 1_000;
+  private static final long RETRY_MILLIS_MAX = 30_000;
 
   private final NodeConfig config;
   private final DatabaseDirectories directories;
@@ -64,12 +64,14 @@ public final class Databases {
   /** The names and ids that are being added or deleted. */
   private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
+  /** Why a directory is not that of a copy, by the id of its database. */
+  private final Map<String, String> unreadable = new ConcurrentHashMap<>();
+
   /** Changes hold the read lock, and the stop holds the write lock. */
   private final ReadWriteLock lifetime = new ReentrantReadWriteLock();
 
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CloseStack monitors = new CloseStack();
-  private final AsideDirectory aside;
   private volatile HostedDatabase first;
   private volatile Map<String, PeerStatus> peersAtStart = Map.of();
 
@@ -77,7 +79,6 @@ public final class Databases {
       NodeConfig config, Function<Members, LogFactory> logs, Measurements measurements) {
     this.config = config;
     this.directories = new DatabaseDirectories(config.dataDirectory());
-    this.aside = new AsideDirectory(config.dataDirectory(), new FileOperations());
     this.node = new NodeResources(config, logs, measurements, router);
   }
 
@@ -112,6 +113,7 @@ public final class Databases {
           register(directory);
         } catch (IOException | NodeStartException | RuntimeException e) {
           LOG.error("the database in {} is left closed", directory, e);
+          unreadable.put(directory.getFileName().toString(), String.valueOf(e.getMessage()));
         }
       }
     } catch (IOException e) {
@@ -127,12 +129,7 @@ public final class Databases {
     if (first.members().list().version() > 0) {
       peersAtStart = new PeerStatuses(first.members(), config).ask();
     }
-    if (FirstDatabaseFence.rejoin(first, peersAtStart.values())) {
-      DataDirectory directory = first.directory();
-      first =
-          new HostedDatabase(
-              config, directory, Members.load(config, directory), node, this::announce);
-    }
+    FirstDatabaseFence.rejoin(first, peersAtStart.values());
   }
 
   /** Returns what the other members said before this node opened any database. */
@@ -186,11 +183,10 @@ public final class Databases {
   }
 
   private void retry(HostedDatabase hosted) {
-    boolean done = false;
-    while (!done) {
-      done =
-          Uninterruptibles.awaitUninterruptibly(stopped, RETRY_MILLIS, TimeUnit.MILLISECONDS)
-              || hosted.tryOpen();
+    long pauseMillis = RETRY_MILLIS_MIN;
+    while (!Uninterruptibles.awaitUninterruptibly(stopped, pauseMillis, TimeUnit.MILLISECONDS)
+        && !hosted.tryOpen()) {
+      pauseMillis = Math.min(RETRY_MILLIS_MAX, 2 * pauseMillis);
     }
   }
 
@@ -216,6 +212,11 @@ public final class Databases {
   /** Looks an additional database up. */
   public Optional<HostedDatabase> withId(String id) {
     return additional.values().stream().filter(each -> each.id().equals(id)).findFirst();
+  }
+
+  /** Says for each directory that does not even name its copy what is wrong, by the id. */
+  public Map<String, String> unreadable() {
+    return Map.copyOf(unreadable);
   }
 
   /** Lets each database reach the others. Call before {@link #start}. */
@@ -269,6 +270,7 @@ public final class Databases {
         return present.get();
       }
       requireFree(name);
+      setAsideRemains(name, id);
       first.directory().allowDatabases();
       HostedDatabase hosted = register(directories.create(id, filling));
       openOrRetry(hosted);
@@ -277,6 +279,19 @@ public final class Databases {
       throw new IOException(e.getMessage(), e);
     } finally {
       endChange(name);
+    }
+  }
+
+  /** Makes way for a new copy. The history of the remains is unknown, so they are kept. */
+  private void setAsideRemains(String name, String id) throws IOException {
+    String reason = unreadable.get(id);
+    if (reason != null) {
+      node.aside.takeFolder(
+          new SetAside.Copy(
+              directories.of(id),
+              new SetAside.Note(
+                  name, "", SetAside.UNKNOWN_INDEX, reason, SetAside.Retention.KEEP)));
+      unreadable.remove(id);
     }
   }
 
@@ -292,7 +307,7 @@ public final class Databases {
         id,
         () -> {
           if (hosted.isPresent() && !dropped) {
-            aside.takeStates(hosted.get().directory().condemnedOf(hosted.get().name()));
+            node.aside.takeStates(hosted.get().directory().condemnedOf(hosted.get().name()));
           }
           directories.delete(id);
         });
@@ -309,7 +324,8 @@ public final class Databases {
         id,
         () -> {
           if (Files.exists(directory)) {
-            aside.takeCopy(directory, hosted.name(), hosted.members().history().name(), reason);
+            node.aside.takeCopy(
+                directory, hosted.name(), hosted.members().history().name(), reason);
           }
         });
   }

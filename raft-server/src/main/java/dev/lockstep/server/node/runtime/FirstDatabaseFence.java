@@ -1,21 +1,15 @@
 package dev.lockstep.server.node.runtime;
 
-import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.History;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.directory.AsideDirectory;
-import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.Identity;
-import dev.lockstep.server.node.directory.MembersFile;
 import dev.lockstep.server.node.directory.ReplacedMark;
 import dev.lockstep.server.request.PeerStatus;
-import dev.lockstep.server.state.MemberList;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Retires a node's copy of the first database once another node shows a history that replaces it. A
@@ -49,13 +43,10 @@ public final class FirstDatabaseFence {
   /**
    * Prepares the directory of a starting node whose first database has been replaced. Safe to
    * repeat after a crash.
-   *
-   * @return whether the directory has changed
    */
-  static boolean rejoin(HostedDatabase first, Collection<PeerStatus> peers) throws IOException {
+  static void rejoin(HostedDatabase first, Collection<PeerStatus> peers) throws IOException {
     NodeConfig config = first.config();
-    DataDirectory directory = first.directory();
-    Identity old = directory.identity();
+    Identity old = first.members().identity();
     ReplacedMark mark = new ReplacedMark(config.dataDirectory());
     Optional<History> successor =
         mark.read()
@@ -65,21 +56,10 @@ public final class FirstDatabaseFence {
       mark.write(successor.get());
       new AsideDirectory(config.dataDirectory(), new FileOperations())
           .takeFirst(config.database(), old.history().name(), reason(successor.get()));
-      String incarnation = UUID.randomUUID().toString();
-      directory.become(
-          new Identity(old.cluster(), old.node(), successor.get(), incarnation, true, false, true));
       // The node asks its former peers for the leader, as a new node asks those of --join.
-      List<ClusterMember> known =
-          first.members().list().members().stream()
-              .map(member -> member.born(member.id().equals(old.node()) ? incarnation : ""))
-              .toList();
-      new MembersFile(directory.membersOf(config.database()))
-          .write(
-              new MembersFile.Content(
-                  new MemberList(successor.get().clusterId(), 0, known), false));
+      first.members().beginAnew(successor.get(), first.members().list().members());
     }
     mark.remove();
-    return successor.isPresent();
   }
 
   private static Optional<History> successorOf(History own, Collection<PeerStatus> peers) {

@@ -4,6 +4,8 @@ import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.history.ClusterHistory;
 import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.log.StoppedLog;
+import dev.lockstep.server.log.jraft.storage.EngineStorage;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
@@ -14,11 +16,13 @@ import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.repair.Rebuild;
 import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.node.repair.StateReceiver;
+import dev.lockstep.server.placement.CopyTrouble;
 import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -33,10 +37,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This node's copy of one database. It owns the directory, the identity and the member list, and
- * closes and reopens the {@link Database} to repair its state. Thread-safe.
+ * closes and reopens the {@link Database} to repair it. A copy whose log is lost stays open with a
+ * {@link StoppedLog} until it is replaced, so that it can say why it waits. Thread-safe.
  */
 public final class HostedDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(HostedDatabase.class);
+
+  private static final String REPLACING = "its state is being replaced";
+
+  /** How often a copy asks whether its removal is committed before it backs off. */
+  private static final int REMOVAL_POLLS = 20;
 
   private final NodeConfig config;
   private final DataDirectory directory;
@@ -47,6 +57,7 @@ public final class HostedDatabase {
   private final Measurements measurements;
   private final RebuildMark mark;
   private final StateQuarantine quarantine;
+  private final LostCopy lost;
   private final Rebuild rebuild;
   private final ClusterHistory history = new ClusterHistory();
 
@@ -55,6 +66,12 @@ public final class HostedDatabase {
 
   /** Why {@link #latest} is closed; empty while it is open. */
   private volatile String problem = "it is being opened";
+
+  /** Why the log or the vote is lost; null while they are intact. Set under this object's lock. */
+  private volatile String loss;
+
+  /** Why the copy before this one was set aside, or null. */
+  private volatile String formerLoss;
 
   private volatile boolean stopping;
 
@@ -83,6 +100,7 @@ public final class HostedDatabase {
             config.database(),
             () -> members.history().name(),
             new FileOperations());
+    this.lost = new LostCopy(config, directory, members, quarantine, node.aside);
     this.rebuild =
         new Rebuild(
             config,
@@ -98,7 +116,24 @@ public final class HostedDatabase {
                 mark,
                 new StateOrigin(directory.originOf(config.database()), config.node())),
             mark,
-            this::replaceState);
+            new Repairs());
+  }
+
+  private final class Repairs implements Rebuild.Installation {
+    @Override
+    public void install(StateCopy copy, String reason) throws IOException {
+      replaceState(copy, reason);
+    }
+
+    @Override
+    public Optional<String> loss() {
+      return Optional.ofNullable(loss);
+    }
+
+    @Override
+    public void rejoin() throws IOException {
+      replaceCopy(awaitRemoval());
+    }
   }
 
   public String name() {
@@ -145,6 +180,34 @@ public final class HostedDatabase {
     return problem;
   }
 
+  /** Says why the copy is damaged, closed or being repaired; empty if it is none of these. */
+  public Optional<CopyTrouble> trouble() {
+    String lostLog = loss;
+    String closed = problem;
+    Optional<String> condemned = current().flatMap(open -> open.replica().condemnation());
+    if (lostLog != null) {
+      return Optional.of(new CopyTrouble(CopyTrouble.State.DAMAGED, lostLog));
+    } else if (!closed.isEmpty()) {
+      return Optional.of(
+          new CopyTrouble(
+              closed.equals(REPLACING) ? CopyTrouble.State.REPAIRING : CopyTrouble.State.CLOSED,
+              closed));
+    }
+    return condemned
+        .or(() -> Optional.ofNullable(formerLoss).filter(reason -> members.isNewcomer()))
+        .map(reason -> new CopyTrouble(CopyTrouble.State.REPAIRING, reason));
+  }
+
+  /** Says why the repair waits; empty if it does not, or if there is none. */
+  public String obstacle() {
+    return rebuild.obstacle();
+  }
+
+  /** Whether the copy has asked for its own removal, in order to return as a new member. */
+  public boolean isReturning() {
+    return Files.exists(directory.lossMark());
+  }
+
   /** Whether this copy has left its group for good. Asks the other members while it is leaving. */
   public boolean isRemoved() {
     return members.isRemoved();
@@ -162,7 +225,7 @@ public final class HostedDatabase {
 
   /** Returns the states that repairs have set aside. */
   public List<SetAside.Copy> condemnedStates() throws IOException {
-    return new SetAside(directory.condemnedOf(name()), new FileOperations()).list();
+    return quarantine.list();
   }
 
   /** Stops serving and voting until the node restarts. The status stays available. Idempotent. */
@@ -183,10 +246,7 @@ public final class HostedDatabase {
       return;
     }
     try {
-      if (latest == null) {
-        members.checkNotRemoved();
-      }
-      latest = openOrSetAside();
+      latest = openOrGiveUpLog();
     } catch (NodeStartException e) {
       problem = e.getMessage();
       throw e;
@@ -195,6 +255,9 @@ public final class HostedDatabase {
       node.first.opened(latest);
     }
     problem = "";
+    if (loss != null) {
+      rebuild.begin(loss);
+    }
     LOG.info(
         "node {} of cluster {} serves database {} at {}:{}",
         config.node(),
@@ -216,6 +279,81 @@ public final class HostedDatabase {
         LOG.error("database {} does not open yet", name(), e);
       }
       return false;
+    }
+  }
+
+  /** Opens the components, without the log if that is lost and there are other members. */
+  private Database openOrGiveUpLog() throws NodeStartException {
+    try {
+      loss = loss != null ? loss : lost.givenUp();
+    } catch (IOException e) {
+      throw failed(e.getMessage(), e);
+    }
+    if (loss == null) {
+      if (latest == null) {
+        members.checkNotRemoved();
+      }
+      try {
+        checkLogExists();
+        return openOrSetAside();
+      } catch (NodeStartException e) {
+        if (members.isAlone() || EngineStorage.lossIn(e.getMessage()).isEmpty()) {
+          throw e;
+        }
+        loss = (e.getCause() == null ? e : e.getCause()).getMessage();
+      }
+    }
+    Database database = openOrSetAside();
+    database.replica().suspend(loss);
+    return database;
+  }
+
+  /** An empty folder looks like a first start, but a member that knows a list has had a log. */
+  private void checkLogExists() throws NodeStartException {
+    Optional<String> missing = EngineStorage.missingIn(directory.logOf(name()), false);
+    if (missing.isPresent() && members.list().version() > 0) {
+      throw failed(missing.get(), new IOException(missing.get()));
+    }
+  }
+
+  /** Takes a copy out of its group that has lost its log while it was open. */
+  private synchronized void loseLog(Database database, String reason) {
+    if (loss == null && !stopping && current().filter(database::equals).isPresent()) {
+      loss = reason;
+      database.replica().suspend(reason);
+      database.log().close();
+      rebuild.begin(reason);
+    }
+  }
+
+  private LostCopy.Removal awaitRemoval() throws IOException {
+    synchronized (this) {
+      // The lock shows that the log is closed, so that the removal needs a majority without it.
+      if (fenced) {
+        throw new IOException(FirstDatabaseFence.REPLACED + "; restart this node");
+      }
+    }
+    for (int polls = 0; polls < REMOVAL_POLLS && !stopping; polls++) {
+      Optional<LostCopy.Removal> removal = lost.leave(loss);
+      if (removal.isPresent()) {
+        return removal.get();
+      }
+      rebuild.pause();
+    }
+    throw new IOException("the other members have not removed this copy yet");
+  }
+
+  private synchronized void replaceCopy(LostCopy.Removal removal) throws IOException {
+    if (stopping) {
+      throw new IOException("the node stops");
+    }
+    closeParts(Database::stop);
+    try {
+      lost.beginAnew(loss, removal);
+      formerLoss = loss;
+      loss = null;
+    } finally {
+      reopen();
     }
   }
 
@@ -282,9 +420,12 @@ public final class HostedDatabase {
             config,
             directory,
             members,
-            logs,
+            loss == null ? logs : (options, machine) -> new StoppedLog(loss),
             quarantine,
             listener,
+            (database, reason) ->
+                DaemonThreads.create("lockstep-rebuild-" + name(), () -> loseLog(database, reason))
+                    .start(),
             this::values,
             measurements,
             history);
@@ -321,8 +462,8 @@ public final class HostedDatabase {
     if (stopping) {
       return;
     }
-    if (current().isEmpty()) {
-      throw new IOException(problem);
+    if (loss != null || current().isEmpty()) {
+      throw new IOException(loss != null ? loss : problem);
     }
     awaitLog(copy.state().index());
     if (stopping) {
@@ -371,7 +512,7 @@ public final class HostedDatabase {
 
   private void closeParts(Consumer<Database> how) {
     if (problem.isEmpty()) {
-      problem = stopping ? "it is stopping" : "its state is being replaced";
+      problem = stopping ? "it is stopping" : REPLACING;
       how.accept(latest);
     }
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.node.runtime;
 
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.net.ClientListener;
@@ -7,6 +8,7 @@ import dev.lockstep.server.net.ClientRouter;
 import dev.lockstep.server.net.ListenerOptions;
 import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.membership.SilentNodes;
 import dev.lockstep.server.request.DatabaseClock;
@@ -31,6 +33,7 @@ final class NodeResources implements AutoCloseable {
   final TransferThrottle snapshotRate;
   final TransferThrottle repairRate;
   final QueryMemoryGuard queries;
+  final AsideDirectory aside;
   private final ScheduledThreadPoolExecutor memoryTimer =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-memory"));
   private final ListenerOptions options;
@@ -46,6 +49,7 @@ final class NodeResources implements AutoCloseable {
     this.measurements = measurements;
     this.options = ComponentOptions.listener(config);
     this.router = router;
+    this.aside = new AsideDirectory(config.dataDirectory(), new FileOperations());
     this.snapshotRate = new TransferThrottle(config.snapshots().bytesPerSecond());
     this.repairRate = new TransferThrottle(config.snapshots().bytesPerSecond());
     this.queries = QueryMemoryGuard.ofThisProcess(memoryTimer);

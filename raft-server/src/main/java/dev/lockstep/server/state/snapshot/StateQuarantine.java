@@ -38,8 +38,6 @@ public final class StateQuarantine {
   /** The reason of {@code lockstep rebuild}. The operator may have chosen the wrong node. */
   public static final String OPERATORS_WISH = "its operator wants it replaced by another node's";
 
-  private static final int EXPENDABLE_MAX = 2;
-
   private final Path directory;
   private final Path state;
   private final String database;
@@ -75,7 +73,17 @@ public final class StateQuarantine {
 
   /** Whether the live state may be deleted once it is set aside for this reason. */
   public boolean isExpendable(String reason) throws IOException {
-    return retentionOf(last(StateDirectory.numberedIn(state)), reason) == Retention.EXPENDABLE;
+    return retention(reason) == Retention.EXPENDABLE;
+  }
+
+  /** Says what may happen to the live state once it is set aside for this reason. */
+  public Retention retention(String reason) throws IOException {
+    return retentionOf(last(StateDirectory.numberedIn(state)), reason);
+  }
+
+  /** Returns the states that have been set aside, the oldest first. */
+  public List<SetAside.Copy> list() throws IOException {
+    return aside.list();
   }
 
   private static Retention retentionOf(Path generation, String reason) {
@@ -121,25 +129,13 @@ public final class StateQuarantine {
     Retention retention = retentionOf(generation, reason);
     try {
       aside.keep(generation, new SetAside.Note(database, history.get(), index, reason, retention));
-      List<Path> expendable = expendable();
-      for (Path old : expendable.subList(0, Math.max(0, expendable.size() - EXPENDABLE_MAX))) {
-        LOG.warn("the condemned state in {} is deleted for a newer one", old);
-        disk.deleteTree(old);
-      }
+      aside.prune(database);
     } catch (IOException e) {
       if (retention != Retention.EXPENDABLE) {
         throw e;
       }
       LOG.error("the condemned state cannot be kept in {}", directory, e);
     }
-  }
-
-  /** Returns the states that the node may delete, the oldest first. */
-  private List<Path> expendable() throws IOException {
-    return aside.list().stream()
-        .filter(copy -> copy.note().retention() == Retention.EXPENDABLE)
-        .map(SetAside.Copy::directory)
-        .toList();
   }
 
   /**
@@ -168,7 +164,7 @@ public final class StateQuarantine {
    * Deletes nothing if that would not free enough space. Their notes are always kept.
    */
   public void makeRoom(long bytes) throws IOException {
-    List<Path> expendable = expendable();
+    List<Path> expendable = aside.expendable().stream().map(SetAside.Copy::directory).toList();
     long freeable = expendable.stream().mapToLong(StateQuarantine::bytesOf).sum();
     if (freeable == 0 || !hasRoom(bytes - freeable)) {
       return;

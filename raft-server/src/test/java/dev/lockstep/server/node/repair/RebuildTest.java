@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -32,6 +33,7 @@ final class RebuildTest {
   private final CountDownLatch closing = new CountDownLatch(1);
   private RebuildMark mark;
   private Rebuild rebuild;
+  private volatile String loss;
 
   /** What an installation does besides removing the mark. */
   private interface Step {
@@ -43,7 +45,11 @@ final class RebuildTest {
     mark = new RebuildMark(directory.resolve("mark"));
     rebuild =
         new Rebuild(
-            TestNodes.configs(directory, 3).get(0), () -> false, new Copies(), mark, this::install);
+            TestNodes.configs(directory, 3).get(0),
+            () -> false,
+            new Copies(),
+            mark,
+            new Installation());
   }
 
   @AfterEach
@@ -74,14 +80,51 @@ final class RebuildTest {
     }
   }
 
-  private void install(StateCopy copy, String reason) throws IOException {
-    try {
-      Step step = installations.poll(60, TimeUnit.SECONDS);
+  private final class Installation implements Rebuild.Installation {
+    @Override
+    public void install(StateCopy copy, String reason) throws IOException {
+      Step step = nextStep();
       mark.remove();
       step.run();
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
     }
+
+    @Override
+    public Optional<String> loss() {
+      return Optional.ofNullable(loss);
+    }
+
+    @Override
+    public void rejoin() throws IOException {
+      nextStep().run();
+      events.add("rejoined");
+      loss = null;
+    }
+
+    private Step nextStep() {
+      try {
+        return installations.poll(60, TimeUnit.SECONDS);
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
+      }
+    }
+  }
+
+  @Test
+  void aLostLogEndsTheReplacementOfTheStateAndSaysWhyItWaits() {
+    installations.add(
+        () -> {
+          loss = "the log is missing";
+          rebuild.begin(loss);
+          throw new IOException("no majority");
+        });
+    rebuild.begin("the state is wrong");
+    await().atMost(PATIENCE).until(() -> rebuild.obstacle().equals("no majority"));
+    installations.add(() -> {});
+    awaitEnd();
+
+    assertThat(events).containsExactly("received for: the state is wrong", "rejoined", "discarded");
+    assertThat(rebuild.last()).isEqualTo("the log is missing");
+    assertThat(rebuild.obstacle()).isEmpty();
   }
 
   private void awaitEnd() {

@@ -8,6 +8,8 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.log.entries.EntryLog;
@@ -17,6 +19,7 @@ import dev.lockstep.server.log.jraft.snapshot.VerifiedSnapshots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +31,11 @@ import org.slf4j.LoggerFactory;
 public final class EngineStorage implements JRaftServiceFactory {
   private static final Logger LOG = LoggerFactory.getLogger(EngineStorage.class);
 
-  static final String WHAT_TO_DO =
-      "do not start the node from it: see \"A node has lost its log\" in OPERATIONS.md";
+  /**
+   * Ends every message about a member that has lost part of its log, its vote or a snapshot that it
+   * needs. SOFAJRaft passes failures on as text, so {@link #lossIn} knows them by this.
+   */
+  public static final String WHAT_TO_DO = "see \"A node has lost its log\" in OPERATIONS.md";
 
   /**
    * A failed write is attributed to a full disk if fewer than this many bytes are free. The margin
@@ -90,6 +96,34 @@ public final class EngineStorage implements JRaftServiceFactory {
 
   static Path snapshotsIn(Path directory) {
     return directory.resolve("snapshots");
+  }
+
+  /** Returns the message of a failure if it says that the member's files are lost or damaged. */
+  public static Optional<String> lossIn(String message) {
+    return Optional.ofNullable(message).filter(text -> text.contains(WHAT_TO_DO));
+  }
+
+  /**
+   * Says what is missing from the directory of a member that has opened its log before.
+   *
+   * @param hasTerm whether the member is known to have stored a term
+   */
+  public static Optional<String> missingIn(Path directory, boolean hasTerm) {
+    Path vote = metaIn(directory).resolve(VoteFile.NAME);
+    Path missing = !hasEntries(directory) ? logIn(directory) : null;
+    if (missing == null && hasTerm && Files.notExists(vote)) {
+      missing = vote;
+    }
+    return Optional.ofNullable(missing).map(path -> path + " is missing; " + WHAT_TO_DO);
+  }
+
+  private static boolean hasEntries(Path directory) {
+    try {
+      return FileDisk.hasLog(logIn(directory)) || new LogFormats(directory).isFormat1();
+    } catch (IOException e) {
+      LOG.debug("{} cannot be listed, which does not show a loss", directory, e);
+      return true;
+    }
   }
 
   /**
@@ -163,6 +197,43 @@ public final class EngineStorage implements JRaftServiceFactory {
               + appliedIndex
               + "; "
               + WHAT_TO_DO);
+    }
+  }
+
+  /**
+   * Throws if the snapshot that stands for the entries before the log is missing or unreadable.
+   *
+   * @param firstIndex the first index of the log
+   */
+  void checkFirst(long firstIndex) throws IOException {
+    Path snapshots = snapshotsIn(directory);
+    long index = SnapshotFiles.lastIndexIn(snapshots);
+    if (firstIndex > index + 1) {
+      throw new IOException(
+          "the snapshot of the entries before index %d is missing from %s; %s"
+              .formatted(firstIndex, snapshots, WHAT_TO_DO));
+    }
+    Path meta =
+        snapshots
+            .resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index)
+            .resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE);
+    if (index > 0 && !describesSnapshot(meta)) {
+      throw new IOException(meta + " is missing or damaged; " + WHAT_TO_DO);
+    }
+  }
+
+  private static boolean describesSnapshot(Path meta) throws IOException {
+    if (Files.notExists(meta)) {
+      return false;
+    }
+    // A file that cannot be read at all, as without the permission, is not known to be damaged.
+    Files.readAllBytes(meta);
+    LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
+    try {
+      return table.loadFromFile(meta.toString()) && table.hasMeta();
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      LOG.debug("{} cannot be decoded", meta, e);
+      return false;
     }
   }
 

@@ -95,6 +95,7 @@ public final class EntryStorage implements LogStorage {
     configurations = options.getConfigurationManager();
     try {
       log = opening.open();
+      owner.checkFirst(log.firstIndex());
       owner.checkLast(log.lastIndex());
       lastIndexAtOpening = log.lastIndex();
       for (long index : log.configurations()) {
@@ -304,8 +305,11 @@ public final class EntryStorage implements LogStorage {
     return true;
   }
 
-  /** Adds the number of batch appends and their total duration to the map. */
+  /** Adds the number of batch appends, their total duration and any failure to the map. */
   public void describe(Map<String, String> values) {
+    if (broken != null) {
+      values.put("log.failure", broken);
+    }
     values.put("log.appends", String.valueOf(appends.get()));
     values.put(
         "log.appendMicros", String.valueOf(TimeUnit.NANOSECONDS.toMicros(appendNanos.get())));

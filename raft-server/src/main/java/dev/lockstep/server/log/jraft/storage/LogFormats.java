@@ -55,7 +55,7 @@ public final class LogFormats {
     this.resetting = directory.resolve("log.resetting");
   }
 
-  private boolean isFormat1() {
+  boolean isFormat1() {
     return Files.exists(current) || Files.exists(resetting);
   }
 

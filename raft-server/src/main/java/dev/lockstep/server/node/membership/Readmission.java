@@ -1,0 +1,132 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.request.PeerStatus;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The {@link Admission} of a running node whose copy of one database has lost its log. The copy's
+ * log must be closed, so that it cannot vote for its own removal. Each instance is one look at the
+ * group, taken from its leader.
+ */
+public final class Readmission {
+  private final Members members;
+  private final Admission admission;
+  private final ServerMessage.Members known;
+  private final Map<String, PeerStatus> statuses;
+
+  private Readmission(NodeConfig config, Members members) throws IOException, NodeStartException {
+    this.members = members;
+    this.admission =
+        new Admission(
+            config.login(),
+            members.others().stream()
+                .map(member -> LeaderCall.address(member.host(), member.clientPort()))
+                .toList(),
+            config.self(),
+            false,
+            false);
+    this.known =
+        admission.leadersList(
+            said -> {},
+            new Admission.Alternative() {
+              @Override
+              public void noClusterAnswers() throws IOException {
+                throw new IOException("no other member of the database answers");
+              }
+            });
+    if (!known.history().mayBe(members.history()) || !members.lineage().mayInclude(known)) {
+      throw new IOException(known.leader() + " leads another history of the database");
+    }
+    if (known.version() < members.list().version()) {
+      throw new IOException(known.leader() + " has an older list of members than this node");
+    }
+    this.statuses = new PeerStatuses(members, config).ask();
+  }
+
+  /**
+   * Asks the other members.
+   *
+   * @throws IOException with the reason to wait, unless the copy's history has a leader
+   */
+  public static Readmission ask(NodeConfig config, Members members) throws IOException {
+    try {
+      return new Readmission(config, members);
+    } catch (NodeStartException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Returns the leader's committed member list. */
+  public ServerMessage.Members known() {
+    return known;
+  }
+
+  /** Whether the group has committed the removal of the former self, or never listed it. */
+  public boolean isRemoved() {
+    return formerSelf().isEmpty();
+  }
+
+  private Optional<ClusterMember> formerSelf() {
+    String node = members.identity().node();
+    return known.members().stream().filter(member -> member.id().equals(node)).findFirst();
+  }
+
+  /** Returns the size of the leader's database. */
+  public long stateBytes() throws IOException {
+    return Long.parseLong(ofLeader("file.bytes"));
+  }
+
+  private String ofLeader(String key) throws IOException {
+    String value = statuses.getOrDefault(known.leader(), PeerStatus.UNKNOWN).values().get(key);
+    if (value == null) {
+      throw new IOException("the leader " + known.leader() + " does not answer");
+    }
+    return value;
+  }
+
+  /**
+   * Checks that the copy may give up its place: it still has one, and the others are a healthy
+   * majority without it. A member that somebody else has removed does not return by itself.
+   */
+  public void checkReplaceable() throws IOException {
+    boolean listed =
+        formerSelf()
+            .filter(row -> row.role() != Role.LEAVING)
+            .filter(row -> members.identity().is(row.id(), row.incarnation()))
+            .isPresent();
+    if (!listed && (members.isKnown() || !isRemoved())) {
+      throw new IOException(members.removalAdvice());
+    }
+    List<String> voters = List.of(ofLeader("members.voters").split(","));
+    List<String> lacking = voters.stream().filter(voter -> !isHealthy(voter)).toList();
+    if (2 * lacking.size() >= voters.size()) {
+      throw new IOException(
+          "the voters are no healthy majority without " + String.join(", ", lacking));
+    }
+  }
+
+  private boolean isHealthy(String node) {
+    PeerStatus status = statuses.getOrDefault(node, PeerStatus.UNKNOWN);
+    return status.isFrom(node, known.clusterId()) && status.fault().isEmpty();
+  }
+
+  /** Asks the leader to remove the former self, unless that is under way. */
+  public void askForRemoval() throws IOException {
+    ClusterMember former = formerSelf().orElseThrow();
+    if (!members.identity().is(former.id(), former.incarnation())) {
+      throw new IOException("another copy has taken this one's place as " + former.id());
+    }
+    if (former.role() != Role.LEAVING) {
+      admission.askForRemoval(known, former, true);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package dev.lockstep.server.node.runtime;
+
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.directory.AsideDirectory;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.RebuildMark;
+import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.membership.Readmission;
+import dev.lockstep.server.state.SetAside;
+import dev.lockstep.server.state.SetAside.Retention;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The steps by which a copy that has lost its log or its vote becomes a new, empty member. Nothing
+ * is changed before the others are found to be a healthy majority. From then on a mark keeps the
+ * old log closed, so every step may be repeated after a crash. One thread at a time takes the
+ * steps.
+ */
+final class LostCopy {
+  /** A new copy stores the database twice: as its snapshot, and as its state. */
+  private static final int FILES_OF_A_COPY = 2;
+
+  private final NodeConfig config;
+  private final DataDirectory directory;
+  private final Members members;
+  private final StateQuarantine quarantine;
+  private final AsideDirectory aside;
+  private final RebuildMark mark;
+
+  LostCopy(
+      NodeConfig config,
+      DataDirectory directory,
+      Members members,
+      StateQuarantine quarantine,
+      AsideDirectory aside) {
+    this.config = config;
+    this.directory = directory;
+    this.members = members;
+    this.quarantine = quarantine;
+    this.aside = aside;
+    this.mark = new RebuildMark(directory.lossMark());
+  }
+
+  /** The group has removed the former self. */
+  record Removal(ServerMessage.Members known, long neededBytes) {}
+
+  /** Returns why the copy has given up its place in the group, or null if it has not. */
+  String givenUp() throws IOException {
+    String reason = mark.read();
+    if (reason != null && members.isAlone()) {
+      // An operator has recovered the database from this very copy.
+      mark.remove();
+      return null;
+    }
+    return reason;
+  }
+
+  /**
+   * Asks for the removal of the former self. The log must be closed.
+   *
+   * @return empty until the removal is committed
+   * @throws IOException with the reason to wait
+   */
+  Optional<Removal> leave(String reason) throws IOException {
+    Readmission group = Readmission.ask(config, members);
+    boolean begins = mark.read() == null;
+    if (begins) {
+      group.checkReplaceable();
+    }
+    directory.recreate();
+    long neededBytes = FILES_OF_A_COPY * group.stateBytes();
+    SetAside.Copy own = describe(reason, Long.MAX_VALUE);
+    boolean expendable = own.note().retention() == Retention.EXPENDABLE;
+    aside.requireRoom(neededBytes - (expendable ? own.bytes() - keptBytes() : 0));
+    if (begins) {
+      mark.write(reason);
+    }
+    if (group.isRemoved()) {
+      return Optional.of(new Removal(group.known(), neededBytes));
+    }
+    group.askForRemoval();
+    return Optional.empty();
+  }
+
+  /** Sets the closed copy aside, and leaves an empty one with a new incarnation in its place. */
+  void beginAnew(String reason, Removal removal) throws IOException {
+    aside.takeStates(directory.condemnedOf(config.database()));
+    aside.takeFolder(describe(reason, removal.known().version()));
+    aside.makeRoom(removal.neededBytes());
+    members.beginAnew(members.history(), removal.known().members());
+    mark.remove();
+  }
+
+  /**
+   * Describes the copy for setting it aside. The leader that commits its removal has all committed
+   * entries, so the copy is expendable, unless its state is not, or is ahead of that removal.
+   */
+  private SetAside.Copy describe(String reason, long removalIndex) throws IOException {
+    String database = config.database();
+    Path folder = directory.databaseOf(database);
+    long index = StateQuarantine.appliedIndexIn(directory.stateOf(database));
+    String condemned = new RebuildMark(directory.rebuildMarkOf(database)).read();
+    Retention retention =
+        index >= removalIndex
+            ? Retention.EXAMINE
+            : index == 0
+                ? Retention.EXPENDABLE
+                : quarantine.retention(condemned == null ? reason : condemned);
+    return new SetAside.Copy(
+        folder, new SetAside.Note(database, members.history().name(), index, reason, retention));
+  }
+
+  /** Returns the size of the condemned states in the folder that must outlive it. */
+  private long keptBytes() throws IOException {
+    return quarantine.list().stream()
+        .filter(state -> state.note().retention() != Retention.EXPENDABLE)
+        .mapToLong(SetAside.Copy::bytes)
+        .sum();
+  }
+}
