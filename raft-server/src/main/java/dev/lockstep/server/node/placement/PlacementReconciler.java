@@ -41,6 +41,7 @@ final class PlacementReconciler implements AutoCloseable {
   private final HostedDatabase first;
   private final ClusterCatalog catalog;
   private final LocalCopies copies;
+  private final LocalRoom room;
   private final PollBackoff backoff = new PollBackoff(BRISK_MILLIS);
 
   /** The ids of the databases for which an action runs, and {@link #CATALOG}. */
@@ -54,7 +55,9 @@ final class PlacementReconciler implements AutoCloseable {
 
   private boolean started;
 
-  PlacementReconciler(HostedDatabase first, ClusterCatalog catalog, LocalCopies copies) {
+  PlacementReconciler(
+      HostedDatabase first, ClusterCatalog catalog, LocalCopies copies, LocalRoom room) {
+    this.room = room;
     this.first = first;
     this.catalog = catalog;
     this.copies = copies;
@@ -92,8 +95,10 @@ final class PlacementReconciler implements AutoCloseable {
     List<DatabaseEntry> live = plan.catalog().live();
     if (!catalog.first().leads() || live.isEmpty()) {
       coordinator = null;
+      room.coordinatorWaits(Map.of());
       // A follower relies on its leader to look out for a recovery.
       if (!plan.needsSurvey() && follows()) {
+        room.clearWaits();
         return IDLE_MILLIS;
       }
     } else if (coordinator == null) {
@@ -110,7 +115,8 @@ final class PlacementReconciler implements AutoCloseable {
     if (plan.catalog().version() != catalog.local().version()) {
       return BRISK_MILLIS;
     }
-    begin(copies.plan(choice.catalog()).next(choice.survey()), skipped);
+    begin(choice.room().releasesOf(first.config().node()), skipped);
+    begin(copies.plan(choice.catalog()).next(room.admit(choice)), skipped);
     if (coordinator != null) {
       coordinate(choice, skipped);
     }
@@ -129,8 +135,10 @@ final class PlacementReconciler implements AutoCloseable {
   }
 
   private void coordinate(NodeChoice choice, Set<String> skipped) {
+    coordinator.replaceCopiesAfter(catalog.replaceCopiesAfter());
     Coordinator.Decisions decisions =
         coordinator.next(choice, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    room.coordinatorWaits(decisions.waits());
     begin(decisions.actions(), skipped);
     if (!decisions.changes().isEmpty() && skipped.add(CATALOG)) {
       begin(CATALOG, () -> catalog.store(choice.catalog(), decisions.changes()));
