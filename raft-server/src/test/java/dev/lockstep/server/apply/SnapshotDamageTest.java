@@ -109,6 +109,28 @@ final class SnapshotDamageTest {
   }
 
   @Test
+  void aChangedValueInTheManifestIsRefused() throws Exception {
+    Path file = snapshot.resolve(SnapshotManifest.FILE);
+    String whole = Files.readString(file);
+    for (String key : List.of("index", "term", "clock", "digest")) {
+      int at = whole.indexOf("\n" + key + "=") + key.length() + 2;
+      char other = whole.charAt(at) == '2' ? '1' : '2';
+      Files.writeString(file, whole.substring(0, at) + other + whole.substring(at + 1));
+      assertRefused();
+    }
+  }
+
+  @Test
+  void aManifestWithoutAChecksumOfItsOwnIsRead() throws Exception {
+    Path file = snapshot.resolve(SnapshotManifest.FILE);
+    Files.writeString(file, Files.readString(file).replaceFirst("manifest.crc32c=.*\n", ""));
+
+    receiver.replica.loadSnapshot(snapshot, 3, 1);
+
+    assertThat(receiver.dump()).isEqualTo(sender.dump());
+  }
+
+  @Test
   void aSnapshotThatFailedLeavesNothingOpenAndTheReplicaGoesOn() throws Exception {
     Path occupied = Files.createDirectory(root.resolve("occupied"));
     Files.createDirectory(occupied.resolve(StateDirectory.FILE));

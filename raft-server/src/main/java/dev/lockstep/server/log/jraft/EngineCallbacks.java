@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
@@ -35,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -254,10 +256,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
         // SOFAJRaft does not fsync a snapshot that it has received.
         SnapshotFiles.force(directory);
       }
-      machine.loadSnapshot(
-          directory.resolve(SnapshotFiles.STATE_DIRECTORY),
-          meta.getLastIncludedIndex(),
-          meta.getLastIncludedTerm());
+      load(directory.resolve(SnapshotFiles.STATE_DIRECTORY), meta);
       snapshotIndex = meta.getLastIncludedIndex();
       bytesSinceSnapshot = 0;
       workSinceSnapshot = 0;
@@ -272,6 +271,45 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     }
   }
 
+  /** Loads a snapshot. A start does not depend on one whose commands the state already has. */
+  private void load(Path state, SnapshotMeta meta) throws Exception {
+    long applied = machine.appliedIndex();
+    try {
+      machine.loadSnapshot(state, meta.getLastIncludedIndex(), meta.getLastIncludedTerm());
+    } catch (Exception e) {
+      if (started) {
+        throw e;
+      }
+      if (!hasNoCommands(applied + 1, meta.getLastIncludedIndex())) {
+        checkNeeded(state);
+        throw e;
+      }
+      LOG.warn("starting without the snapshot in {}: {}", state, e.toString());
+    }
+  }
+
+  /** Tells a damaged snapshot from other reasons of a failed start, such as a full disk. */
+  private void checkNeeded(Path state) throws IOException {
+    try {
+      machine.checkSnapshot(state);
+    } catch (Exception e) {
+      throw damaged(state.getParent(), e.getMessage());
+    }
+  }
+
+  private static IOException damaged(Path snapshot, String reason) {
+    return new IOException(
+        snapshot + " is damaged: " + reason + "; see \"A node has lost its log\" in OPERATIONS.md");
+  }
+
+  /** Whether the log has all entries in the range, and all are internal to Raft. */
+  private boolean hasNoCommands(long first, long last) {
+    return first > 1
+        && LongStream.rangeClosed(first, last)
+            .mapToObj(storage.log()::getEntry)
+            .allMatch(entry -> entry != null && entry.getType() != EntryType.ENTRY_TYPE_DATA);
+  }
+
   /** Refuses a damaged address of a member, for which SOFAJRaft would never finish the load. */
   private static void checkAddresses(SnapshotMeta meta, Path directory) throws IOException {
     for (String address :
@@ -281,7 +319,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
             meta.getLearnersList(),
             meta.getOldLearnersList())) {
       if (!new PeerId().parse(address)) {
-        throw new IOException(directory + " is damaged: it names the member '" + address + "'");
+        throw damaged(directory, "it names the member '" + address + "'");
       }
     }
   }

@@ -33,6 +33,7 @@ import dev.lockstep.server.log.jraft.request.PendingProposals;
 import dev.lockstep.server.log.jraft.request.PendingReads;
 import dev.lockstep.server.log.jraft.request.ProposalBatcher;
 import dev.lockstep.server.log.jraft.request.ReadIndexBatcher;
+import dev.lockstep.server.log.jraft.snapshot.SnapshotRepair;
 import dev.lockstep.server.log.jraft.storage.EngineStorage;
 import dev.lockstep.server.log.jraft.storage.LogFormats;
 import dev.lockstep.server.log.jraft.transport.MemberOptions;
@@ -110,6 +111,7 @@ public final class JRaftLog implements ReplicatedLog {
   /** Used only by the thread that runs {@link #sweep}. */
   private final ReplicationWatchdog watchdog;
 
+  private final SnapshotRepair snapshotRepair;
   private final Acknowledgements acknowledgements = new Acknowledgements();
 
   private final RaftRpcClient connections;
@@ -176,6 +178,8 @@ public final class JRaftLog implements ReplicatedLog {
     this.watchdog = new ReplicationWatchdog(node, engine);
     start(engine);
     engine.started();
+    node.forgetAssumedCommits();
+    this.snapshotRepair = new SnapshotRepair(storage.snapshots(), machine, node, copier);
     ReplyThreads.endWhenIdle(node);
     this.connections = engine.client();
     this.followers = new FollowerMonitor(options, node, peers, connections, acknowledgements);
@@ -300,6 +304,7 @@ public final class JRaftLog implements ReplicatedLog {
     proposals.sweep();
     followers.poll();
     leadership.refreshStatus();
+    snapshotRepair.poll();
   }
 
   /** Starts an election, unless the log is closing or the disk is full. */
@@ -531,6 +536,7 @@ public final class JRaftLog implements ReplicatedLog {
       machine.closing();
       server.removeWhenClosed(whenPeerCloses);
       storage.snapshots().closing();
+      snapshotRepair.close();
       shutDown();
     } finally {
       LogFailure end = new LogFailure(Kind.UNKNOWN, "the log was closed");
@@ -562,8 +568,10 @@ public final class JRaftLog implements ReplicatedLog {
         interrupted = true;
       }
     }
-    storage.close();
     copier.shutdown();
+    // SOFAJRaft does not wait for the repair of a snapshot.
+    Uninterruptibles.awaitTerminationUninterruptibly(copier);
+    storage.close();
     GroupThreads.release(options.qualifiedGroup());
     server.release(options.group());
     if (interrupted) {

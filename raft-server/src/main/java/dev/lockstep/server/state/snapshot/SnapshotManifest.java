@@ -4,11 +4,12 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.zip.CRC32C;
 
 /**
  * A snapshot's metadata, stored as {@code name=value} lines.
@@ -19,21 +20,35 @@ public record SnapshotManifest(
     String clusterId, String database, AppliedState state, FileChecksum content) {
   public static final String FILE = "manifest";
   private static final String FORMAT_VERSION = "2";
+
+  /** The key of the checksum of all other lines. Version 0.3.0 and older write none. */
+  private static final String CHECKSUM = "manifest.crc32c";
+
   private static final long FILE_BYTES_MAX = 1 << 16;
 
   void write(Path file) throws IOException {
-    Files.write(
-        file,
-        List.of(
-            "format=" + FORMAT_VERSION,
-            "cluster=" + clusterId,
-            "database=" + database,
-            "index=" + state.index(),
-            "term=" + state.term(),
-            "clock=" + state.clockMillis(),
-            "digest=" + state.digest(),
-            "bytes=" + content.bytes(),
-            "crc32c=" + content.crc()));
+    // The checksum stands first, so that a file that is cut off cannot pass for one without it.
+    Files.writeString(file, CHECKSUM + "=" + checksum() + "\n" + text());
+  }
+
+  private String checksum() {
+    CRC32C crc = new CRC32C();
+    crc.update(text().getBytes(StandardCharsets.UTF_8));
+    return "%08x".formatted(crc.getValue());
+  }
+
+  private String text() {
+    return String.join(
+        "\n",
+        "format=" + FORMAT_VERSION,
+        "cluster=" + clusterId,
+        "database=" + database,
+        "index=" + state.index(),
+        "term=" + state.term(),
+        "clock=" + state.clockMillis(),
+        "digest=" + state.digest(),
+        "bytes=" + content.bytes(),
+        "crc32c=" + content.crc() + "\n");
   }
 
   /**
@@ -52,6 +67,14 @@ public record SnapshotManifest(
         values.put(line.substring(0, equals), line.substring(equals + 1));
       }
     }
+    SnapshotManifest manifest = parse(file, values);
+    if (!values.getOrDefault(CHECKSUM, manifest.checksum()).equals(manifest.checksum())) {
+      throw new StateException(file + " is damaged: it does not match its checksum");
+    }
+    return manifest;
+  }
+
+  private static SnapshotManifest parse(Path file, Map<String, String> values) {
     String format = value(file, values, "format");
     if (!format.equals(FORMAT_VERSION)) {
       throw new StateException(

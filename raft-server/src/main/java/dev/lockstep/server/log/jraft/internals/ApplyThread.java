@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.jraft.internals;
 
 import com.alipay.sofa.jraft.FSMCaller;
+import com.alipay.sofa.jraft.closure.SaveSnapshotClosure;
 import com.alipay.sofa.jraft.core.FSMCallerImpl;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.util.LogExceptionHandler;
@@ -56,6 +57,15 @@ public final class ApplyThread {
     QUEUE.set(caller, replacement.start());
     DISRUPTOR.set(caller, replacement);
     original.halt();
+  }
+
+  /**
+   * Has the apply thread begin a snapshot of which SOFAJRaft keeps no record.
+   *
+   * @return false if the node has stopped, and the closure will not be called
+   */
+  public static boolean saveSnapshot(NodeImpl node, SaveSnapshotClosure closure) {
+    return ((FSMCaller) CALLER.get(node)).onSnapshotSave(closure);
   }
 
   /** Creates an instance of a private class of {@link FSMCallerImpl}. */

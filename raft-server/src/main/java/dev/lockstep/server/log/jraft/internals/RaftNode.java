@@ -81,6 +81,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private static final VarHandle CONFIGURATION =
       EngineFields.find(NodeImpl.class, "conf", ConfigurationEntry.class);
 
+  private static final VarHandle COMMIT_INDEX =
+      EngineFields.find(BallotBox.class, "lastCommittedIndex", long.class);
+
   private final ReadIndexRequest ownRead;
   private final ReadLease lease = new ReadLease(System::nanoTime, System::currentTimeMillis);
   private final LongSupplier storedTerm;
@@ -133,6 +136,24 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     this.storedTerm = storedTerm;
     this.acknowledgedIndex = acknowledgedIndex;
     this.abstains = abstains;
+  }
+
+  /**
+   * Corrects the commit index after the start. If there is a single voter, SOFAJRaft takes the
+   * whole local log for committed, but applies it only with the next commit. That suits the voter
+   * itself, which commits an entry at once. Any other member would wait for a write.
+   */
+  public void forgetAssumedCommits() {
+    writeLock.lock();
+    try {
+      ConfigurationEntry members = (ConfigurationEntry) CONFIGURATION.get((NodeImpl) this);
+      boolean leadsAlone = members.isStable() && members.contains(getServerId()) && mayStand();
+      if (members.getConf().size() == 1 && !leadsAlone && !isLeader(false)) {
+        COMMIT_INDEX.setVolatile((BallotBox) BALLOT_BOX.get((NodeImpl) this), appliedIndex());
+      }
+    } finally {
+      writeLock.unlock();
+    }
   }
 
   @Override

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An open snapshot that other members can download. Downloads stop if this member's database turns
- * out to be incorrect, because the snapshot may be incorrect too.
+ * out to be incorrect, because the snapshot may be incorrect too, or if its files are damaged.
  *
  * <p>SOFAJRaft serves the snapshots of all groups in the process through one service, by reader id.
  */
@@ -34,6 +34,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
 
   private final LocalSnapshotStorage storage;
   private final BooleanSupplier trusted;
+  private final StoredSnapshot stored;
   private final AtomicBoolean ended = new AtomicBoolean();
   private volatile long number;
   private volatile long lastRequestNanos = System.nanoTime();
@@ -49,26 +50,37 @@ public final class ServedSnapshot extends LocalSnapshotReader {
       Endpoint address,
       RaftOptions options,
       String path,
-      BooleanSupplier trusted) {
+      BooleanSupplier trusted,
+      StoredSnapshot stored) {
     super(storage, throttle, address, options, path);
     this.storage = storage;
     this.trusted = trusted;
+    this.stored = stored;
   }
 
   /**
-   * Checks another member's request to download a snapshot, and records the time of the request.
-   * Returns false if the snapshot's database is known to be incorrect. Otherwise returns true, even
-   * for an unknown snapshot.
+   * Returns the snapshot that another member asks for, or null if it is not open. Records the time
+   * of the request.
    *
    * @param number the id that SOFAJRaft gave to the snapshot's reader
    */
-  static boolean mayBeSent(long number) {
+  static ServedSnapshot requested(long number) {
     ServedSnapshot given = OPEN.get(number);
-    if (given == null) {
-      return true;
+    if (given != null) {
+      given.lastRequestNanos = System.nanoTime();
     }
-    given.lastRequestNanos = System.nanoTime();
-    return given.trusted.getAsBoolean();
+    return given;
+  }
+
+  /** Returns why the snapshot must not be sent, or an empty string. */
+  String refusal() {
+    return trusted.getAsBoolean()
+        ? stored.damage()
+        : "the state of the member that was asked for its snapshot is wrong";
+  }
+
+  StoredSnapshot stored() {
+    return stored;
   }
 
   /** Returns the number of snapshots available for download. */
@@ -101,7 +113,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
 
   @Override
   public void close() throws IOException {
-    if (number == 0 || !trusted.getAsBoolean()) {
+    if (number == 0 || !refusal().isEmpty()) {
       end();
     } else {
       endWhenIdle();

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ final class SnapshotDownload extends SnapshotCopier {
   private final RemoteSnapshot source;
   private final VerifiedSnapshots target;
   private final SnapshotThrottle throttle;
+  private final FailedDownloads failures;
   private final BooleanSupplier isClosing;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile long movedNanos = System.nanoTime();
@@ -56,10 +58,12 @@ final class SnapshotDownload extends SnapshotCopier {
       RemoteSnapshot source,
       VerifiedSnapshots target,
       SnapshotThrottle throttle,
+      FailedDownloads failures,
       BooleanSupplier isClosing) {
     this.source = source;
     this.target = target;
     this.throttle = throttle;
+    this.failures = failures;
     this.isClosing = isClosing;
   }
 
@@ -79,14 +83,34 @@ final class SnapshotDownload extends SnapshotCopier {
         receive(name, partial);
       }
       target.install(partial);
+      failures.succeeded();
     } catch (Exception | Error e) {
       // Report the failure as EINTERNAL, because SOFAJRaft would stop this member if it got EIO.
-      // The leader will offer the snapshot again.
-      LOG.warn("the snapshot of {} is not received: {}", source, e.toString());
-      setError(RaftError.EINTERNAL, "the snapshot is not received: %s", e);
+      String reason = "the snapshot of " + source + " is not received: " + describe(e);
+      LOG.warn("{}", reason);
+      setError(RaftError.EINTERNAL, "%s", reason);
+      backOff(failures.failed(reason));
     } finally {
       ended.countDown();
     }
+  }
+
+  private static String describe(Throwable failure) {
+    if (failure instanceof RemoteSnapshot.Refused) {
+      return "the sender refuses: " + failure.getMessage();
+    }
+    return failure.getClass() == IOException.class ? failure.getMessage() : failure.toString();
+  }
+
+  /** Delays the answer to the leader, which offers its snapshot again as soon as it has one. */
+  private void backOff(long millis) {
+    for (long left = millis; left > 0 && isWanted(); left -= PAUSE_MILLIS) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+    }
+  }
+
+  private boolean isWanted() {
+    return !cancelled && !isClosing.getAsBoolean();
   }
 
   private GetFileResponse manifest() throws IOException, RemoteSnapshot.Refused {
@@ -139,7 +163,7 @@ final class SnapshotDownload extends SnapshotCopier {
   private GetFileResponse await(CompletableFuture<GetFileResponse> answer)
       throws IOException, RemoteSnapshot.Refused {
     while (true) {
-      if (cancelled || isClosing.getAsBoolean()) {
+      if (!isWanted()) {
         throw new IOException("it is not wanted any more");
       }
       if (System.nanoTime() - movedNanos > SILENCE_NANOS_MAX) {
