@@ -75,11 +75,7 @@ final class ClusterWatch {
         .isPresent();
   }
 
-  boolean hasApplied(String database, String id, long index) {
-    return cluster.status(id).flatMap(status -> appliedIndex(status, database)).orElse(0L) >= index;
-  }
-
-  long awaitIndex(String database, String id, long goal) {
+  private long awaitIndex(String database, String id, long goal) {
     return Soak.awaitValue(
         "index " + goal + " of " + database + " on " + id,
         () -> {

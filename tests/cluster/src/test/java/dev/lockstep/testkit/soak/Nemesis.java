@@ -167,17 +167,13 @@ final class Nemesis {
 
   /** Also takes the room that the node frees, until the problem is listed. */
   private void fillDisk(String id) throws IOException {
-    disks.fill(id);
-    cluster
-        .problems()
-        .awaitProblem(
-            id,
-            "",
-            Set.of(ProblemKind.DISK_FULL),
-            () -> {
-              disks.fill(id);
-              return false;
-            });
+    Soak.await(
+        "the full disk of " + id + " in the list of problems",
+        () -> {
+          cluster.watch().requireRunningNodes();
+          disks.fill(id);
+          return cluster.problems().isListed(id, "", Set.of(ProblemKind.DISK_FULL));
+        });
     disks.fill(id);
   }
 

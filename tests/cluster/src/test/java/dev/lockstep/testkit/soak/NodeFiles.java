@@ -56,7 +56,7 @@ record NodeFiles(Path data) {
     }
   }
 
-  /** Damages the database file in each snapshot. */
+  /** Damages the database file in each snapshot. A start checks it. */
   void damageSnapshots(String database) throws IOException {
     for (Path snapshot : entriesOf(folderOf(database).resolve("log/snapshots"))) {
       Path file = snapshot.resolve("state").resolve(StateDirectory.FILE);

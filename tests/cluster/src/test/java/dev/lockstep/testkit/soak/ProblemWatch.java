@@ -5,7 +5,6 @@ import dev.lockstep.server.health.ProblemKind;
 import dev.lockstep.testkit.ClusterProblems;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,29 +23,27 @@ final class ProblemWatch {
   }
 
   /**
-   * Waits for a problem of a node, and returns whether it was listed.
+   * Waits until the list has such a problem.
    *
    * @param database empty for a problem of the whole node
-   * @param givesUp is asked before each look at the list, and may end the wait
    */
-  boolean awaitProblem(
-      String node, String database, Set<ProblemKind> kinds, Callable<Boolean> givesUp) {
-    List<Problem> found = new ArrayList<>();
+  void awaitProblem(String node, String database, Set<ProblemKind> kinds) {
     await(
-        "one of " + kinds + " for " + node + " " + database,
-        () -> {
-          boolean last = givesUp.call();
-          list().orElse(List.of()).stream()
-              .filter(problem -> problem.node().equals(node) && problem.database().equals(database))
-              .filter(problem -> kinds.contains(problem.kind()))
-              .forEach(found::add);
-          return last || !found.isEmpty();
+        "one of " + kinds + " for " + node + " " + database, () -> isListed(node, database, kinds));
+  }
+
+  boolean isListed(String node, String database, Set<ProblemKind> kinds) {
+    Optional<Problem> found =
+        list().orElse(List.of()).stream()
+            .filter(problem -> problem.node().equals(node) && problem.database().equals(database))
+            .filter(problem -> kinds.contains(problem.kind()))
+            .findFirst();
+    found.ifPresent(
+        problem -> {
+          report.progress("listed: " + problem.cause());
+          report.count("Checked", "listed problems, " + SoakReport.words(problem.kind()));
         });
-    for (Problem problem : found) {
-      report.progress("listed: " + problem.cause());
-      report.count("Checked", "listed problems, " + SoakReport.words(problem.kind()));
-    }
-    return !found.isEmpty();
+    return found.isPresent();
   }
 
   /** Waits until the list has nothing but notices. */

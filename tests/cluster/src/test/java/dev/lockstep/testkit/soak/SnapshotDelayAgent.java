@@ -1,15 +1,11 @@
 package dev.lockstep.testkit.soak;
 
-import com.alipay.sofa.jraft.Closure;
-import com.alipay.sofa.jraft.Node;
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -22,13 +18,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * A Java agent that delays a node's snapshots while a file exists. Without that, a node replaces a
- * damaged snapshot sooner than a test can see the problem.
+ * A Java agent that keeps a node from replacing a damaged snapshot while a file exists. Otherwise
+ * the problem is gone sooner than a test can see it.
  */
 public final class SnapshotDelayAgent implements ClassFileTransformer {
-  private static final String DELAYS =
-      "(Lcom/alipay/sofa/jraft/Node;Lcom/alipay/sofa/jraft/Closure;)Z";
-
   private static volatile Path signal;
 
   private SnapshotDelayAgent() {}
@@ -53,20 +46,15 @@ public final class SnapshotDelayAgent implements ClassFileTransformer {
     instrumentation.addTransformer(new SnapshotDelayAgent());
   }
 
-  /** Runs at the start of {@code NodeImpl.snapshot}, which returns at once if this is true. */
-  public static boolean delays(Node node, Closure done) {
-    boolean delayed = Files.exists(signal);
-    if (delayed) {
-      CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
-          .execute(() -> node.snapshot(done));
-    }
-    return delayed;
+  /** Runs at the start of {@code ApplyThread.saveSnapshot}, which declines if this is true. */
+  public static boolean delays() {
+    return Files.exists(signal);
   }
 
   @Override
   public byte[] transform(
       ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
-    if (!"com/alipay/sofa/jraft/core/NodeImpl".equals(name)) {
+    if (!"dev/lockstep/server/log/jraft/internals/ApplyThread".equals(name)) {
       return null;
     }
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
@@ -76,7 +64,7 @@ public final class SnapshotDelayAgent implements ClassFileTransformer {
           public MethodVisitor visitMethod(
               int access, String method, String descriptor, String signature, String[] thrown) {
             MethodVisitor code = super.visitMethod(access, method, descriptor, signature, thrown);
-            if (method.equals("snapshot")) {
+            if (method.equals("saveSnapshot")) {
               returnIfDelayed(code);
             }
             return code;
@@ -88,16 +76,15 @@ public final class SnapshotDelayAgent implements ClassFileTransformer {
 
   private static void returnIfDelayed(MethodVisitor code) {
     Label undelayed = new Label();
-    code.visitVarInsn(Opcodes.ALOAD, 0);
-    code.visitVarInsn(Opcodes.ALOAD, 1);
     code.visitMethodInsn(
         Opcodes.INVOKESTATIC,
         Type.getInternalName(SnapshotDelayAgent.class),
         "delays",
-        DELAYS,
+        "()Z",
         false);
     code.visitJumpInsn(Opcodes.IFEQ, undelayed);
-    code.visitInsn(Opcodes.RETURN);
+    code.visitInsn(Opcodes.ICONST_0);
+    code.visitInsn(Opcodes.IRETURN);
     code.visitLabel(undelayed);
     code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
   }

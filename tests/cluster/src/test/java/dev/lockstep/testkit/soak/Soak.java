@@ -46,7 +46,11 @@ public final class Soak {
   private int round;
 
   private Soak(
-      SoakOptions options, SoakReport report, SoakCluster cluster, NodeDisks disks, SoakApplication application) {
+      SoakOptions options,
+      SoakReport report,
+      SoakCluster cluster,
+      NodeDisks disks,
+      SoakApplication application) {
     this.options = options;
     this.report = report;
     this.cluster = cluster;
@@ -100,6 +104,7 @@ public final class Soak {
         () -> {
           cluster.createDatabases();
           application.start(cluster.webPorts(), cluster.databases());
+          report.progress("the clients have started");
         });
     for (Fault fault : options.faults) {
       step(() -> runRound(fault, Victim.LEADER_OF_MOVING_DATABASE));
