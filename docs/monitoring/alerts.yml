@@ -1,4 +1,5 @@
 # Alerts for the nodes of a Lockstep cluster. docs/MONITORING.md says what each metric means.
+# Each node reports the problems of the whole cluster, so the rules merge their samples.
 groups:
   - name: lockstep
     rules:
@@ -10,33 +11,38 @@ groups:
           summary: "{{ $labels.instance }} does not answer. The others go on as long as they are a majority."
           action: "Look at the process and its log; start it again."
       - alert: LockstepNoLeader
-        # Nodes that are all down have no sample of lockstep_leader.
-        expr: (max by (cluster) (lockstep_leader) or max by (cluster) (up{job="lockstep"})) == 0
+        # A node that is cut off sees no leader, and nodes that are all down report nothing.
+        expr: |
+          (max by (cluster) (lockstep_problem{kind=~"no-leader|no-majority", database=""})
+            unless max by (cluster) (lockstep_leader) == 1)
+          or max by (cluster) (up{job="lockstep"}) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "No node leads {{ $labels.cluster }}: nothing can be written."
           action: "A majority of the nodes must run and reach each other at their ports for nodes."
       - alert: LockstepDatabaseHasNoLeader
-        expr: max by (cluster, database) (lockstep_database_leader{database!=""}) == 0
+        expr: |
+          max by (cluster, database) (lockstep_problem{kind=~"no-leader|no-majority", database!=""})
+            unless max by (cluster, database) (lockstep_database_leader) == 1
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "No node leads the database {{ $labels.database }}: nothing can be written to it."
           action: "A majority of its nodes must run; lockstep status names them."
       - alert: LockstepDatabaseClosed
-        expr: lockstep_database_up{database!=""} == 0
+        expr: max by (cluster, node, database) (lockstep_problem{kind=~"copy-closed|copy-damaged"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot open the database {{ $labels.database }}."
+          summary: "The copy of {{ or $labels.database \"the first database\" }} on {{ $labels.node }} is closed or damaged."
           action: "lockstep status says why."
       - alert: LockstepDatabaseTimeStandsStill
-        expr: min by (cluster, database) (lockstep_database_clock_ahead_seconds{database!=""}) > 300
+        expr: max by (cluster, node, database) (lockstep_problem{kind="time-ahead", database!=""})
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The time of the database {{ $labels.database }} is {{ $value }} s ahead of all clocks, and stands still."
+          summary: "The time of the database {{ $labels.database }} is ahead of all clocks, and stands still."
           action: "A write came while a clock was wrong. lockstep reset-clock --database puts it right."
       - alert: LockstepUnknown
         expr: absent(up{job="lockstep"})
@@ -46,64 +52,68 @@ groups:
           summary: "Prometheus knows no node of Lockstep."
           action: "See that there are nodes, and that Prometheus finds them under the job lockstep."
       - alert: LockstepOutOfService
-        expr: lockstep_fault == 1 and lockstep_rebuilding == 0
+        expr: max by (cluster, node, database) (lockstep_problem{kind=~"copy-out-of-service|copies-differ"})
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not serve the database."
+          summary: "{{ $labels.node }} does not serve the database."
           action: "lockstep status says why; docs/OPERATIONS.md what to do."
       - alert: LockstepRebuilding
-        expr: lockstep_rebuilding == 1
+        expr: max by (cluster, node, database) (lockstep_problem{kind="copy-repairing"})
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has been taking its state from another node for an hour."
-          action: "The value rebuild of lockstep status says how far it is, or what it lacks."
+          summary: "{{ $labels.node }} has been taking its state from another node for an hour."
+          action: "lockstep status says how far it is, or what it waits for."
       - alert: LockstepReplicasDiffer
-        expr: increase(lockstep_rebuilds_total[1d]) > 0 or lockstep_digests_undecided == 1
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="copy-diverged"})
+            or increase(lockstep_rebuilds_total[1d]) > 0 or lockstep_digests_undecided == 1
         labels: {severity: warning}
         annotations:
-          summary: "The state of {{ $labels.instance }} was found to differ, or its file to be damaged."
+          summary: "The state of {{ or $labels.node $labels.instance }} was found to differ, or its file to be damaged."
           action: "It heals by itself; look for the reason in the node's log, and test its disk and memory."
       - alert: LockstepLeaderDiverged
-        expr: lockstep_divergence_leader == 1
+        expr: max by (cluster, node, database) (lockstep_problem{kind="writes-at-risk"})
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} diverged while it led: acknowledged writes may be missing."
-          action: "Compare its condemned state with the cluster, as docs/OPERATIONS.md says."
+          summary: "{{ $labels.node }} has set aside a copy that may hold acknowledged writes which the others lack."
+          action: "Compare that copy with the cluster, as docs/OPERATIONS.md says."
       - alert: LockstepDiskFull
-        expr: lockstep_disk_full == 1
+        expr: max by (cluster, node, database) (lockstep_problem{kind="disk-full"})
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} refuses writes, because its disk has no room."
+          summary: "{{ $labels.node }} refuses writes, because its disk has no room."
           action: "Make room, or enlarge the disk. Nothing is lost, and it goes on by itself."
       - alert: LockstepDiskFillsUp
-        expr: predict_linear(lockstep_disk_free_bytes[6h], 24 * 3600) < 0
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="disk-low"})
+            or predict_linear(lockstep_disk_free_bytes[6h], 24 * 3600) < 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.instance }} will be full within a day."
+          summary: "The disk of {{ or $labels.node $labels.instance }} is low, or will be full within a day."
           action: "Make room, or enlarge the disk."
       - alert: LockstepLags
-        expr: lockstep_log_committed_index - lockstep_log_applied_index > 10000
+        expr: max by (cluster, node, database) (lockstep_problem{kind="copy-lagging"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not keep up with applying the log."
+          summary: "{{ $labels.node }} does not keep up with applying the log."
           action: "Compare lockstep_apply_batch_seconds_max of the nodes: is this one's disk slower?"
       - alert: LockstepSnapshotsFail
-        expr: increase(lockstep_snapshots_failed_total[6h]) > 0
+        expr: max by (cluster, node, database) (lockstep_problem{kind="snapshot-failing"})
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot take snapshots, so that its log grows."
-          action: "snapshot.failure in lockstep status says why; most often there is no room."
+          summary: "{{ $labels.node }} cannot take or receive snapshots."
+          action: "lockstep status says why; most often there is no room."
       - alert: LockstepDoesNotArchive
-        expr: lockstep_archive_failing == 1 or lockstep_archive_lag_seconds > 60
+        expr: max by (cluster, node, database) (lockstep_problem{kind=~"archive-failing|archive-late"})
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not archive: later moments cannot be restored from its archive."
-          action: "archive.failure in lockstep status says why; most often the archive's disk is full or gone."
+          summary: "{{ $labels.node }} does not archive: later moments cannot be restored from its archive."
+          action: "lockstep status says why; most often the archive's disk is full or gone."
       - alert: LockstepSlowCommits
         expr: histogram_quantile(0.99, sum by (le, cluster) (rate(lockstep_write_consensus_seconds_bucket[5m]))) > 0.25
         for: 10m
@@ -126,18 +136,46 @@ groups:
           summary: "One transaction in ten ends with 40001."
           action: "Keep transactions short; docs/TRANSACTIONS.md says how to avoid conflicts."
       - alert: LockstepClocksDiffer
-        expr: |
-          max by (cluster) (lockstep_time_seconds - timestamp(lockstep_time_seconds))
-            - min by (cluster) (lockstep_time_seconds - timestamp(lockstep_time_seconds)) > 5
+        expr: max by (cluster) (lockstep_problem{kind="clocks-differ"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The clocks of the nodes of {{ $labels.cluster }} differ by {{ $value }} s."
+          summary: "The clocks of the nodes of {{ $labels.cluster }} differ."
           action: "Every node needs NTP; lockstep status names the clock that is wrong."
       - alert: LockstepTimeStandsStill
-        expr: min by (cluster) (lockstep_clock_ahead_seconds) > 300
+        expr: max by (cluster, node, database) (lockstep_problem{kind="time-ahead", database=""})
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The time of the database of {{ $labels.cluster }} is {{ $value }} s ahead of all clocks, and stands still."
+          summary: "The time of the database of {{ $labels.cluster }} is ahead of all clocks, and stands still."
           action: "A write came while a clock was wrong. lockstep reset-clock puts it right."
+      - alert: LockstepCopyMissing
+        expr: max by (cluster, node, database) (lockstep_problem{kind="copy-missing"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} lacks its copy of {{ or $labels.database \"the first database\" }}."
+          action: "Keep the other nodes running; lockstep status says how far the new copy is."
+      - alert: LockstepMoveStalled
+        expr: max by (cluster, node, database) (lockstep_problem{kind="move-stalled"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A move or a new copy of {{ or $labels.database \"the first database\" }} does not go on."
+          action: "lockstep status says what it waits for."
+      - alert: LockstepCertificateExpires
+        expr: max by (cluster, node, database) (lockstep_problem{kind="certificate-expiring"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.node }} expires within 14 days."
+          action: "Renew it, as docs/INSTALL.md says."
+      - alert: LockstepProblem
+        # All other kinds, each with its own severity.
+        expr: |
+          max by (cluster, kind, severity, node, database) (lockstep_problem{severity!="notice",
+            kind!~"no-leader|no-majority|copy-closed|copy-damaged|time-ahead|copy-out-of-service|copies-differ|copy-repairing|copy-diverged|writes-at-risk|disk-full|disk-low|copy-lagging|snapshot-failing|archive-failing|archive-late|clocks-differ|copy-missing|move-stalled|certificate-expiring"})
+        for: 5m
+        annotations:
+          summary: "{{ $labels.cluster }} has a problem of the kind {{ $labels.kind }}."
+          action: "lockstep status gives its cause and the next step."

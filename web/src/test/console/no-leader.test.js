@@ -1,7 +1,7 @@
 /** @file The console after ConsoleIT has stopped two of three nodes. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { launchBrowser, logIn, openConsole, see } from "./browser.js";
+import { card, launchBrowser, logIn, openConsole, see } from "./browser.js";
 
 test("login and the cluster page work without a leader", async (context) => {
   const browser = await launchBrowser();
@@ -11,7 +11,9 @@ test("login and the cluster page work without a leader", async (context) => {
   await logIn(page, "admin", process.env.PASSWORD);
 
   await see(page, "Takes no writes");
-  await see(page.getByRole("alert"), "Only 1 of 3 nodes serve");
+  await see(card(page, "Problems"), "Only 1 of 3 nodes serve");
+  await see(card(page, "Problems"), "n2 does not answer");
+  await page.screenshot({ path: "/tmp/problems-console.png" });
   await page.getByRole("img", { name: "n1: no answer, n2: no answer" }).waitFor();
   assert.deepEqual(faults, []);
 });

@@ -56,9 +56,9 @@ tests:
       - {series: 'up{job="lockstep", cluster="demo", instance="a"}', values: '1x40 0x40'}
       - {series: 'lockstep_leader{cluster="demo", instance="b"}', values: '0x80'}
       - {series: 'lockstep_rebuilds_total{cluster="demo", instance="b"}', values: '_x4 0x40 1x35'}
-      - {series: 'lockstep_time_seconds{cluster="demo", instance="a"}', values: '0+15x80'}
-      - {series: 'lockstep_time_seconds{cluster="demo", instance="b"}', values: '7+15x80'}
-      - {series: 'lockstep_clock_ahead_seconds{cluster="demo", instance="a"}', values: '31536000-15x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="b", kind="no-majority", severity="critical"}', values: '1x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="b", kind="clocks-differ", severity="warning"}', values: '1x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="b", kind="time-ahead", severity="warning"}', values: '1x80'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 20m
@@ -68,3 +68,21 @@ tests:
           - {labels: '{alertname="LockstepReplicasDiffer"}', value: 1}
           - {labels: '{alertname="LockstepClocksDiffer"}', value: 1}
           - {labels: '{alertname="LockstepTimeStandsStill"}', value: 1}
+
+  - name: a problem that all nodes report calls once, and one that is healed or a notice calls nobody
+    interval: 15s
+    input_series:
+      - {series: 'up{job="lockstep", cluster="demo", instance="a"}', values: '1x80'}
+      - {series: 'lockstep_leader{cluster="demo", instance="a"}', values: '1x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="b", kind="no-leader", severity="critical"}', values: '1x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="a", kind="archive-failing", severity="critical", node="n1", database="billing"}', values: '1x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="b", kind="archive-failing", severity="critical", node="n1", database="billing"}', values: '1x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="b", kind="copy-stuck", severity="critical", node="n2"}', values: '1x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="b", kind="copy-set-aside", severity="notice", node="n2"}', values: '1x80'}
+      - {series: 'lockstep_problem{cluster="demo", instance="b", kind="move-stalled", severity="warning", database="billing"}', values: '1x40 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, severity, node) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="LockstepDoesNotArchive", severity="critical", node="n1"}', value: 1}
+          - {labels: '{alertname="LockstepProblem", severity="critical", node="n2"}', value: 1}

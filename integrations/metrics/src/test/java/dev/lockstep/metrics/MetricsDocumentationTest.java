@@ -2,16 +2,21 @@ package dev.lockstep.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.server.health.ProblemKind;
+import dev.lockstep.server.metrics.ProblemSample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,6 +32,9 @@ final class MetricsDocumentationTest {
   private static final Pattern NAME =
       Pattern.compile("\\b(?:lockstep|jvm|process|system)_[a-z_]*[a-z]\\b");
 
+  private static final ProblemSample NODE_DOWN =
+      new ProblemSample("node-down", "warning", true, "n3", "");
+
   private static PrometheusMetrics metrics;
 
   /** By name, the type. */
@@ -39,6 +47,7 @@ final class MetricsDocumentationTest {
     metrics = new PrometheusMetrics();
     // Counted by SQLSTATE, so there only after the first.
     metrics.failed("40001");
+    metrics.ofProblems(() -> Optional.of(List.of(NODE_DOWN)));
     metrics.of(
         () ->
             Map.of(
@@ -137,6 +146,48 @@ final class MetricsDocumentationTest {
       own.ofOtherDatabases(Map::of);
       assertThat(own.text()).contains("\nlockstep_term 2").doesNotContain("billing");
     }
+  }
+
+  @Test
+  void problemHasASampleUntilItIsHealed() {
+    try (PrometheusMetrics own = new PrometheusMetrics()) {
+      assertThat(own.text()).doesNotContain("\nlockstep_problem");
+      ProblemSample aside = new ProblemSample("copy-set-aside", "notice", false, "n1", "billing");
+      own.ofProblems(() -> Optional.of(List.of(NODE_DOWN, aside, aside)));
+      assertThat(own.text())
+          .contains(
+              "lockstep_problem{kind=\"node-down\",node=\"n3\",severity=\"warning\"} 1",
+              "lockstep_problem{database=\"billing\",kind=\"copy-set-aside\"",
+              "\nlockstep_problems 1");
+      own.ofProblems(() -> Optional.of(List.of()));
+      assertThat(own.text()).contains("\nlockstep_problems 0").doesNotContain("lockstep_problem{");
+    }
+  }
+
+  @Test
+  void pageHasEachKindOfProblemWithItsSeverity() throws IOException {
+    String page = Files.readString(PAGE);
+    for (ProblemKind kind : ProblemKind.values()) {
+      assertThat(page).contains("| `" + kind.id() + "` | " + kind.severity().id() + " |");
+    }
+  }
+
+  /** The last rule takes all kinds that it does not exclude. */
+  @Test
+  void eachKindOfProblemHasItsOwnAlertOrFallsToTheLast() throws IOException {
+    String rules = Files.readString(FILES.resolve("alerts.yml"));
+
+    assertThat(kinds(rules, "=~?"))
+        .isEqualTo(kinds(rules, "!~"))
+        .isSubsetOf(Stream.of(ProblemKind.values()).map(ProblemKind::id).toList());
+  }
+
+  private static Set<String> kinds(String rules, String operator) {
+    return Pattern.compile("kind" + operator + "\"([^\"]+)\"")
+        .matcher(rules)
+        .results()
+        .flatMap(match -> Stream.of(match.group(1).split("\\|")))
+        .collect(Collectors.toSet());
   }
 
   @Test

@@ -27,15 +27,31 @@ final class ClusterProblems {
           START_THE_OTHERS);
     } else if (report.leader().isEmpty()) {
       scope.add(ProblemKind.NO_LEADER, "", "There is no leader.", AWAIT_ELECTION);
-    } else if (voters % 2 == 0 && report.joining().isEmpty()) {
+    } else if (voters % 2 == 0) {
+      evenVoters(report.quorum(), scope);
+    }
+    versions(report, scope.list());
+    format(report, scope);
+  }
+
+  /** With one more vote, one more node could fail. So a node that is still joining is missed. */
+  private static void evenVoters(Quorum quorum, ProblemList.Scope scope) {
+    List<String> joining = quorum.wanted().stream().filter(quorum::lacks).sorted().toList();
+    for (String node : joining) {
+      scope.add(
+          ProblemKind.COPY_MISSING,
+          node,
+          "The copy on " + node + " does not vote yet.",
+          PlacementProblems.AWAIT_COPY);
+    }
+    if (joining.isEmpty()) {
+      int voters = quorum.voters().size();
       scope.add(
           ProblemKind.EVEN_VOTERS,
           "",
           "%d nodes survive no more failures than %d do.".formatted(voters, voters - 1),
           "Add one, or remove one.");
     }
-    versions(report, scope.list());
-    format(report, scope);
   }
 
   private static void versions(DatabaseReport report, ProblemList list) {

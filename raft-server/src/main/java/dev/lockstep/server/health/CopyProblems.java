@@ -150,6 +150,20 @@ final class CopyProblems {
         "snapshot.failure",
         "Check its disk; it tries again automatically.");
     addIfReported(
+        ProblemKind.SNAPSHOT_FAILING,
+        member,
+        "cannot receive a snapshot: ",
+        "snapshot.receiveFailure",
+        "It tries again automatically. If that lasts, check its disk and the leader's.");
+    if (member.serves()) {
+      addIfReported(
+          ProblemKind.COPY_DAMAGED,
+          member,
+          "has a damaged snapshot: ",
+          "snapshot.damage",
+          "It takes a new one automatically. Test its disk.");
+    }
+    addIfReported(
         ProblemKind.ARCHIVE_FAILING, member, "does not archive: ", "archive.failure", ARCHIVE_GAP);
     long lagMillis = member.number("archive.lagMillis");
     if (member.text("archive.failure").isEmpty() && lagMillis > ARCHIVE_LAG_MILLIS_MAX) {

@@ -118,12 +118,9 @@ public record DatabaseReport(List<MemberStatus> members) {
         leader().isPresent() || answering().stream().anyMatch(m -> !m.text("leader").isEmpty()));
   }
 
-  /** Whether a member could acknowledge the next write at once. */
+  /** Whether a member follows a leader closely, and can store its entries. */
   boolean isCurrent(MemberStatus member) {
-    return member.canStore()
-        && !member.knowsNoLeader()
-        && member.number("snapshot.expectedBytes") == 0
-        && behind(member) <= BEHIND_MAX;
+    return member.canStore() && !member.knowsNoLeader() && behind(member) <= BEHIND_MAX;
   }
 
   private static Set<String> ids(Stream<MemberStatus> members) {

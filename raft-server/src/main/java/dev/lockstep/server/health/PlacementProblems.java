@@ -13,6 +13,12 @@ import java.util.Optional;
  * leaders, and moves. These reports also cover copies that are closed, and so have no status.
  */
 final class PlacementProblems {
+  static final String AWAIT_COPY =
+      "The node fetches it by itself. Keep the other nodes running meanwhile.";
+
+  private static final String GIVE_UP =
+      " To give a move up, name the present nodes in ALTER DATABASE ... SET NODES.";
+
   private static final long STALL_MILLIS = 60_000;
 
   /** A large database gets longer, as its snapshot shows no progress while it is being written. */
@@ -49,8 +55,8 @@ final class PlacementProblems {
               scope.add(
                   ProblemKind.MOVE_STALLED,
                   node,
-                  "%s waits with a new copy: %s.".formatted(node, why),
-                  "It goes on once that is solved. To give a move up, move the database back."));
+                  "%s reports that a new copy waits: %s.".formatted(node, why),
+                  "It goes on once that is solved." + (scope.isMain() ? "" : GIVE_UP)));
       return;
     }
     String predicate =
@@ -92,8 +98,9 @@ final class PlacementProblems {
                       ? "its creation"
                       : ("its move " + database.move()).strip(),
                   Units.duration(idleMillis / 1_000)),
-          "Check that %s run, and read their logs. To give a move up, move the database back."
-              .formatted(String.join(", ", database.wantedNodes())));
+          "Check that %s run, and read their logs."
+                  .formatted(String.join(", ", database.wantedNodes()))
+              + GIVE_UP);
     }
   }
 
@@ -143,7 +150,7 @@ final class PlacementProblems {
                       "the copy on %s does not vote yet; %d %% have arrived."
                           .formatted(node, percent))
               .orElse(node + " has no copy."),
-          "The node fetches it by itself. Keep the other nodes running meanwhile.");
+          AWAIT_COPY);
     }
   }
 }

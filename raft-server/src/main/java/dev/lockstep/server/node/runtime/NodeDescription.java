@@ -12,7 +12,9 @@ import dev.lockstep.server.node.NodeStatus;
 import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.node.admin.Diagnosis;
 import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.placement.MoveProgress;
 import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.tls.NodeTls;
 import dev.lockstep.sql.translate.query.QueryTranslation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,7 @@ final class NodeDescription implements OwnStatus {
   private final String sqliteVersion;
   private final Measurements measurements;
   private final ClusterHistory history;
+  private final MoveProgress moves = new MoveProgress();
   private final long startedNanos = System.nanoTime();
   private final List<Consumer<Map<String, String>>> parts = new CopyOnWriteArrayList<>();
 
@@ -106,6 +109,12 @@ final class NodeDescription implements OwnStatus {
         String.valueOf(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos)));
     values.put("limit.connections", String.valueOf(config.limits().connectionsMax()));
     parts.forEach(part -> part.accept(values));
+    moves.describe(values, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    values.put("disk.totalBytes", String.valueOf(config.dataDirectory().toFile().getTotalSpace()));
+    NodeTls tls = config.security().tls();
+    if (tls != null) {
+      values.put("certificate.expiresMillis", String.valueOf(tls.expires().toEpochMilli()));
+    }
     values.put("clock.millis", String.valueOf(System.currentTimeMillis()));
     values.put("threads", String.valueOf(Thread.activeCount()));
     values.put(
