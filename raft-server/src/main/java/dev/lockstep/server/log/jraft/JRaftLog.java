@@ -437,6 +437,7 @@ public final class JRaftLog implements ReplicatedLog {
 
   @Override
   public void describe(Map<String, String> values) {
+    storage.log().describe(values);
     try {
       values.put("log.last", String.valueOf(node.getLastLogIndex()));
       values.put("log.committed", String.valueOf(node.getLastCommittedIndex()));
@@ -444,7 +445,6 @@ public final class JRaftLog implements ReplicatedLog {
       if (node.lacksAcknowledged()) {
         values.put("log.lost", String.valueOf(options.acknowledgedIndex()));
       }
-      storage.log().describe(values);
       storage.snapshots().describe(values);
     } catch (IllegalStateException e) {
       // SOFAJRaft has stopped, so omit the log indexes. The node's status already shows why it

@@ -105,8 +105,13 @@ public final class DivergenceDetector implements AutoCloseable {
       StateOrigin storedOrigin)
       throws IOException {
     this.storedOrigin = storedOrigin;
-    this.origin = storedOrigin.read();
     this.startIndex = log.lastIndexAtOpening().orElse(0);
+    if (startIndex == 0
+        && members.identity().joined()
+        && storedOrigin.read().equals(config.node())) {
+      storedOrigin.copiedFrom(StateOrigin.JOINED);
+    }
+    this.origin = storedOrigin.read();
     this.proposer = new CheckpointProposer(config, log, replica, openTransactions);
     this.search = search;
     this.config = config;
@@ -206,15 +211,20 @@ public final class DivergenceDetector implements AutoCloseable {
   /** Compares one of this node's reports with those heard so far, and acts on the verdict. */
   private DivergenceVerdict judge(CheckpointReport own, List<Member> all) throws IOException {
     Map<String, String> values = valuesAt(own);
+    Set<String> voters = DivergenceVerdict.voters(replica.members().members(), this::isUncompared);
     DivergenceVerdict verdict =
-        DivergenceVerdict.of(own.index(), config.node(), values, this::originOf, all.size());
+        DivergenceVerdict.votersFirst(
+            own.index(), config.node(), values, this::originOf, voters, all.size());
     List<Member> majority =
         all.stream().filter(member -> verdict.digests().equals(values.get(member.id()))).toList();
     switch (verdict.kind()) {
       case ALIKE -> {
-        search.resultsAlike(own.index());
-        if (own.content() != null && verdict.digests().equals(own.value())) {
-          contentAlike(own, majority, all);
+        // A single voter is right by itself, but that is no comparison.
+        if (majority.size() > 1 || all.size() == 1) {
+          search.resultsAlike(own.index());
+          if (own.content() != null && verdict.digests().equals(own.value())) {
+            contentAlike(own, majority, all);
+          }
         }
       }
       case DIVERGED -> {
@@ -242,6 +252,11 @@ public final class DivergenceDetector implements AutoCloseable {
       values.replaceAll((member, value) -> CheckpointReport.withoutContent(value));
     }
     return values;
+  }
+
+  private boolean isUncompared(String member) {
+    return (member.equals(config.node()) || heard.containsKey(member))
+        && originOf(member).equals(StateOrigin.JOINED);
   }
 
   private String originOf(String member) {

@@ -1,14 +1,20 @@
 package dev.lockstep.server.node.repair;
 
+import com.google.common.collect.Maps;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The result of comparing hashes (digests) of the members' data at one log index. The majority is
- * taken to be right.
+ * taken to be right, and that of the voters before that of all members.
  *
  * @param digests the digests reported by the majority; empty if there is no majority
  */
@@ -22,6 +28,54 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
     NO_MAJORITY,
     /** Undecided until more members report. */
     OPEN
+  }
+
+  /**
+   * Compares this node's digests with the others'. A majority of the voters decides. The other
+   * members count only if all voters have reported and have none, so they can settle the voters'
+   * dispute, but never overrule or stop them.
+   *
+   * @param voters the ids of the members that count first
+   * @see #of
+   */
+  static DivergenceVerdict votersFirst(
+      long index,
+      String self,
+      Map<String, String> heard,
+      UnaryOperator<String> originOf,
+      Set<String> voters,
+      int members) {
+    String own = heard.get(self);
+    DivergenceVerdict ofVoters =
+        among(index, own, Maps.filterKeys(heard, voters::contains), originOf, voters.size());
+    if (ofVoters.kind == Kind.ALIKE || ofVoters.kind == Kind.DIVERGED) {
+      return ofVoters;
+    }
+    DivergenceVerdict ofAll = of(index, self, heard, originOf, members);
+    return ofVoters.kind == Kind.OPEN && ofAll.kind == Kind.DIVERGED
+        ? new DivergenceVerdict(Kind.OPEN, ofAll.reason, "")
+        : ofAll;
+  }
+
+  /**
+   * Returns the members that count first: the voters, without those that have joined and were never
+   * compared. These have run the log again, while clients were answered by the others.
+   *
+   * @return empty if the list is
+   */
+  static Set<String> voters(List<ClusterMember> members, Predicate<String> isUncompared) {
+    List<Predicate<ClusterMember>> choices =
+        List.of(
+            member -> member.role() == Role.VOTER && !isUncompared.test(member.id()),
+            member -> member.role() == Role.LEAVING && !isUncompared.test(member.id()),
+            member -> member.role() == Role.VOTER);
+    return choices.stream()
+        .map(
+            choice ->
+                members.stream().filter(choice).map(ClusterMember::id).collect(Collectors.toSet()))
+        .filter(ids -> !ids.isEmpty())
+        .findFirst()
+        .orElse(Set.of());
   }
 
   /**
@@ -39,7 +93,15 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
       Map<String, String> heard,
       UnaryOperator<String> originOf,
       int members) {
-    String own = heard.get(self);
+    return among(index, heard.get(self), heard, originOf, members);
+  }
+
+  private static DivergenceVerdict among(
+      long index,
+      String own,
+      Map<String, String> heard,
+      UnaryOperator<String> originOf,
+      int members) {
     Map<String, List<String>> holders = new TreeMap<>();
     new TreeMap<>(heard)
         .forEach(

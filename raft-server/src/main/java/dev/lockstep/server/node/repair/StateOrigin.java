@@ -16,6 +16,10 @@ import java.util.Map;
  */
 public record StateOrigin(Path file, String node) {
   static final String STATUS_KEY = "checkpoint.origin";
+
+  /** The origin of a member that has joined, and has not been compared completely since. */
+  static final String JOINED = "(joined)";
+
   private static final String UPGRADE = "SQLite ";
 
   /** Returns the origin that a member's status names. Older versions name none. */
@@ -54,6 +58,9 @@ public record StateOrigin(Path file, String node) {
 
   /** Explains why a member does not count on its own. */
   static String describe(String member, String origin) {
+    if (origin.equals(JOINED)) {
+      return member + " has not been compared since it joined";
+    }
     return isUpgrade(origin)
         ? member + " has not been compared since its change to " + origin
         : member + " has an unconfirmed copy of the state of " + origin;

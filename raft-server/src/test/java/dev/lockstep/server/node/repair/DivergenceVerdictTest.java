@@ -2,6 +2,8 @@ package dev.lockstep.server.node.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.server.node.repair.DivergenceVerdict.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +57,48 @@ final class DivergenceVerdictTest {
     assertThat(withCopyOfN2(Map.of("n1", "a", "n2", "b", "n3", "b"))).isEqualTo(Kind.NO_MAJORITY);
     assertThat(withCopyOfN2(Map.of("n1", "a", "n2", "b", "n3", "a"))).isEqualTo(Kind.ALIKE);
     assertThat(withCopyOfN2(Map.of("n1", "a", "n2", "a", "n3", "a"))).isEqualTo(Kind.ALIKE);
+  }
+
+  @Test
+  void learnersNeitherStopNorOverruleASingleVoter() {
+    Set<String> voter = Set.of("n1");
+    assertThat(votersFirst("n1", voter, 2, Map.of("n1", "a", "n2", "b"))).isEqualTo(Kind.ALIKE);
+    assertThat(votersFirst("n2", voter, 2, Map.of("n1", "a", "n2", "b"))).isEqualTo(Kind.DIVERGED);
+    Map<String, String> heard = Map.of("n1", "a", "n2", "b", "n3", "b");
+    assertThat(votersFirst("n1", voter, 3, heard)).isEqualTo(Kind.ALIKE);
+    assertThat(votersFirst("n3", voter, 3, heard)).isEqualTo(Kind.DIVERGED);
+  }
+
+  @Test
+  void learnersCondemnNobodyWhileAVoterMayStillDecide() {
+    Map<String, String> heard = Map.of("n1", "a", "n2", "b", "n4", "b", "n5", "b");
+    assertThat(votersFirst("n1", Set.of("n1", "n2", "n3"), 5, heard)).isEqualTo(Kind.OPEN);
+  }
+
+  @Test
+  void learnerSettlesTheDisputeOfTwoVoters() {
+    Map<String, String> heard = Map.of("n1", "a", "n2", "b", "n3", "b");
+    assertThat(votersFirst("n1", Set.of("n1", "n2"), 3, heard)).isEqualTo(Kind.DIVERGED);
+    assertThat(votersFirst("n2", Set.of("n1", "n2"), 3, heard)).isEqualTo(Kind.ALIKE);
+  }
+
+  @Test
+  void joinedMembersCountOnlyIfNoOtherVoterIsLeft() {
+    ClusterMember old = new ClusterMember("n1", "h", 1, 2, Role.VOTER, "");
+    ClusterMember joined = new ClusterMember("n2", "h", 3, 4, Role.VOTER, "");
+    ClusterMember learner = new ClusterMember("n3", "h", 5, 6, Role.LEARNER, "");
+    assertThat(voters(old, joined, learner)).containsExactly("n1");
+    assertThat(voters(old.withRole(Role.LEAVING), joined, learner)).containsExactly("n1");
+    assertThat(voters(joined, learner)).containsExactly("n2");
+  }
+
+  private static Set<String> voters(ClusterMember... members) {
+    return DivergenceVerdict.voters(List.of(members), "n2"::equals);
+  }
+
+  private static Kind votersFirst(
+      String self, Set<String> voters, int members, Map<String, String> heard) {
+    return DivergenceVerdict.votersFirst(7, self, heard, id -> id, voters, members).kind();
   }
 
   private static Kind withCopyOfN2(Map<String, String> heard) {
