@@ -85,6 +85,7 @@ final class HistoriesIT {
 
       assertFails("08007", () -> write(writing));
       assertFails("57P01", () -> write(idle));
+      assertThat(idle.isClosed()).isTrue();
       assertThat(one.applied()).hasSize(1);
 
       write(url);
@@ -103,6 +104,20 @@ final class HistoriesIT {
 
       assertFails("57P01", () -> write(earlier));
       assertThat(one.applied()).hasSize(1);
+    }
+  }
+
+  @Test
+  void connectionIsClosedIfItsHistoryEndsDuringATransaction() throws Exception {
+    serve(one, old);
+    try (Connection writing = DriverManager.getConnection(one.url(""))) {
+      writing.setAutoCommit(false);
+      write(writing);
+      one.next(ClientMessage.Execute.class, Reaction.cut(() -> serve(one, recovered)));
+
+      assertFails("57P01", () -> write(writing));
+
+      assertThat(writing.isClosed()).isTrue();
     }
   }
 

@@ -40,7 +40,10 @@ final class RequestSender {
     try {
       return current.run();
     } catch (SQLException e) {
-      if (DriverSqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
+      if (links.cluster().isDropped()) {
+        // No request can succeed any more, and a pool must see that.
+        abortConnection.run();
+      } else if (DriverSqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
         // Close the connection, so that the application cannot run statements that depend on a
         // write whose outcome is unknown.
         abortConnection.run();
