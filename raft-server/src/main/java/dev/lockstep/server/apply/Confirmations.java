@@ -77,7 +77,7 @@ public final class Confirmations {
   public byte[] mark(byte[] entry) {
     return marking == null || writer.format() < Mark.FORMAT
         ? entry
-        : marking.prepare(entry, writer.members().members());
+        : marking.prepare(entry, writer.members().members(), writer.settings().confirmAllWrites());
   }
 
   /** Returns how many entries have been confirmed since the start. */

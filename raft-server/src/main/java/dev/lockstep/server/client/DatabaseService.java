@@ -261,6 +261,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     feeds.describe(values);
     values.put(
         "setting.cascadingDrop", database.replica().settings().cascadingDrop() ? "on" : "off");
+    values.put(
+        "setting.confirmAllWrites",
+        database.replica().settings().confirmAllWrites() ? "on" : "off");
     values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
     values.put(
         "setting.sqlMode", database.replica().settings().standardMode() ? "standard" : "sqlite");

@@ -11,7 +11,8 @@ import java.util.List;
  * A prefix of a log entry, which says that no member may commit the entry to SQLite before a
  * majority has the same result.
  *
- * @param plainWrites whether only queries, or the members' versions of SQLite, cause the mark
+ * @param plainWrites whether only queries, the members' versions of SQLite, or the setting {@code
+ *     confirm_all_writes} cause the mark
  * @param voters the ids of the members whose results count; empty if nobody needs to confirm. The
  *     entry names them so that all members count alike while the membership changes
  */

@@ -14,9 +14,13 @@ public final class Marking {
     this.self = exchange.peers().self(ResultReport.Progress.RUNNING);
   }
 
-  /** Returns a client's write as it enters the log. */
-  public byte[] prepare(byte[] entry, List<ClusterMember> members) {
-    if (!Mark.isOn(entry) && hasOneSqlite(members)) {
+  /**
+   * Returns a client's write as it enters the log.
+   *
+   * @param confirmAll whether the database's setting demands a mark on plain writes too
+   */
+  public byte[] prepare(byte[] entry, List<ClusterMember> members, boolean confirmAll) {
+    if (!confirmAll && !Mark.isOn(entry) && hasOneSqlite(members)) {
       return entry;
     }
     List<String> voters = exchange.peers().voters();

@@ -45,10 +45,14 @@ public record DatabaseSettings(Map<String, String> values) {
   private static final Map<String, Integer> SECONDS_OF_UNIT =
       Map.of("s", 1, "min", 60, "h", 3_600, "d", 86_400);
 
+  /** The first log format that knows {@code confirm_all_writes}. */
+  private static final int CONFIRM_ALL_WRITES_FORMAT = 5;
+
   public static final String TABLE = InternalTables.PREFIX + "setting";
   private static final String STORE = "INSERT OR REPLACE INTO " + TABLE + " VALUES ";
   private static final String AUTO_ANALYZE = "auto_analyze";
   private static final String CASCADING_DROP = "cascading_drop";
+  private static final String CONFIRM_ALL_WRITES = "confirm_all_writes";
   private static final String SQL_MODE = "sql_mode";
   private static final String STANDARD = "standard";
 
@@ -56,6 +60,8 @@ public record DatabaseSettings(Map<String, String> values) {
   private static final Map<String, List<String>> CHOICES =
       Map.of(
           AUTO_ANALYZE,
+          List.of("on", "off"),
+          CONFIRM_ALL_WRITES,
           List.of("on", "off"),
           CASCADING_DROP,
           List.of("on", "off"),
@@ -74,6 +80,11 @@ public record DatabaseSettings(Map<String, String> values) {
   /** Whether DROP TABLE may change other tables through their foreign keys. */
   public boolean cascadingDrop() {
     return values.getOrDefault(CASCADING_DROP, "on").equals("on");
+  }
+
+  /** Whether a majority must have the same result for every write, and not only a doubtful one. */
+  public boolean confirmAllWrites() {
+    return "on".equals(values.get(CONFIRM_ALL_WRITES));
   }
 
   public boolean standardMode() {
@@ -135,6 +146,9 @@ public record DatabaseSettings(Map<String, String> values) {
 
   /** Returns the first log format that knows the setting of a {@linkplain #isChange change}. */
   public static int formatOf(String change) {
+    if (change.startsWith(STORE + "('" + CONFIRM_ALL_WRITES + "'")) {
+      return CONFIRM_ALL_WRITES_FORMAT;
+    }
     if (isOfCluster(change)) {
       return REPLACE_COPIES_FORMAT;
     }
