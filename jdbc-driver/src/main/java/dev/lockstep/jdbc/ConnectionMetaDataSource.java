@@ -41,6 +41,11 @@ final class ConnectionMetaDataSource implements MetaDataSource {
   }
 
   @Override
+  public int defaultIsolation() {
+    return connection.isolation().initialJdbcLevel();
+  }
+
+  @Override
   public String user() {
     return connection.settings().get(ConnectionProperty.USER);
   }

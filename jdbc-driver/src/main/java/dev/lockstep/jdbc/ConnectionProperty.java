@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.link.SslMode;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.WireTransactionMode;
 import java.time.ZoneId;
@@ -151,6 +152,18 @@ final class ConnectionProperty<T> {
           "true",
           flag(),
           "Whether preferFollower takes a random follower, or the first one that can be reached.");
+
+  /** The connection's first level; empty if the application cannot change the level. */
+  static final ConnectionProperty<Optional<Isolation>> ISOLATION =
+      new ConnectionProperty<>(
+          "isolation",
+          "alwaysSerializable",
+          choice(
+              Map.entry("alwaysSerializable", Optional.<Isolation>empty()),
+              Map.entry("serializable", Optional.of(Isolation.SERIALIZABLE)),
+              Map.entry("readCommitted", Optional.of(Isolation.READ_COMMITTED))),
+          "readCommitted or serializable: the first isolation level, which JDBC and SQL can then"
+              + " change. alwaysSerializable: a request for another level is ignored.");
 
   static final ConnectionProperty<WireTransactionMode> TRANSACTION_MODE =
       new ConnectionProperty<>(
@@ -382,6 +395,7 @@ final class ConnectionProperty<T> {
           REPLICA_IDLE_TIMEOUT,
           TARGET_SERVER_TYPE,
           LOAD_BALANCE_HOSTS,
+          ISOLATION,
           TRANSACTION_MODE,
           REQUIRE_ROLLBACK,
           TRANSACTION_TIMEOUT,

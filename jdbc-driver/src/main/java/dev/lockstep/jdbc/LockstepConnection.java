@@ -48,6 +48,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   private final MomentFormat moments;
   private final boolean readsFollowers;
   private final ExplicitTransaction explicit;
+  private final ConnectionIsolation isolation;
   private final Savepoints savepoints = new Savepoints(this);
   private final LazySideConnection side = new LazySideConnection(this);
   private final ClientInfo clientInfo;
@@ -61,6 +62,8 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
     this.moments = settings.momentFormat();
     this.explicit = new ExplicitTransaction(client);
+    this.isolation =
+        new ConnectionIsolation(this, client, settings.get(ConnectionProperty.ISOLATION));
     this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
     this.readsFollowers = settings.get(ConnectionProperty.TARGET_SERVER_TYPE) != ReadTarget.PRIMARY;
     this.clientInfo = new ClientInfo(this);
@@ -110,11 +113,16 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     savepoints.transactionEnded();
     client.rollback();
     client.setForeignKeys(true);
+    isolation.reset();
     autoCommit = true;
     readOnly = settings.get(ConnectionProperty.READ_ONLY);
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
     clientInfo.reset();
     warnings = null;
+  }
+
+  ConnectionIsolation isolation() {
+    return isolation;
   }
 
   ConnectionSettings settings() {
@@ -147,6 +155,10 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   /** Runs a statement's request in the current transaction, or in autocommit mode. */
   Execution execute(ExecutionRequest request) throws SQLException {
     checkOpen();
+    Execution ofIsolation = isolation.execute(request);
+    if (ofIsolation != null) {
+      return ofIsolation;
+    }
     TransactionControl control =
         request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
     if (control != null) {
@@ -160,6 +172,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   private Execution executeNow(ExecutionRequest request) throws SQLException {
     boolean follower = readOnly && readsFollowers;
+    client.setIsolation(isolation.wanted());
     try {
       for (int attempt = 1; ; attempt++) {
         try {
@@ -211,6 +224,9 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   void control(TransactionControl control) throws SQLException {
     if (!autoCommit && control != TransactionControl.BEGIN) {
       savepoints.transactionEnded();
+    }
+    if (control != TransactionControl.BEGIN) {
+      isolation.transactionEnded();
     }
     explicit.control(control, !autoCommit);
   }
@@ -312,7 +328,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     if (enable && !autoCommit) {
       commit();
     } else if (!enable && autoCommit && explicit.isOpen()) {
-      explicit.control(TransactionControl.COMMIT, false);
+      control(TransactionControl.COMMIT);
     }
     autoCommit = enable;
   }
@@ -321,6 +337,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   public void commit() throws SQLException {
     checkManual("commit");
     savepoints.transactionEnded();
+    isolation.transactionEnded();
     client.commit();
   }
 
@@ -328,6 +345,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   public void rollback() throws SQLException {
     checkManual("roll back");
     savepoints.transactionEnded();
+    isolation.transactionEnded();
     client.rollback();
   }
 
@@ -394,21 +412,14 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public int getTransactionIsolation() throws SQLException {
     checkOpen();
-    return TRANSACTION_SERIALIZABLE;
+    return isolation.jdbcLevel();
   }
 
-  /** Accepts every isolation level, but transactions are always serializable. */
+  /** Accepts every level, but has an effect only with the property {@code isolation}. */
   @Override
   public void setTransactionIsolation(int level) throws SQLException {
     checkNoTransaction("the isolation level");
-    switch (level) {
-      case TRANSACTION_READ_UNCOMMITTED,
-          TRANSACTION_READ_COMMITTED,
-          TRANSACTION_REPEATABLE_READ,
-          TRANSACTION_SERIALIZABLE -> {}
-      default ->
-          throw DriverSqlState.INVALID_ARGUMENT.exception("unknown isolation level " + level);
-    }
+    isolation.setJdbcLevel(level);
   }
 
   @Override

@@ -203,6 +203,10 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
     set(ConnectionProperty.MAX_STALENESS, value);
   }
 
+  public void setIsolation(String value) {
+    set(ConnectionProperty.ISOLATION, value);
+  }
+
   public void setTransactionMode(String value) {
     set(ConnectionProperty.TRANSACTION_MODE, value);
   }

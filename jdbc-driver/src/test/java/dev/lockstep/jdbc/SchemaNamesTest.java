@@ -69,6 +69,11 @@ final class SchemaNamesTest {
   /** Has no connection: whatever asks the database fails. */
   static final class NoDatabase implements MetaDataSource {
     @Override
+    public int defaultIsolation() {
+      return Connection.TRANSACTION_SERIALIZABLE;
+    }
+
+    @Override
     public boolean hasRoutines() {
       return false;
     }

@@ -227,6 +227,8 @@ public sealed interface ClientMessage extends Message {
    *     transaction, the fingerprint is taken from the step's receipt
    * @param fitsAnswer whether this step's rows must fit into one response, even if the transaction
    *     allows results of any size. Since protocol version 2
+   * @param waitsForRows whether a write in autocommit mode waits for the rows that open
+   *     transactions at READ COMMITTED have written. Since protocol version 5
    */
   record Execute(
       SessionId session,
@@ -244,7 +246,8 @@ public sealed interface ClientMessage extends Message {
       int maxStalenessMillis,
       RowsSeen seen,
       List<StatementCall> calls,
-      boolean fitsAnswer)
+      boolean fitsAnswer,
+      boolean waitsForRows)
       implements ClientMessage {
     /**
      * The first protocol version with the flag {@code fitsAnswer}, which requires all result rows
@@ -254,6 +257,10 @@ public sealed interface ClientMessage extends Message {
 
     private static final int BEGINS = 1;
     private static final int FITS_ANSWER = 2;
+
+    // The flags of the byte that follows a step's own fields.
+    private static final int READ_ONLY = 1;
+    private static final int WAITS_FOR_ROWS = 2;
 
     public Execute {
       if (transaction == 0 && fitsAnswer) {
@@ -268,10 +275,7 @@ public sealed interface ClientMessage extends Message {
       }
     }
 
-    /**
-     * Creates a request that does not require its result rows to fit into one response ({@code
-     * fitsAnswer} is false).
-     */
+    /** Creates a request without the flags {@code fitsAnswer} and {@code waitsForRows}. */
     public Execute(
         SessionId session,
         long sequence,
@@ -304,6 +308,7 @@ public sealed interface ClientMessage extends Message {
           maxStalenessMillis,
           seen,
           calls,
+          false,
           false);
     }
 
@@ -323,7 +328,8 @@ public sealed interface ClientMessage extends Message {
           begin.encode(out);
         }
       }
-      out.writeBoolean(readOnly);
+      boolean waits = waitsForRows && out.version() >= Isolation.VERSION;
+      out.writeByte((readOnly ? READ_ONLY : 0) | (waits ? WAITS_FOR_ROWS : 0));
       expectation.encode(out);
       keys.encode(out);
       out.writeVarInt(fetchSize);
@@ -345,7 +351,11 @@ public sealed interface ClientMessage extends Message {
         throw new ProtocolException("unknown flags of a step: " + flags);
       }
       TransactionParameters begin = (flags & BEGINS) == 0 ? null : TransactionParameters.decode(in);
-      boolean readOnly = in.readBoolean();
+      int access = in.readByte();
+      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS)) != 0) {
+        throw new ProtocolException("unknown flags of a request: " + access);
+      }
+      boolean readOnly = (access & READ_ONLY) != 0;
       Expectation expectation = Expectation.decode(in);
       GeneratedKeys keys = GeneratedKeys.decode(in);
       int fetchSize = in.readNonNegativeInt(Integer.MAX_VALUE, "fetch size");
@@ -372,7 +382,8 @@ public sealed interface ClientMessage extends Message {
           maxStalenessMillis,
           seen,
           calls,
-          (flags & FITS_ANSWER) != 0);
+          (flags & FITS_ANSWER) != 0,
+          (access & WAITS_FOR_ROWS) != 0);
     }
   }
 

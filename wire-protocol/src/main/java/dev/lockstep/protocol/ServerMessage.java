@@ -384,8 +384,11 @@ public sealed interface ServerMessage extends Message {
    * @param commitCertain whether the transaction could not fail to commit now. It has only read,
    *     from one snapshot that is fresh enough and not after the log index in {@code executed}. The
    *     client then need not wait for the answer to its {@code Commit} or {@code Rollback}
+   * @param early whether the request was an early read at READ COMMITTED. It is then no step, and
+   *     only the receipt's clock and seed count. Since protocol version 5
    */
-  record Stepped(Receipt receipt, Executed executed, Failure failure, boolean commitCertain)
+  record Stepped(
+      Receipt receipt, Executed executed, Failure failure, boolean commitCertain, boolean early)
       implements ServerMessage {
     /** The first protocol version with the flag {@code commitCertain}. */
     static final int COMMIT_CERTAIN_VERSION = 4;
@@ -394,6 +397,7 @@ public sealed interface ServerMessage extends Message {
     private static final int HAS_NUMBERS = 2;
     private static final int HAS_LOCKED_ROWS = 4;
     private static final int COMMIT_CERTAIN = 8;
+    private static final int EARLY = 16;
 
     public Stepped {
       if ((executed == null) == (failure == null)) {
@@ -402,6 +406,13 @@ public sealed interface ServerMessage extends Message {
       if (commitCertain && failure != null) {
         throw new ProtocolException("a failed step cannot make a commit certain");
       }
+      if (early && failure != null) {
+        throw new ProtocolException("a failed early read has no receipt");
+      }
+    }
+
+    public Stepped(Receipt receipt, Executed executed, Failure failure, boolean commitCertain) {
+      this(receipt, executed, failure, commitCertain, false);
     }
 
     public Stepped(Receipt receipt, Executed executed, Failure failure) {
@@ -410,7 +421,7 @@ public sealed interface ServerMessage extends Message {
 
     /** Returns a copy of a successful step with other results. */
     public Stepped withExecuted(Executed other) {
-      return new Stepped(receipt, other, null, commitCertain);
+      return new Stepped(receipt, other, null, commitCertain, early);
     }
 
     @Override
@@ -427,7 +438,8 @@ public sealed interface ServerMessage extends Message {
           (failure == null ? 0 : FAILED)
               | (numbered ? HAS_NUMBERS : 0)
               | (locked ? HAS_LOCKED_ROWS : 0)
-              | (commitCertain ? COMMIT_CERTAIN : 0));
+              | (commitCertain ? COMMIT_CERTAIN : 0)
+              | (early ? EARLY : 0));
       if (numbered) {
         NumberRange.encodeAll(out, receipt.numbers());
       }
@@ -458,7 +470,7 @@ public sealed interface ServerMessage extends Message {
     static Stepped decode(WireReader in) {
       Receipt receipt = Receipt.decode(in);
       int flags = in.readByte();
-      if ((flags & ~(FAILED | HAS_NUMBERS | HAS_LOCKED_ROWS | COMMIT_CERTAIN)) != 0) {
+      if ((flags & ~(FAILED | HAS_NUMBERS | HAS_LOCKED_ROWS | COMMIT_CERTAIN | EARLY)) != 0) {
         throw new ProtocolException("unknown flags of a step: " + flags);
       }
       if ((flags & HAS_NUMBERS) != 0) {
@@ -468,9 +480,10 @@ public sealed interface ServerMessage extends Message {
         receipt = receipt.withLockedRows(LockedRows.decodeAll(in));
       }
       boolean certain = (flags & COMMIT_CERTAIN) != 0;
+      boolean early = (flags & EARLY) != 0;
       return (flags & FAILED) != 0
-          ? new Stepped(receipt, null, Failure.decode(in), certain)
-          : new Stepped(receipt, Executed.decode(in), null, certain);
+          ? new Stepped(receipt, null, Failure.decode(in), certain, early)
+          : new Stepped(receipt, Executed.decode(in), null, certain, early);
     }
   }
 

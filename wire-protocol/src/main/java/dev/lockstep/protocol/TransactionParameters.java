@@ -10,6 +10,9 @@ package dev.lockstep.protocol;
  * @param stepsMax the number of requests
  * @param scriptBytesMax the total size of the statements and their parameters
  * @param resultBytesMax the size of the rows that one request returns, or {@link #ANY_SIZE}
+ * @param isolation the level. Since protocol version 5
+ * @param clockMillis at READ COMMITTED, the clock from the receipts of the transaction's early
+ *     reads; 0 if there were none
  */
 public record TransactionParameters(
     WireTransactionMode mode,
@@ -18,7 +21,9 @@ public record TransactionParameters(
     int turnMillisMax,
     int stepsMax,
     int scriptBytesMax,
-    int resultBytesMax) {
+    int resultBytesMax,
+    Isolation isolation,
+    long clockMillis) {
   /**
    * The value of {@code resultBytesMax} that removes the limit. A result too large for one response
    * is then fetched through a cursor.
@@ -32,24 +37,74 @@ public record TransactionParameters(
   public static final TransactionParameters DEFAULT =
       new TransactionParameters(WireTransactionMode.QUEUED, 0, 0, 0, 0, 0, 0);
 
+  /** The flag in the mode's byte after which the clock follows. */
+  private static final int READ_COMMITTED = 0x10;
+
+  /** Creates the options of a serializable transaction. */
+  public TransactionParameters(
+      WireTransactionMode mode,
+      int totalMillisMax,
+      int idleMillisMax,
+      int turnMillisMax,
+      int stepsMax,
+      int scriptBytesMax,
+      int resultBytesMax) {
+    this(
+        mode,
+        totalMillisMax,
+        idleMillisMax,
+        turnMillisMax,
+        stepsMax,
+        scriptBytesMax,
+        resultBytesMax,
+        Isolation.SERIALIZABLE,
+        0);
+  }
+
+  /**
+   * Returns these options for a transaction at READ COMMITTED.
+   *
+   * @param millisLeft what its early reads have left of {@code totalMillisMax}
+   */
+  public TransactionParameters readCommitted(long clock, int millisLeft) {
+    return new TransactionParameters(
+        mode,
+        millisLeft,
+        idleMillisMax,
+        turnMillisMax,
+        stepsMax,
+        scriptBytesMax,
+        resultBytesMax,
+        Isolation.READ_COMMITTED,
+        clock);
+  }
+
   void encode(WireWriter out) {
-    mode.encode(out);
+    boolean readCommitted = isolation.inVersion(out.version()) == Isolation.READ_COMMITTED;
+    out.writeByte(mode.code() | (readCommitted ? READ_COMMITTED : 0));
     out.writeVarInt(totalMillisMax);
     out.writeVarInt(idleMillisMax);
     out.writeVarInt(turnMillisMax);
     out.writeVarInt(stepsMax);
     out.writeVarInt(scriptBytesMax);
     out.writeVarInt(resultBytesMax);
+    if (readCommitted) {
+      out.writeVarLong(clockMillis);
+    }
   }
 
   static TransactionParameters decode(WireReader in) {
+    int flags = in.readByte();
+    boolean readCommitted = (flags & READ_COMMITTED) != 0;
     return new TransactionParameters(
-        WireTransactionMode.decode(in),
+        WireTransactionMode.ofCode(flags & ~READ_COMMITTED),
         in.readNonNegativeInt(Integer.MAX_VALUE, "time of a transaction"),
         in.readNonNegativeInt(Integer.MAX_VALUE, "idle time"),
         in.readNonNegativeInt(Integer.MAX_VALUE, "time for a turn"),
         in.readNonNegativeInt(Integer.MAX_VALUE, "number of steps"),
         in.readNonNegativeInt(Integer.MAX_VALUE, "size of a script"),
-        in.readNonNegativeInt(Integer.MAX_VALUE, "size of a result"));
+        in.readNonNegativeInt(Integer.MAX_VALUE, "size of a result"),
+        readCommitted ? Isolation.READ_COMMITTED : Isolation.SERIALIZABLE,
+        readCommitted ? in.readNonNegativeLong("clock") : 0);
   }
 }

@@ -16,12 +16,11 @@ public enum WireTransactionMode {
     this.code = code;
   }
 
-  void encode(WireWriter out) {
-    out.writeByte(code);
+  int code() {
+    return code;
   }
 
-  static WireTransactionMode decode(WireReader in) {
-    int code = in.readByte();
+  static WireTransactionMode ofCode(int code) {
     return switch (code) {
       case 0 -> QUEUED;
       case 1 -> OPTIMISTIC;

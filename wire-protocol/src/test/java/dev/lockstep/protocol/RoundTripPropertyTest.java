@@ -184,7 +184,9 @@ final class RoundTripPropertyTest {
         size / 3,
         size / 5,
         size / 7,
-        size / 11);
+        size / 11,
+        size % 3 == 1 ? Isolation.READ_COMMITTED : Isolation.SERIALIZABLE,
+        size % 3 == 1 ? size : 0);
   }
 
   private static RowsSeen seen(long number) {
@@ -223,7 +225,8 @@ final class RoundTripPropertyTest {
                     size,
                     seen(number),
                     calls,
-                    other != 0 && size % 5 < 2));
+                    other != 0 && size % 5 < 2,
+                    other == 0 && size % 5 == 0));
   }
 
   private static Arbitrary<StatementCall> calls() {
@@ -256,7 +259,8 @@ final class RoundTripPropertyTest {
                         new Receipt(number, seed, new Fingerprint(seed, ~seed)),
                         new ServerMessage.Executed(number, false, results),
                         null,
-                        seed % 2 == 0)),
+                        seed % 2 == 0,
+                        seed % 3 == 0)),
         Combinators.combine(rows(), Arbitraries.of(true, false))
             .as((rows, last) -> new ServerMessage.Rows(RowBatch.of(rows), last)),
         Combinators.combine(Arbitraries.of(true, false), columns().list().ofMaxSize(4))

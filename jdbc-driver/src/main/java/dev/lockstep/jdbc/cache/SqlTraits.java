@@ -77,6 +77,11 @@ public final class SqlTraits {
     return namesLocks;
   }
 
+  /** Returns whether the SQL may call the function {@code lockstep_unlock}. */
+  public boolean namesUnlock() {
+    return mentions("lockstep_unlock");
+  }
+
   /** Returns whether the SQL may contain {@code PRAGMA foreign_keys}. */
   public boolean namesForeignKeys() {
     if (namesForeignKeys == null) {

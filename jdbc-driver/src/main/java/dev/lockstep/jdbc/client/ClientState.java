@@ -2,6 +2,7 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.jdbc.link.Cluster;
 import dev.lockstep.jdbc.link.ReadConsistency;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -37,6 +38,11 @@ final class ClientState {
 
   /** Whether the next transaction or autocommit statement enforces foreign keys. */
   boolean foreignKeys = true;
+
+  /** The level of the next transaction or autocommit statement. */
+  Isolation isolation = Isolation.SERIALIZABLE;
+
+  final NamedLockCount namedLocks = new NamedLockCount();
 
   /**
    * The Raft log index that this connection's local replica must have reached before it may answer

@@ -10,6 +10,7 @@ import dev.lockstep.jdbc.link.Links;
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Described;
@@ -153,6 +154,13 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
+   * Sets the level of the next transaction or autocommit statement. Call within {@link #runFor}.
+   */
+  public void setIsolation(Isolation level) {
+    state.isolation = level;
+  }
+
+  /**
    * Executes a request in autocommit mode.
    *
    * @param follower whether a follower may serve the request
@@ -181,7 +189,9 @@ public final class ClusterClient implements AutoCloseable {
           LockLeases.shared().drop(this);
         }
       }
-      return new Execution(request, sender.executed(answer), null, answer.link());
+      Execution execution = new Execution(request, sender.executed(answer), null, answer.link());
+      state.namedLocks.executed(request, execution);
+      return execution;
     } finally {
       lock.unlock();
     }

@@ -27,6 +27,9 @@ public final class Cursor {
   /** The transaction that opened this cursor, or null in autocommit mode. */
   private final Transaction transaction;
 
+  /** The transaction at READ COMMITTED in which the query was an early read, or null. */
+  private Transaction earlyIn;
+
   /**
    * The fingerprint (hash) of the entire result. Null unless the query ran in a read-write
    * transaction.
@@ -101,6 +104,14 @@ public final class Cursor {
 
   Transaction transaction() {
     return transaction;
+  }
+
+  void isEarlyReadOf(Transaction reader) {
+    earlyIn = reader;
+  }
+
+  Transaction earlyIn() {
+    return earlyIn;
   }
 
   boolean canMove() {

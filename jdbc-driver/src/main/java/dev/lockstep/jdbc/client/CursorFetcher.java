@@ -39,6 +39,23 @@ final class CursorFetcher {
   }
 
   Rows fetch(Cursor result, int fetchSize) throws SQLException, InterruptedException {
+    Transaction reader = result.earlyIn();
+    if (reader == null) {
+      return next(result, fetchSize);
+    }
+    try {
+      return next(result, fetchSize);
+    } catch (SQLException e) {
+      if (DriverSqlState.TRANSACTION_LOST.code().equals(e.getSQLState())) {
+        client.transactions().lose(reader, e);
+      }
+      throw e;
+    } finally {
+      reader.used();
+    }
+  }
+
+  private Rows next(Cursor result, int fetchSize) throws SQLException, InterruptedException {
     Rows pending = result.takePending();
     if (pending != null) {
       return pending;

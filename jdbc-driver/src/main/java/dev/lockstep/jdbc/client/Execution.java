@@ -1,6 +1,8 @@
 package dev.lockstep.jdbc.client;
 
 import dev.lockstep.jdbc.link.Link;
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
@@ -61,6 +63,14 @@ public final class Execution {
   /** Returns an update count of 0, for a statement that the driver handled itself. */
   public static Execution ofNothing(ExecutionRequest request) {
     return new Execution(request, new Executed(0, false, List.of(NOTHING)), null, null);
+  }
+
+  /** Returns one row with one text, for a query that the driver answered itself. */
+  public static Execution ofText(ExecutionRequest request, String label, String value) {
+    RowBatch row = RowBatch.of(List.<Object[]>of(new Object[] {value}));
+    RowSet rows = new RowSet(false, List.of(new Column(label, "", "TEXT")), row, 0);
+    return new Execution(
+        request, new Executed(0, false, List.of(StatementResult.ofRows(rows))), null, null);
   }
 
   /** Returns the node's warning message, or an empty string if there is none. */

@@ -5,9 +5,11 @@ import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.WireTransactionMode;
 import java.util.List;
 
 /**
@@ -51,7 +53,7 @@ public record ExecutionRequest(
         state,
         0,
         transaction.number(),
-        transaction.isEmpty() ? options.transaction() : null,
+        transaction.isEmpty() ? transaction.parameters() : null,
         timeoutMillisLeft,
         options,
         seen,
@@ -83,7 +85,13 @@ public record ExecutionRequest(
         options.maxStalenessMillis(),
         seen,
         calls,
-        fitsAnswer);
+        fitsAnswer,
+        transaction == 0 && !readOnly && waitsForRows(state, options));
+  }
+
+  private static boolean waitsForRows(ClientState state, ClientOptions options) {
+    return state.isolation == Isolation.READ_COMMITTED
+        && options.transaction().mode() == WireTransactionMode.QUEUED;
   }
 
   /**

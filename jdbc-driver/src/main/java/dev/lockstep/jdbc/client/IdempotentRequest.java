@@ -35,8 +35,7 @@ final class IdempotentRequest extends Operation {
             0,
             0,
             RowsSeen.NONE,
-            List.of(new StatementCall(sql)),
-            false));
+            List.of(new StatementCall(sql))));
   }
 
   @Override

@@ -5,10 +5,12 @@ import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.TransactionParameters;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -52,6 +54,12 @@ final class Transaction {
   private Access access = Access.READ_WRITE;
   private boolean foreignKeys;
 
+  /** The time since the first request at READ COMMITTED; null for a serializable transaction. */
+  private EarlyTime earlyTime;
+
+  /** Whether a node has answered a query as an early read, which is not in the script. */
+  private boolean hasReadEarly;
+
   /** Whether all requests so far are known to have written nothing. */
   private boolean onlyRead = true;
 
@@ -85,11 +93,16 @@ final class Transaction {
   private long seed;
 
   /** Creates a transaction that begins with the given request. */
-  Transaction(ClientState state, ClientOptions options, ExecutionRequest first) {
+  Transaction(
+      ClientState state, ClientOptions options, ExecutionRequest first, Isolation isolation) {
     this(state, options, new TransactionScript(options.failoverScriptBytesMax()));
+    if (isolation == Isolation.READ_COMMITTED) {
+      earlyTime = new EarlyTime(options.transaction(), System.nanoTime());
+    }
     if (first.readOnly()) {
       access = Access.READ_ONLY;
-    } else if (options.transaction().resultBytesMax() >= RESULT_BYTES_MAX) {
+    } else if (!isReadCommitted() && options.transaction().resultBytesMax() >= RESULT_BYTES_MAX) {
+      // Early reads stream anyway.
       // If the application has reduced the maximum result size, a larger result must fail instead.
       access = Access.STREAMABLE;
     }
@@ -107,6 +120,40 @@ final class Transaction {
 
   boolean isReadOnly() {
     return access == Access.READ_ONLY || access == Access.STREAMING;
+  }
+
+  boolean isReadCommitted() {
+    return earlyTime != null;
+  }
+
+  boolean hasReadEarly() {
+    return hasReadEarly;
+  }
+
+  /** Returns the options with which a node begins or resumes this transaction. */
+  TransactionParameters parameters() {
+    return isReadCommitted()
+        ? options.transaction().readCommitted(clockMillis, earlyTime.millisLeft(System.nanoTime()))
+        : options.transaction();
+  }
+
+  /** Records the clock of an early read. There is nothing to replay or to certify. */
+  void readEarly(Receipt receipt) {
+    clockMillis = receipt.clockMillis();
+    seed = receipt.seed();
+    hasReadEarly = true;
+  }
+
+  /** Notes the end of a request or fetch. */
+  void used() {
+    if (isReadCommitted()) {
+      earlyTime.used(System.nanoTime());
+    }
+  }
+
+  /** Returns the error of a time limit that no node watches yet, or null. */
+  SQLException exceededLimit() {
+    return isReadCommitted() && isEmpty() ? earlyTime.exceeded(System.nanoTime()) : null;
   }
 
   /** Returns whether the transaction can end without an answer from its node. */
@@ -143,6 +190,7 @@ final class Transaction {
   Transaction copyWithoutForeignKeys() {
     Transaction copy = new Transaction(state, options, script.copy());
     copy.foreignKeys = false;
+    copy.earlyTime = earlyTime;
     copy.clockMillis = clockMillis;
     copy.seed = seed;
     return copy;
@@ -223,8 +271,12 @@ final class Transaction {
    * @param version the new node's protocol version
    */
   boolean needsResume(int version) {
+    // An older node does not take the clock of early reads from the transaction's options.
+    boolean losesClock = hasReadEarly && !isReadOnly() && version < Isolation.VERSION;
     return !script.isEmpty()
-        || (isSuccessor() && clockMillis != 0 && version >= ClientMessage.Resume.NO_STEPS_VERSION);
+        || ((isSuccessor() || losesClock)
+            && clockMillis != 0
+            && version >= ClientMessage.Resume.NO_STEPS_VERSION);
   }
 
   /** Returns whether this request instance is the last request that the transaction executed. */
@@ -396,7 +448,7 @@ final class Transaction {
         state.session,
         renumber(),
         isReadOnly(),
-        options.transaction(),
+        parameters(),
         clockMillis,
         seed,
         timeoutMillis,

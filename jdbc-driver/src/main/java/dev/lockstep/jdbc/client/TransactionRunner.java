@@ -6,6 +6,7 @@ import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.jdbc.link.Links;
 import dev.lockstep.jdbc.link.NetworkTimeoutException;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
@@ -39,13 +40,41 @@ final class TransactionRunner {
   Execution execute(ExecutionRequest request, boolean follower) throws SQLException {
     boolean first = state.transaction == null;
     if (first) {
-      state.transaction = new Transaction(state, options, request);
+      // A named lock can expire unnoticed, so what is read under it must be certified.
+      Isolation level = state.namedLocks.holdsAny() ? Isolation.SERIALIZABLE : state.isolation;
+      state.transaction = new Transaction(state, options, request, level);
     }
     Transaction transaction = state.transaction;
     transaction.checkNotEnded();
+    SQLException exceeded = first ? null : transaction.exceededLimit();
+    if (exceeded != null) {
+      fail(exceeded);
+      throw exceeded;
+    }
+    try {
+      return execute(transaction, request, first, follower);
+    } finally {
+      transaction.used();
+    }
+  }
+
+  /** Returns the answer of the connection's replica, or null if a node must be asked. */
+  private Execution onReplica(
+      Transaction transaction, ExecutionRequest request, boolean first, boolean follower)
+      throws SQLException {
     ReplicaReads replicaReads = client.replicaReads();
-    Execution local =
-        replicaReads == null ? null : replicaReads.executeStep(request, first, follower);
+    if (replicaReads == null) {
+      return null;
+    }
+    return transaction.isReadCommitted() && transaction.isReadOnly() && transaction.isEmpty()
+        ? replicaReads.execute(request)
+        : replicaReads.executeStep(request, first, follower);
+  }
+
+  private Execution execute(
+      Transaction transaction, ExecutionRequest request, boolean first, boolean follower)
+      throws SQLException {
+    Execution local = onReplica(transaction, request, first, follower);
     if (local != null) {
       return local;
     }
@@ -109,6 +138,12 @@ final class TransactionRunner {
             new TransactionStep(state, transaction, request, options, RowsSeen.NONE),
             request.timeoutMillis(),
             follower && transaction.isReadOnly());
+    if (answer.message() instanceof Stepped step && step.early()) {
+      transaction.readEarly(step.receipt());
+      Execution read = new Execution(request, sender.executed(answer), null, answer.link());
+      read.cursors().forEach(cursor -> cursor.isEarlyReadOf(transaction));
+      return read;
+    }
     Execution execution =
         new Execution(request, sender.executed(answer), transaction, answer.link());
     if (answer.message() instanceof Stepped step) {
@@ -164,6 +199,18 @@ final class TransactionRunner {
     if (transaction != null) {
       Link link = transaction.linkForRollback();
       transaction.endedBy(reason);
+      rollback(transaction, link);
+    }
+  }
+
+  /**
+   * Rolls a transaction back after the result of one of its early reads was lost with 40001, since
+   * that SQLSTATE promises a rollback. Does nothing if the transaction is over.
+   */
+  void lose(Transaction transaction, SQLException conflict) throws SQLException {
+    if (transaction == state.transaction && !transaction.isEnded()) {
+      Link link = transaction.linkForRollback();
+      transaction.lostTo(conflict);
       rollback(transaction, link);
     }
   }

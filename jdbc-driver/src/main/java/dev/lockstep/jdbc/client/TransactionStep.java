@@ -77,6 +77,10 @@ final class TransactionStep extends Operation {
 
   @Override
   boolean answered(Link link, ServerMessage answer) throws SQLException {
+    if (answer instanceof Stepped step && step.early()) {
+      // An early read begins nothing on the node.
+      return true;
+    }
     transaction.livesAtNow(link);
     if (resuming) {
       DriverLog.fine("the transaction goes on at %s", link.address());
@@ -95,7 +99,9 @@ final class TransactionStep extends Operation {
   void failed(Link link, NodeFailure reason) throws SQLException {
     SQLException error = reason.toSqlException();
     if (reason.isTransactionLost()) {
-      if (reason.isConflict() || (transaction.isEmpty() && !transaction.isSuccessor())) {
+      boolean isFirst =
+          transaction.isEmpty() && !transaction.isSuccessor() && !transaction.hasReadEarly();
+      if (reason.isConflict() || isFirst) {
         transaction.lostTo(error);
       } else {
         transaction.endedBy(error);

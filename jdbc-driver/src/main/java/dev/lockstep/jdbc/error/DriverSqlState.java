@@ -57,6 +57,8 @@ public enum DriverSqlState {
   NO_TRANSACTION("25P01"),
   /** The transaction was rolled back, and the application has not ended it yet. */
   TRANSACTION_ABORTED("25P02"),
+  IDLE_IN_TRANSACTION_TIMEOUT("25P03"),
+  TRANSACTION_TIMEOUT("25P04"),
   INVALID_AUTHORIZATION("28000"),
   INVALID_TRANSACTION_TERMINATION("2D000"),
   INVALID_SAVEPOINT("3B001"),
@@ -132,6 +134,11 @@ public enum DriverSqlState {
       case "58", "XX" -> new SQLNonTransientException(message, state, vendorCode, cause);
       default -> new SQLException(message, state, vendorCode, cause);
     };
+  }
+
+  /** Creates the exception for an error that has rolled the transaction back. */
+  public SQLException rollback(String message) {
+    return new SQLTransactionRollbackException(message, code);
   }
 
   /** Creates the exception for an expired statement timeout. */

@@ -54,6 +54,11 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
   }
 
   @Override
+  public int getDefaultTransactionIsolation() {
+    return source.defaultIsolation();
+  }
+
+  @Override
   public boolean nullsAreSortedHigh() throws SQLException {
     return isStandardModeNow();
   }

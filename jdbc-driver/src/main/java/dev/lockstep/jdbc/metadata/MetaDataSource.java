@@ -13,6 +13,9 @@ public interface MetaDataSource {
 
   String url();
 
+  /** Returns the JDBC constant of the isolation level with which the connection began. */
+  int defaultIsolation();
+
   String database();
 
   /** Returns the names of all databases of the cluster. */

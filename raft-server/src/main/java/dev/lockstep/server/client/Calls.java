@@ -45,11 +45,13 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.step.CommitRequests;
 import dev.lockstep.server.step.ConnectionTransactions;
+import dev.lockstep.server.step.EarlyReads;
 import dev.lockstep.server.step.ReadOnlyTransactions;
 import dev.lockstep.server.step.StepRequests;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.Outcomes;
+import dev.lockstep.server.write.RowWaits;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.error.SqlState;
@@ -106,6 +108,7 @@ final class Calls {
   private final SharedComponents shared;
   private final ServedDatabase database;
   private final Writes writes;
+  private final RowWaits rowWaits;
   private final Outcomes outcomes;
   private final boolean hasDatabase;
   private final Permissions permissions;
@@ -138,6 +141,7 @@ final class Calls {
     this.shared = shared;
     this.database = shared.database();
     this.writes = shared.writes();
+    this.rowWaits = new RowWaits(database, traits);
     this.outcomes = writes.outcomes();
     this.hasDatabase = hasDatabase;
     this.permissions = permissions;
@@ -160,6 +164,7 @@ final class Calls {
             statements,
             new ReadOnlyTransactions(
                 database, shared.workers(), freshness, readers, statements, runner, reads),
+            new EarlyReads(statements, reads),
             steps,
             new CommitRequests(database, freshness, writes.proposals()),
             spooled,
@@ -196,8 +201,13 @@ final class Calls {
             ? statements.knownPlan(execute)
             : null;
     // Return null for a write that may be slow, so that a worker thread handles it. The leader must
-    // first run such a write as a trial, which would block the event loop.
-    return known != null && known.writes() && !writes.isPlain(known) ? null : known;
+    // first run such a write as a trial, which would block the event loop. So would a wait for
+    // rows.
+    return known != null
+            && known.writes()
+            && (!writes.isPlain(known) || rowWaits.mayWait((Execute) message))
+        ? null
+        : known;
   }
 
   /**
@@ -405,6 +415,9 @@ final class Calls {
         return database.first().cluster().execute(request, plan.databaseCommand());
       }
       if (plan.writes()) {
+        if (known == null) {
+          rowWaits.await(request, execute, plan);
+        }
         writes.execute(request, execute, plan, traits, foreignKeys, known == null);
         return ANSWERED_ELSEWHERE;
       }
@@ -508,7 +521,8 @@ final class Calls {
     if (answer instanceof ServerMessage.Executed executed && executed.wrote()) {
       return Failures.answerLost(why);
     }
-    if (answer instanceof ServerMessage.Stepped
+    if (answer instanceof ServerMessage.Stepped step
+        && !step.early()
         && request.message() instanceof Execute execute
         && !transactions.isReadOnly(execute.transaction())) {
       transactions.rollback();

@@ -28,9 +28,10 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
       return row().equals(held.row());
     }
     // Two update locks on different columns, such as id = 1 and mail = 'a', might refer to the same
-    // row. That is rare, so neither waits for the other.
-    boolean bothRead = mode == LockMode.UPDATE && held.mode == LockMode.UPDATE;
-    return range.overlaps(held.range) && (!bothRead || range.isComparableWith(held.range));
+    // row. That is rare, so neither waits for the other. Nor is it worth a wait through a pause.
+    boolean needsSameKey =
+        mode == LockMode.OVERWRITE || (mode == LockMode.UPDATE && held.mode == LockMode.UPDATE);
+    return range.overlaps(held.range) && (!needsSameKey || range.isComparableWith(held.range));
   }
 
   /** Returns a human-readable name of the locked resource. */

@@ -19,7 +19,8 @@ import java.util.function.Predicate;
  *
  * <p>Locks are advisory: correctness comes from validating each commit when its log entry is
  * applied. A lock that is not {@linkplain LockMode#isPinned pinned} can therefore be revoked when
- * its owner has been idle for too long, or to resolve a deadlock.
+ * its owner has been idle for too long, or to resolve a deadlock. A {@link LockMode#WRITTEN} lock
+ * is revoked only for a deadlock.
  *
  * <p>Each waiting request has one edge in the wait-for graph, and is rechecked when its blocker
  * releases a lock or leaves the queue. Thread-safe; never blocks.
@@ -62,6 +63,10 @@ public final class LockManager {
   private final Queue<LockOwner> changed = new ArrayDeque<>();
 
   private volatile int waiting;
+
+  /** Whether a {@link LockMode#WRITTEN} lock may be held. Read without the monitor. */
+  private volatile boolean hasWrittenRows;
+
   private boolean alarmSet;
   private long revocations;
   private long deadlocks;
@@ -141,7 +146,15 @@ public final class LockManager {
       if (lock.mode() != LockMode.RESERVED) {
         table.add(owner, lock);
       }
+      if (lock.mode() == LockMode.WRITTEN) {
+        hasWrittenRows = true;
+      }
     }
+  }
+
+  /** Whether an {@link LockMode#OVERWRITE} request could have to wait. Takes no monitor. */
+  public boolean hasWrittenRows() {
+    return hasWrittenRows;
   }
 
   private void grantAfterWait(LockOwner owner, Lock lock) {
@@ -257,6 +270,7 @@ public final class LockManager {
       }
     }
     waiting = queue.size();
+    hasWrittenRows = table.hasAny(LockMode.WRITTEN);
     setAlarm();
   }
 
@@ -273,7 +287,12 @@ public final class LockManager {
    */
   private void examine(LockRequest request) {
     while (request.owner.request == request) {
+      boolean wasParked = request.isParked();
       request.conflict = findConflict(request, queue.lastIndexOf(request));
+      if (request.isParked() && !wasParked) {
+        // Those who have queued behind the request may pass it now.
+        changed.add(request.owner);
+      }
       if (request.conflict == null) {
         request.locks.forEach(lock -> grantAfterWait(request.owner, lock));
         leaveQueue(request.owner, Outcome.GRANTED);
@@ -324,8 +343,9 @@ public final class LockManager {
   }
 
   private boolean isRevocable(LockRequest request, Conflict conflict) {
-    LockOwner.Idleness idleness = conflict.blocker().idleness;
+    LockOwner.Idleness idleness = idlenessOf(conflict.blocker());
     if (idleness == null
+        || request.isParked()
         || !conflict.held()
         || conflict.isPinned()
         || conflict.blocker().irrevocable) {
@@ -338,6 +358,13 @@ public final class LockManager {
     boolean patient = !writer && shortIdleNanos > 0 && idleness.patient().getAsBoolean();
     return now - idleness.sinceNanos() >= (patient ? longIdleNanos : shortIdleNanos)
         || now - request.sinceNanos >= (writer ? 1 : ROW_WAIT_FACTOR) * longIdleNanos;
+  }
+
+  /** An owner that waits through another's pause counts as pausing itself. Null if it is busy. */
+  private static LockOwner.Idleness idlenessOf(LockOwner owner) {
+    return owner.request != null && owner.request.isParked()
+        ? new LockOwner.Idleness(owner.request.sinceNanos, () -> true)
+        : owner.idleness;
   }
 
   /**

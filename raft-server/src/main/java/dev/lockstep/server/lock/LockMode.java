@@ -35,6 +35,16 @@ public enum LockMode {
    * queries then treat the row as locked.
    */
   CHANGED_ROW("row"),
+  /**
+   * Taken at READ COMMITTED on each single row that a transaction has changed or selected FOR
+   * UPDATE. A pause does not end it, but a deadlock can.
+   */
+  WRITTEN("row"),
+  /**
+   * Requested by a write at READ COMMITTED for its rows. The request only waits until no other
+   * transaction holds a {@link #WRITTEN} lock on them; no lock is held afterwards.
+   */
+  OVERWRITE("row"),
   /** Taken by a long transaction to keep its uncommitted work on the shared write connection. */
   WRITER("writer"),
   /**
@@ -69,7 +79,8 @@ public enum LockMode {
       case CHANGE -> held == UPDATE || held == RESERVED;
       case COMMIT -> held == SHARED || held == STABLE || held == UPDATE;
       case ROW -> held.isPinned();
-      case CHANGED_ROW -> false;
+      case CHANGED_ROW, WRITTEN -> false;
+      case OVERWRITE -> held == WRITTEN;
       case WRITER, WRITER_USE -> held == WRITER;
       case ADMISSION -> held == ADMISSION;
     };
@@ -78,6 +89,11 @@ public enum LockMode {
   /** Whether the lock is never revoked. */
   public boolean isPinned() {
     return this == ROW || this == CHANGED_ROW;
+  }
+
+  /** Whether a granted request leaves a lock behind. */
+  boolean isHeld() {
+    return this != WRITER_USE && this != OVERWRITE;
   }
 
   /** Whether a statement takes this mode on a range that it reads or changes. */

@@ -108,6 +108,11 @@ public final class LockRequest {
         || (missedTurn && later.mode() == LockMode.CHANGE && own.waitsFor(later));
   }
 
+  /** Whether this request waits for a {@link LockMode#WRITTEN} row, which may take minutes. */
+  boolean isParked() {
+    return conflict != null && conflict.held() && conflict.other().mode() == LockMode.WRITTEN;
+  }
+
   boolean waitsFor(Lock held) {
     return find(held, wanted -> wanted.waitsFor(held)) != null;
   }
@@ -141,10 +146,10 @@ public final class LockRequest {
 
   /**
    * Returns a conflict between this request and an earlier queued request, or null if there is
-   * none.
+   * none. Nobody queues behind a {@linkplain #isParked parked} request.
    */
   Conflict conflictWith(LockRequest earlier) {
-    if (!byRange.mayShareTable(earlier.byRange)) {
+    if (earlier.isParked() || !byRange.mayShareTable(earlier.byRange)) {
       return null;
     }
     for (Lock wanted : locks) {

@@ -51,7 +51,7 @@ final class LockTable {
   }
 
   void add(LockOwner owner, Lock lock) {
-    if (lock.mode() == LockMode.WRITER_USE || !owner.locks.add(lock)) {
+    if (!lock.mode().isHeld() || !owner.locks.add(lock)) {
       return;
     }
     Held held = new Held(owner, lock);
@@ -135,9 +135,21 @@ final class LockTable {
   }
 
   private static Held find(RangeIndex<Held> list, LockOwner owner, Lock wanted) {
-    return list == null
-        ? null
-        : list.find(wanted.range(), held -> held.owner != owner && wanted.waitsFor(held.lock));
+    if (list == null) {
+      return null;
+    }
+    // Younger owners may write other rows of a range all the time, which would starve the request.
+    boolean onlyOlder = wanted.mode() == LockMode.OVERWRITE && !wanted.range().isOneRow();
+    return list.find(
+        wanted.range(),
+        held ->
+            held.owner != owner
+                && (!onlyOlder || held.owner.id() < owner.id())
+                && wanted.waitsFor(held.lock));
+  }
+
+  boolean hasAny(LockMode mode) {
+    return !ranges.get(mode).isEmpty();
   }
 
   /** Returns the pinned (irrevocable) row locks that other owners hold in the table. */

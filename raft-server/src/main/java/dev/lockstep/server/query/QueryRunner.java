@@ -69,7 +69,8 @@ public final class QueryRunner {
         clock == null
             ? lease.pin(indexMin, database::unavailable)
             : PinnedState.of(database, reader, indexMin);
-    Plan.Purpose purpose = clock == null ? Plan.Purpose.AUTOCOMMIT : Plan.Purpose.TRANSACTION;
+    Plan.Purpose purpose =
+        execute.transaction() == 0 ? Plan.Purpose.AUTOCOMMIT : Plan.Purpose.TRANSACTION;
     Plan plan = statements.under(state.schemaVersion(), planned, reader, execute, purpose);
     results.setPlan(plan);
     traits.useZone(reader);
@@ -96,6 +97,8 @@ public final class QueryRunner {
           () -> {
             if (tick != null) {
               reader.fixClock(tick.clockMillis(), tick.seed(), tick.statement());
+            } else if (!alone) {
+              reader.beginStatement();
             }
             results.add(
                 QueryCursor.open(lease, call, columns, counted, alone, execute.maxRows()), execute);
@@ -108,8 +111,7 @@ public final class QueryRunner {
   private ReadOnlyCall runProgram(
       Execute execute, StatementCall call, SqliteReader reader, OpenResults results, Tick given)
       throws SQLException {
-    Tick tick =
-        given != null ? given : new Tick(System.currentTimeMillis(), database.nextSeed(), 0);
+    Tick tick = given != null ? given : new Tick(reader.clockMillis(), database.nextSeed(), 0);
     SessionValues values = database.replica().valuesOf(execute.session());
     return reader.within(
         results.room(),

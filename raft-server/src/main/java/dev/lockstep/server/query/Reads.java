@@ -83,6 +83,17 @@ public final class Reads {
   }
 
   /**
+   * Runs the queries of a transaction at READ COMMITTED as in autocommit mode, but with the
+   * transaction's clock. Blocks.
+   */
+  public ServerMessage readEarly(
+      Request request, Execute execute, Plan plan, long clockMillis, ResultFilter filter)
+      throws RefusedException {
+    long indexMin = freshness.await(request, execute, plan);
+    return read(request, execute, plan, indexMin, clockMillis, filter);
+  }
+
+  /**
    * Runs queries in autocommit mode, passes the result to the filter, and returns the filter's
    * response. Blocks.
    *
@@ -93,6 +104,17 @@ public final class Reads {
       Request request, Execute execute, Plan plan, boolean fresh, ResultFilter filter)
       throws RefusedException {
     long indexMin = fresh ? freshness.await(request, execute, plan) : 0;
+    return read(request, execute, plan, indexMin, SqliteReader.SYSTEM_CLOCK, filter);
+  }
+
+  private ServerMessage read(
+      Request request,
+      Execute execute,
+      Plan plan,
+      long indexMin,
+      long clockMillis,
+      ResultFilter filter)
+      throws RefusedException {
     ReaderPool.Lease lease = readers.take(request);
     try {
       // A pooled connection may still have an SQLite snapshot open. Allow its reuse only if it
@@ -102,8 +124,16 @@ public final class Reads {
       return run(
           request,
           lease,
-          results ->
-              filter.apply(runner.run(execute, plan, lease, results, null, indexMin), results));
+          results -> {
+            SqliteReader reader = lease.reader();
+            reader.useClock(clockMillis);
+            try {
+              return filter.apply(
+                  runner.run(execute, plan, lease, results, null, indexMin), results);
+            } finally {
+              reader.useClock(SqliteReader.SYSTEM_CLOCK);
+            }
+          });
     } finally {
       lease.release();
     }

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.TransactionParameters;
@@ -43,6 +44,7 @@ public final class ConnectionTransactions {
   private final Outcomes outcomes;
   private final Statements statements;
   private final ReadOnlyTransactions readOnly;
+  private final EarlyReads earlyReads;
   private final StepRequests steps;
   private final CommitRequests commits;
   private final SpooledResults spooled;
@@ -56,6 +58,7 @@ public final class ConnectionTransactions {
       Outcomes outcomes,
       Statements statements,
       ReadOnlyTransactions readOnly,
+      EarlyReads earlyReads,
       StepRequests steps,
       CommitRequests commits,
       SpooledResults spooled,
@@ -64,6 +67,7 @@ public final class ConnectionTransactions {
     this.outcomes = outcomes;
     this.statements = statements;
     this.readOnly = readOnly;
+    this.earlyReads = earlyReads;
     this.steps = steps;
     this.commits = commits;
     this.spooled = spooled;
@@ -80,6 +84,13 @@ public final class ConnectionTransactions {
     long number = execute.transaction();
     if (execute.seen().count() > 0 && !execute.readOnly() && !isWriting(number)) {
       return Failures.protocol("rows to skip in a transaction that may write");
+    }
+    if (execute.begin() != null && isInFuture(execute.begin().clockMillis())) {
+      return Failures.protocol("the transaction began in the future");
+    }
+    ServerMessage early = readEarly(request, execute);
+    if (early != null) {
+      return early;
     }
     if (!begin(execute, foreignKeys)) {
       return Failures.notLeader(database.topology());
@@ -98,6 +109,45 @@ public final class ConnectionTransactions {
     return transaction
         .results()
         .step(execute, () -> stepIfPermitted(request, execute, transaction));
+  }
+
+  /**
+   * Answers a query of a transaction at READ COMMITTED that has neither written nor locked. Returns
+   * null for any other request.
+   */
+  private ServerMessage readEarly(Request request, Execute execute) throws RefusedException {
+    if (isWriting(execute.transaction())) {
+      // The transaction has begun here with a savepoint, a number of a sequence, or a refusal.
+      TransactionStart start = latest.active().start();
+      // An ended transaction drops its steps, so look at them first.
+      boolean isEarly =
+          start.isolation() == Isolation.READ_COMMITTED
+              && !latest.active().hasTouchedData()
+              && !latest.active().isOver();
+      if (!isEarly) {
+        return null;
+      }
+      latest.active().used();
+      return earlyReads.read(request, execute, start.clockMillis(), start.seed());
+    }
+    TransactionParameters begin = execute.begin();
+    if (begin == null || begin.isolation() != Isolation.READ_COMMITTED) {
+      return null;
+    }
+    if (!isPast(execute.transaction())) {
+      rollback();
+    }
+    return earlyReads.read(request, execute, clockOf(begin), database.nextSeed());
+  }
+
+  private long clockOf(TransactionParameters begin) {
+    return begin.clockMillis() == 0 || isInFuture(begin.clockMillis())
+        ? database.clockMillis()
+        : begin.clockMillis();
+  }
+
+  private boolean isInFuture(long clockMillis) {
+    return clockMillis != 0 && clockMillis - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX;
   }
 
   /** Runs a step, and withholds its answer if it may stem from a write that is now forbidden. */
@@ -128,7 +178,7 @@ public final class ConnectionTransactions {
           execute.transaction(),
           execute.session(),
           execute.begin(),
-          database.clockMillis(),
+          clockOf(execute.begin()),
           database.nextSeed(),
           foreignKeys);
     }
@@ -147,7 +197,7 @@ public final class ConnectionTransactions {
     if (resume.readOnly()) {
       return readOnly.resume(request, resume);
     }
-    if (resume.clockMillis() - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX) {
+    if (isInFuture(resume.clockMillis())) {
       return Failures.protocol("the transaction began in the future");
     }
     database.requireLeader();
@@ -180,7 +230,8 @@ public final class ConnectionTransactions {
               case OPTIMISTIC -> TransactionMode.OPTIMISTIC;
             },
             foreignKeys,
-            limits(options).inFormat(database.replica().format()));
+            limits(options).inFormat(database.replica().format()),
+            options.isolation());
     ActiveTransaction active = database.transactions().begin(start);
     if (latest != null) {
       active.follow(latest.active());

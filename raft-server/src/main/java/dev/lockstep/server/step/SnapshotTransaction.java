@@ -2,6 +2,7 @@ package dev.lockstep.server.step;
 
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
@@ -217,7 +218,8 @@ final class SnapshotTransaction {
             null,
             null,
             null,
-            TransactionView.Progress.NONE);
+            TransactionView.Progress.NONE,
+            Isolation.SERIALIZABLE);
   }
 
   /** Resets the idle timer while the client fetches rows. */

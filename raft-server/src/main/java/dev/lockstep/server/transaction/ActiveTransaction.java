@@ -87,7 +87,7 @@ public final class ActiveTransaction {
     SchemaDependencies schema =
         new SchemaDependencies(context.writer, context.analyzer.schemaVersion());
     this.steps = new ExecutedSteps(limits, schema, bytes -> host.reserveMemory(id, bytes));
-    this.locks = new TransactionLocks(context, id, start.mode());
+    this.locks = new TransactionLocks(context, id, start);
     this.longWork = new LongWork(context, start.session(), state, locks, budgetMillis);
     this.snapshot = new SnapshotWorkspace(context, start, state, steps, locks);
     this.session = new WriterSession(context, start, state, steps, locks, longWork);
@@ -313,6 +313,20 @@ public final class ActiveTransaction {
     return Math.max(context.replica.appliedIndex(), steps.validAt());
   }
 
+  public TransactionStart start() {
+    return start;
+  }
+
+  /** Whether the transaction has a step other than a savepoint. Call between requests. */
+  public boolean hasTouchedData() {
+    return steps.dataSteps() > 0;
+  }
+
+  /** Whether the transaction was committed, rolled back or lost. Thread-safe. */
+  public boolean isOver() {
+    return state.isOver();
+  }
+
   /** Whether the transaction has run a DDL statement. */
   public boolean definesSchema() {
     return steps.definesSchema();
@@ -514,6 +528,7 @@ public final class ActiveTransaction {
         wait == null ? null : wait.blockerId(),
         wait == null ? null : wait.resource(),
         waitType,
-        session.progress.view());
+        session.progress.view(),
+        start.isolation());
   }
 }

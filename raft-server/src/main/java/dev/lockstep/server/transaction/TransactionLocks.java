@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockEscalation;
 import dev.lockstep.server.lock.LockManager;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Acquires locks for the key ranges that a transaction reads and changes. Confined to the thread
@@ -47,6 +49,7 @@ final class TransactionLocks {
   private final LockManager manager;
   private final LockOwner owner;
   private final boolean optimistic;
+  private final boolean readCommitted;
   private final LockEscalation escalation = new LockEscalation();
 
   /** The ranges that the transaction has read and not yet tried to change. */
@@ -79,11 +82,12 @@ final class TransactionLocks {
   /** The changes that FOR UPDATE treats as locked. Any thread may clear them in {@link #close}. */
   private final Set<KeyRange> pinned = ConcurrentHashMap.newKeySet();
 
-  TransactionLocks(TransactionContext context, long id, TransactionMode mode) {
+  TransactionLocks(TransactionContext context, long id, TransactionStart start) {
     this.context = context;
     this.manager = context.locks;
     this.owner = new LockOwner(id);
-    this.optimistic = mode == TransactionMode.OPTIMISTIC;
+    this.optimistic = start.mode() == TransactionMode.OPTIMISTIC;
+    this.readCommitted = start.isolation() == Isolation.READ_COMMITTED;
   }
 
   /** Names the locks of the connection's previous transaction. */
@@ -223,7 +227,11 @@ final class TransactionLocks {
     }
     changes.forEach(range -> locks.add(new Lock(LockMode.CHANGE, range)));
     observed.forEach(range -> locks.add(new Lock(LockMode.UPDATE, range)));
-    acquire(locks);
+    acquire(
+        readCommitted
+            ? WrittenRows.wantedBy(read, changesNoRow ? step.coarseChanges() : changes)
+            : List.of(),
+        locks);
   }
 
   /**
@@ -243,6 +251,14 @@ final class TransactionLocks {
       }
     }
     manager.acquireAtOnce(owner, locks);
+    guard(locks);
+  }
+
+  /** At READ COMMITTED, keeps the writers of that level away from pinned rows. Never waits. */
+  private void guard(List<Lock> pins) {
+    if (readCommitted && pins.size() <= CHANGED_ROWS_MAX) {
+      manager.acquireAtOnce(owner, WrittenRows.guarding(pins));
+    }
   }
 
   /**
@@ -266,6 +282,7 @@ final class TransactionLocks {
       throw new RowLockedException(waits);
     }
     escalation.granted(locks);
+    guard(rows);
   }
 
   /** Waits until no other transaction has uncommitted changes in the range. */
@@ -326,6 +343,16 @@ final class TransactionLocks {
   }
 
   private void acquire(List<Lock> wanted) throws LockWaitException {
+    acquire(List.of(), wanted);
+  }
+
+  /**
+   * Takes locks, after waiting for single rows.
+   *
+   * @param rows requests that never escalate. They stand first, so that the transaction which has
+   *     written such a row does not lose its other locks to this request
+   */
+  private void acquire(List<Lock> rows, List<Lock> wanted) throws LockWaitException {
     if (optimistic || wanted.isEmpty()) {
       return;
     }
@@ -333,7 +360,10 @@ final class TransactionLocks {
     if (resuming) {
       manager.acquireAtOnce(owner, locks);
     } else {
-      await(manager.acquire(owner, locks));
+      await(
+          manager.acquire(
+              owner,
+              rows.isEmpty() ? locks : Stream.concat(rows.stream(), locks.stream()).toList()));
     }
     escalation.granted(locks);
   }

@@ -52,6 +52,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private final Alarm alarm;
   private final Map<Long, ActiveTransaction> open = new ConcurrentSkipListMap<>();
   private final Host host = new Host();
+  private final WrittenRows writtenRows;
 
   // The bytes reserved by each transaction, by transaction id. Guarded by {@code this}.
   private final Map<Long, Long> heldBytes = new HashMap<>();
@@ -66,6 +67,15 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private TransactionRegistry(TransactionContext context, Alarm alarm) {
     this.context = context;
     this.alarm = alarm;
+    this.writtenRows = new WrittenRows(context, this::nextId);
+  }
+
+  private synchronized long nextId() {
+    return ++lastId;
+  }
+
+  public WrittenRows writtenRows() {
+    return writtenRows;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.execute.TransactionLimits;
 
@@ -18,4 +19,16 @@ public record TransactionStart(
     long seed,
     TransactionMode mode,
     boolean foreignKeys,
-    TransactionLimits limits) {}
+    TransactionLimits limits,
+    Isolation isolation) {
+  /** Creates the parameters of a serializable transaction. */
+  public TransactionStart(
+      SessionId session,
+      long clockMillis,
+      long seed,
+      TransactionMode mode,
+      boolean foreignKeys,
+      TransactionLimits limits) {
+    this(session, clockMillis, seed, mode, foreignKeys, limits, Isolation.SERIALIZABLE);
+  }
+}

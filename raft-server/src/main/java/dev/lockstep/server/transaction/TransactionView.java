@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 
 /**
@@ -29,7 +30,8 @@ public record TransactionView(
     Long waitsFor,
     String waitsOn,
     String waitType,
-    Progress progress) {
+    Progress progress,
+    Isolation isolation) {
 
   /**
    * The transaction's work on the writer.

@@ -48,6 +48,8 @@ final class LockManagerTest {
     "COMMIT, SHARED STABLE UPDATE",
     "ROW, ROW CHANGED_ROW",
     "CHANGED_ROW, ''",
+    "WRITTEN, ''",
+    "OVERWRITE, WRITTEN",
     "WRITER, WRITER",
     "WRITER_USE, WRITER",
     "ADMISSION, ADMISSION"
@@ -81,6 +83,50 @@ final class LockManagerTest {
     manager.setIdle(bob, () -> true);
 
     assertThat(change).isCompletedWithValue(Outcome.GRANTED);
+  }
+
+  @Test
+  void writtenRowOutlastsAPause() {
+    holds(alice, LockMode.WRITTEN, "a");
+    manager.setIdle(alice, () -> true);
+    CompletableFuture<Outcome> write = waits(bob, LockMode.OVERWRITE, "a");
+
+    clock.pass(60_000);
+    assertThat(write).isNotDone();
+    assertThat(manager.hasWrittenRows()).isTrue();
+
+    manager.close(alice);
+    assertThat(write).isCompletedWithValue(Outcome.GRANTED);
+    assertThat(manager.hasWrittenRows()).isFalse();
+  }
+
+  @Test
+  void writerThatWaitsThroughAPauseHoldsNobodyBack() {
+    holds(alice, LockMode.WRITTEN, "a");
+    manager.setIdle(alice, () -> true);
+    holds(bob, LockMode.WRITER, "all");
+    LockRequest parked =
+        manager.acquire(bob, List.of(lock(LockMode.OVERWRITE, "a"), lock(LockMode.CHANGE, "a")));
+
+    holds(carol, LockMode.STABLE, "a");
+    CompletableFuture<Outcome> writer = waits(carol, LockMode.WRITER_USE, "all");
+    clock.pass(100);
+
+    assertThat(writer).isCompletedWithValue(Outcome.GRANTED);
+    assertThat(parked.outcome()).isNotDone();
+  }
+
+  @Test
+  void deadlockOnWrittenRowsLeavesTheDecisionToCertification() {
+    holds(alice, LockMode.WRITTEN, "a");
+    holds(bob, LockMode.WRITTEN, "b");
+    CompletableFuture<Outcome> first = waits(alice, LockMode.OVERWRITE, "b");
+
+    CompletableFuture<Outcome> second = waits(bob, LockMode.OVERWRITE, "a");
+
+    assertThat(first).isCompletedWithValue(Outcome.GRANTED);
+    manager.close(alice);
+    assertThat(second).isCompletedWithValue(Outcome.GRANTED);
   }
 
   @Test

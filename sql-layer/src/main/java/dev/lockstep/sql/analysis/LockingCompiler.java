@@ -154,8 +154,10 @@ final class LockingCompiler {
 
   private AnalyzedStatement lockRows(AnalyzedStatement query, LockRequest request)
       throws StatementException, SQLException {
-    if (request == null || query.kind() == StatementKind.EXPLAIN) {
+    if (query.kind() == StatementKind.EXPLAIN) {
       return query;
+    } else if (request == null) {
+      return query.withSharedLock();
     }
     if (query.nodeValues() == NodeValues.WITH_ROWS) {
       throw Refusal.unsupported(

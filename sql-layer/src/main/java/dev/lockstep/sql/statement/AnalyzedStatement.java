@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
  * @param explanation the result of EXPLAIN LOCKSTEP, or null
  * @param access the change to users or privileges, or null
  * @param lock the row lock requested by FOR UPDATE, or null
+ * @param sharesLock whether it has FOR SHARE or is a LOCK TABLE. Neither locks anything, so the
+ *     commit must certify what the transaction reads from then on
  * @param cost the estimated cost
  * @param mode the conversions and warnings added by the SQL mode
  * @param waitClause the query's WAIT clause, which is not part of {@code sql}; or null
@@ -51,6 +53,7 @@ public record AnalyzedStatement(
     Explanation explanation,
     AccessChange access,
     RowLock lock,
+    boolean sharesLock,
     StatementCost cost,
     ModeEffects mode,
     WaitClause waitClause,
@@ -108,6 +111,11 @@ public record AnalyzedStatement(
   /** Returns a copy with the given row lock. */
   public AnalyzedStatement withLock(RowLock rows) {
     return copy().lock(rows).build();
+  }
+
+  /** Returns a copy that {@link #sharesLock}. */
+  public AnalyzedStatement withSharedLock() {
+    return copy().sharesLock(true).build();
   }
 
   /** Returns a copy with the given WAIT clause. */

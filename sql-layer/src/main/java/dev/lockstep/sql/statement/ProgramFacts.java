@@ -158,6 +158,7 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
     return new StatementBuilder(text, kind)
         .program(this)
         .writes(writes)
+        .sharesLock(all.stream().anyMatch(AnalyzedStatement::sharesLock))
         .parameterCount(code.parameters())
         .usesLastInsertRowid(all.stream().anyMatch(AnalyzedStatement::usesLastInsertRowid))
         .usesChanges(all.stream().anyMatch(AnalyzedStatement::usesChanges))

@@ -23,6 +23,7 @@ public final class StatementBuilder {
   private Explanation explanation;
   private AccessChange access;
   private RowLock lock;
+  private boolean sharesLock;
   private StatementCost cost = StatementCost.UNKNOWN;
   private ModeEffects mode = ModeEffects.NONE;
   private WaitClause waitClause;
@@ -52,6 +53,7 @@ public final class StatementBuilder {
     explanation = original.explanation();
     access = original.access();
     lock = original.lock();
+    sharesLock = original.sharesLock();
     cost = original.cost();
     mode = original.mode();
     waitClause = original.waitClause();
@@ -130,6 +132,11 @@ public final class StatementBuilder {
     return this;
   }
 
+  StatementBuilder sharesLock(boolean value) {
+    sharesLock = value;
+    return this;
+  }
+
   public StatementBuilder cost(StatementCost value) {
     cost = value;
     return this;
@@ -177,6 +184,7 @@ public final class StatementBuilder {
         explanation,
         access,
         lock,
+        sharesLock,
         cost,
         mode,
         waitClause,

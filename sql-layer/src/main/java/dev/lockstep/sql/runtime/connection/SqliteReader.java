@@ -34,6 +34,9 @@ import org.sqlite.SQLiteLimits;
  * <p>Not thread-safe, except for {@link #interrupt()}.
  */
 public final class SqliteReader implements ScriptConnection, AutoCloseable {
+  /** The argument of {@link #useClock} for the current time. */
+  public static final long SYSTEM_CLOCK = 0;
+
   /** The maximum number of prepared statements that each reader caches. */
   static final int STATEMENTS_MAX = 64;
 
@@ -78,6 +81,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private SystemSchema system;
 
   private boolean showsSystem;
+  private long clockMillis = SYSTEM_CLOCK;
 
   private SqliteReader(SQLiteConnection connection) {
     this.connection = connection;
@@ -219,13 +223,28 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     return showsSystem;
   }
 
+  /** Sets the time that statements see from now on, unless {@link #fixClock} gives another. */
+  public void useClock(long millis) {
+    clockMillis = millis;
+  }
+
+  /** Returns the time that a statement would see. */
+  public long clockMillis() {
+    return clockMillis == SYSTEM_CLOCK ? System.currentTimeMillis() : clockMillis;
+  }
+
+  /** Gives the next statement on the {@link #connection} the current time and a new random seed. */
+  public void beginStatement() {
+    context.begin(OWN_KEY, clockMillis(), OWN_SEEDS.getAndIncrement(), 0);
+  }
+
   /**
    * Returns a cached prepared statement like {@link SqliteWriter#prepare}. Also sets the
    * statement's clock to the current time and picks a new random seed.
    */
   @Override
   public PreparedStatement prepare(String sql) throws SQLException {
-    context.begin(OWN_KEY, System.currentTimeMillis(), OWN_SEEDS.getAndIncrement(), 0);
+    beginStatement();
     if (IntegrityChecks.mayBeIn(sql)) {
       IntegrityChecks.refreshFullTextTables(connection);
     }

@@ -92,6 +92,7 @@ public record Hints(String remainder, List<String> warnings) {
         new ArrayList<>(translation.isEmpty() ? List.of(NOTHING) : translation);
     if (!warnings.isEmpty()) {
       AnalyzedStatement first = all.get(0);
+      first = warnings.contains(MaintenanceHints.LOCK) ? first.withSharedLock() : first;
       all.set(0, first.withMode(first.mode().withWarnings(warnings), first.columns()));
     }
     return all;

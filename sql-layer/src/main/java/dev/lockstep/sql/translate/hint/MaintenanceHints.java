@@ -11,6 +11,10 @@ import java.util.Set;
 
 /** Handles LOCK, CLUSTER, and the forms of ANALYZE, VACUUM and REINDEX that SQLite lacks. */
 final class MaintenanceHints {
+  static final String LOCK =
+      "LOCK TABLE is ignored: transactions are serializable, and one that conflicts fails with"
+          + " 40001";
+
   private static final String OPTIONS = "(?: (?:<>|FULL|FREEZE|VERBOSE|ANALY[SZ]E)(?![^ ])){0,4}+";
   private static final String LOCK_MODE =
       "(?: IN (?:(?:ACCESS |ROW )?(?:SHARE|EXCLUSIVE)|SHARE (?:UPDATE|ROW) EXCLUSIVE) MODE)?";
@@ -23,9 +27,7 @@ final class MaintenanceHints {
       throw Refusal.unsupported("LOCK TABLE … NOWAIT is not supported; use lockstep_lock(name, 0)");
     } else if (all.is("LOCK (?!TABLE$).+")) {
       tables(statement, all.find("^LOCK (?:TABLE )?(.+?)" + LOCK_MODE + "$"));
-      statement.skip(
-          "LOCK TABLE is ignored: transactions are serializable, and one that conflicts fails with"
-              + " 40001");
+      statement.skip(LOCK);
     } else if (all.is("CLUSTER( VERBOSE)?( \\S+( (USING|ON) \\S+)?)?")) {
       statement.skip(TableHints.CLUSTER);
     } else if (all.is("REINDEX (<> )?(INDEX|TABLE|SCHEMA|DATABASE|SYSTEM) (CONCURRENTLY )?\\S+")) {

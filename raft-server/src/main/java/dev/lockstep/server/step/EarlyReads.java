@@ -1,0 +1,68 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.Fingerprint;
+import dev.lockstep.protocol.Receipt;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.query.Reads;
+import dev.lockstep.server.query.Statements;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.StatementKind;
+
+/**
+ * Runs the queries that precede the first write or lock of a transaction at READ COMMITTED. Such an
+ * <i>early read</i> is an ordinary read with the transaction's clock: it takes no lock, and is no
+ * step. Thread-safe.
+ */
+public final class EarlyReads {
+  private static final Fingerprint NOT_CERTIFIED = new Fingerprint(0, 0);
+
+  private final Statements statements;
+  private final Reads reads;
+
+  public EarlyReads(Statements statements, Reads reads) {
+    this.statements = statements;
+    this.reads = reads;
+  }
+
+  /** Returns the answer, or null if the request must be a step. Blocks. */
+  ServerMessage read(Request request, Execute execute, long clockMillis, long seed)
+      throws RefusedException {
+    Plan plan = statements.plan(request, execute, Plan.Purpose.TRANSACTION);
+    if (!onlyReads(plan)) {
+      return null;
+    }
+    Receipt receipt = new Receipt(clockMillis, seed, NOT_CERTIFIED);
+    return reads.readEarly(
+        request,
+        execute,
+        plan,
+        clockMillis,
+        // The snapshot may have another schema, under which the text was planned again.
+        (executed, results) ->
+            onlyReads(results.plan())
+                ? new ServerMessage.Stepped(receipt, executed, null, false, true)
+                : null);
+  }
+
+  private static boolean onlyReads(Plan plan) {
+    return !plan.statements().isEmpty()
+        && plan.statements().stream().map(Plan.Statement::analyzed).allMatch(EarlyReads::onlyReads);
+  }
+
+  private static boolean onlyReads(AnalyzedStatement statement) {
+    // A DO block may have had a LOCK TABLE, of which its program shows no trace.
+    boolean isBlock = statement.program() != null && !statement.returnsRows();
+    return !statement.writes()
+        && statement.lock() == null
+        && !statement.sharesLock()
+        && !isBlock
+        && statement.kind() != StatementKind.SAVEPOINT_CONTROL
+        // Only the transaction knows the numbers that it has drawn.
+        && !statement.sql().contains(CurrentValueFunctions.GET);
+  }
+}
