@@ -1,0 +1,2 @@
+/** Tests of the level READ COMMITTED, alone and beside PostgreSQL. */
+package dev.lockstep.testkit.isolation;
