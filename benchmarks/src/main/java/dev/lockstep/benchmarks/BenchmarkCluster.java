@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A local cluster of three node processes. Closing the cluster stops the processes. */
 final class BenchmarkCluster implements AutoCloseable {
@@ -25,6 +26,14 @@ final class BenchmarkCluster implements AutoCloseable {
   private static final int START_SECONDS = 60;
   private static final String HOST = "127.0.0.1";
   static final String DATABASE = "bench";
+
+  /** The options with which {@code bin/lockstep} tunes a node's JVM on every platform. */
+  private static final List<String> LAUNCHER_OPTIONS =
+      List.of(
+          "-XX:MaxInlineLevel=6",
+          "-XX:FreqInlineSize=70",
+          "-XX:InlineSmallCode=800",
+          "-Dio.netty.leakDetection.level=disabled");
 
   private final Path base;
   private final int firstPort;
@@ -47,7 +56,7 @@ final class BenchmarkCluster implements AutoCloseable {
     this.arguments = List.copyOf(arguments);
     this.base = base;
     this.firstPort = firstPort;
-    this.jvmOptions = List.copyOf(jvmOptions);
+    this.jvmOptions = Stream.concat(LAUNCHER_OPTIONS.stream(), jvmOptions.stream()).toList();
   }
 
   String url() {

@@ -41,7 +41,7 @@ public final class LoadBenchmark implements Callable<Integer> {
       defaultValue = "insert",
       description =
           "insert, update, batch100, read, mixed (95 reads, 5 updates), transfer, order,"
-              + " query, web, scan, tpcc or ycsb. Default: ${DEFAULT-VALUE}.")
+              + " query, web, forum, scan, tpcc or ycsb. Default: ${DEFAULT-VALUE}.")
   private Workload workload;
 
   @Option(

@@ -55,6 +55,12 @@ public final class PostgresBenchmark implements Callable<Integer> {
           "purchase:16",
           "purchase_call:16");
 
+  @Option(
+      names = "--isolation",
+      paramLabel = "LEVEL",
+      description = "The isolation level of both databases: ${COMPLETION-CANDIDATES}.")
+  private Isolation isolation = Isolation.SERIALIZABLE;
+
   @Option(names = "--seconds", paramLabel = "N", description = "How long to measure each.")
   private double seconds = 6;
 
@@ -146,7 +152,10 @@ public final class PostgresBenchmark implements Callable<Integer> {
         run(new Cell(workload, 4, 0), scale, cluster.url(), warmUpSeconds);
       }
       System.out.printf(
-          Locale.ROOT, "%,.0f fdatasync a second%n%n", DiskRate.measure(data).perSecond());
+          Locale.ROOT,
+          "%,.0f fdatasync a second; isolation level %s%n%n",
+          DiskRate.measure(data).perSecond(),
+          isolation);
       System.out.print(HEADER);
       for (Cell cell : wanted) {
         int leader = cluster.leader();
@@ -220,7 +229,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
   private LoadResult run(Cell cell, Scale scale, String url, double warmUp) throws Exception {
     LoadRun run =
         new LoadRun(
-            () -> DriverManager.getConnection(url),
+            () -> isolation.open(url),
             cell.workload(),
             cell.clients(),
             scale,

@@ -65,6 +65,25 @@ public enum Workload {
     }
   },
 
+  /** A transaction: reads the newest posts, waits 20 ms, adds a post, commits. */
+  FORUM(1) {
+    @Override
+    public TimedOperation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new ForumOperation(connection);
+    }
+
+    @Override
+    public void createTables(Connection connection, Scale scale) throws SQLException {
+      ForumOperation.createTable(connection);
+    }
+
+    @Override
+    public void checkAndDropTables(Connection connection) throws SQLException {
+      ForumOperation.dropTable(connection);
+    }
+  },
+
   /** A transaction: reads a balance, moves money from that account to another one, commits. */
   TRANSFER(1) {
     @Override

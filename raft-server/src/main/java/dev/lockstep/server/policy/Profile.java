@@ -1,6 +1,5 @@
 package dev.lockstep.server.policy;
 
-import dev.lockstep.server.lock.Lock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -50,8 +49,6 @@ public final class Profile {
   /** The number from which {@link #fullReplaysLeft} last began to count down. */
   int fullReplays;
 
-  final DeadlockForecast forecast = new DeadlockForecast();
-  final Lock gate;
   int open;
   AdmissionGroup group;
 
@@ -61,9 +58,7 @@ public final class Profile {
    */
   int tokens;
 
-  Profile(Lock gate) {
-    this.gate = gate;
-  }
+  Profile() {}
 
   boolean takesLocks() {
     return locksLeft > 0;

@@ -20,8 +20,6 @@ public enum Rule {
   LONG_PAUSES,
   /** Profiles that lose transactions in deadlocks may have fewer open at once. */
   ADMISSION,
-  /** A profile is limited before its first deadlock, if its transactions share many rows. */
-  DEADLOCK_FORECAST,
   /** After a missed dependency, a profile's writers replay all their steps for a while. */
   FULL_REPLAY,
   /** A transaction whose replays cost much keeps the writer. */

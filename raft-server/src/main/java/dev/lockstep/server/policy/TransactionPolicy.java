@@ -88,7 +88,7 @@ public final class TransactionPolicy {
     int shape = SqlShape.of(sql);
     Profile profile = profiles.get(shape);
     if (profile == null) {
-      profile = new Profile(newGate());
+      profile = new Profile();
       profiles.put(shape, profile);
     } else {
       profile.recurring = true;
@@ -99,16 +99,10 @@ public final class TransactionPolicy {
 
   /** Returns what a new transaction needs before its first statement; null without a limit. */
   public synchronized Admission admission(Profile profile) {
-    int predicted = profile.forecast.limit();
-    int forecast =
-        rules.fires(Rule.DEADLOCK_FORECAST, predicted != DeadlockForecast.NO_LIMIT)
-            ? predicted
-            : DeadlockForecast.NO_LIMIT;
     AdmissionGroup group = profile.group;
-    if (rules.fires(Rule.ADMISSION, group != null)) {
-      return new Admission(group.gate, Math.min(group.limit, forecast));
-    }
-    return forecast == DeadlockForecast.NO_LIMIT ? null : new Admission(profile.gate, forecast);
+    return rules.fires(Rule.ADMISSION, group != null)
+        ? new Admission(group.gate, group.limit)
+        : null;
   }
 
   private Lock newGate() {
@@ -130,7 +124,6 @@ public final class TransactionPolicy {
     if (wrote && profile.group == null) {
       profile.tokens = Math.min(profile.tokens + 1, TOLERATED_LOSSES_MAX * CLEAN_COMMITS);
     }
-    profile.forecast.count(wrote);
     profile.locksLeft = wrote ? Profile.MEMORY : Math.max(0, profile.locksLeft - 1);
     if (profile.updateLocksLeft.size() > SITES_MAX) {
       profile.updateLocksLeft.clear();
@@ -149,9 +142,7 @@ public final class TransactionPolicy {
    * Records which rows a finished transaction read and then changed. They are used to predict
    * deadlocks among transactions of the same profile.
    */
-  public synchronized void learnRewritten(Profile profile, Object client, List<KeyRange> rows) {
-    profile.forecast.learn(client, rows);
-  }
+  public synchronized void learnRewritten(Profile profile, Object client, List<KeyRange> rows) {}
 
   /**
    * Records that a transaction has ended. If deadlocks have led to a limit on how many such

@@ -172,4 +172,14 @@ final class TransactionPolicyTest {
     policy.rules().describe(status);
     assertThat(status).containsEntry("transactions.guesses.kept_snapshots", "1");
   }
+
+  @Test
+  void deletedRuleKeepsItsSwitchAndItsCounter() {
+    Rules rules = new Rules("group_commit,deadlock_forecast");
+    Map<String, String> status = new HashMap<>();
+    rules.describe(status);
+
+    assertThat(rules.fires(Rule.GROUP_COMMIT, true)).isFalse();
+    assertThat(status).containsEntry("transactions.guesses.deadlock_forecast", "0");
+  }
 }

@@ -7,7 +7,6 @@ import dev.lockstep.server.policy.Rule;
 import dev.lockstep.server.thread.ProcessorTime;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -44,17 +43,9 @@ final class PolicyBenchmark extends TransactionFixture {
 
   @Test
   void compareRules() throws Exception {
-    run(transfers(1_000, 1_000), null); // Warms the JVM up.
+    run(new Load("transfers", 16, 1_000, client -> transfer()), null); // Warms the JVM up.
     System.out.println(
         "| workload | without | commits | 40001 | deadlocks | reruns | rounds | CPU µs |");
-    compare(
-        new Load("orders of 10 in 1000 rows", 8, 500, client -> order()), Rule.DEADLOCK_FORECAST);
-    for (int accounts : List.of(10, 50, 200, 1_000)) {
-      compare(transfers(accounts, 3_000), Rule.DEADLOCK_FORECAST);
-    }
-    compare(
-        new Load("ordered transfers, 50 rows", 16, 1_000, client -> transfer(50, true)),
-        Rule.DEADLOCK_FORECAST);
     compare(new Load("opposite orders", 16, 500, this::crossing), Rule.ADMISSION);
     compare(new Load("increments, 20 rows", 16, 500, client -> increment()), Rule.UPDATE_LOCKS);
     compare(
@@ -102,27 +93,9 @@ final class PolicyBenchmark extends TransactionFixture {
     return call("UPDATE " + table + " SET n = n + 1 WHERE id = ?", id);
   }
 
-  private Load transfers(int accounts, int attempts) {
-    return new Load(
-        "transfers, " + accounts + " rows", 16, attempts, client -> transfer(accounts, false));
-  }
-
-  private List<Call> transfer(int accounts, boolean ordered) {
-    int[] ids = random.ints(0, accounts).distinct().limit(2).toArray();
-    if (ordered) {
-      Arrays.sort(ids);
-    }
+  private List<Call> transfer() {
+    int[] ids = random.ints(0, 1_000).distinct().limit(2).toArray();
     return List.of(read("t", ids[0]), read("t", ids[1]), write("t", ids[0]), write("t", ids[1]));
-  }
-
-  private List<Call> order() {
-    List<Call> calls = new ArrayList<>(List.of(read("u", 0)));
-    random
-        .ints(0, 1_000)
-        .distinct()
-        .limit(10)
-        .forEach(id -> calls.addAll(List.of(read("t", id), write("t", id))));
-    return calls;
   }
 
   private List<Call> crossing(int client) {

@@ -1,0 +1,51 @@
+package dev.lockstep.benchmarks;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Properties;
+
+/** The isolation levels at which Lockstep and PostgreSQL are compared. */
+enum Isolation {
+  READ_COMMITTED("readCommitted", Connection.TRANSACTION_READ_COMMITTED),
+  SERIALIZABLE("serializable", Connection.TRANSACTION_SERIALIZABLE);
+
+  private final String label;
+  private final int level;
+
+  Isolation(String label, int level) {
+    this.label = label;
+    this.level = level;
+  }
+
+  /**
+   * Opens a connection at this level.
+   *
+   * @throws SQLException also if the database runs at another level, which would falsify the
+   *     comparison
+   */
+  Connection open(String url) throws SQLException {
+    Properties properties = new Properties();
+    if (this != SERIALIZABLE) {
+      // Without the property, Lockstep ignores the level. PostgreSQL ignores the property.
+      properties.setProperty("isolation", label);
+    }
+    Connection connection = DriverManager.getConnection(url, properties);
+    try {
+      connection.setTransactionIsolation(level);
+      if (connection.getTransactionIsolation() != level) {
+        throw new SQLException("the database lacks the isolation level " + label);
+      }
+      return connection;
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  /** Returns the name on the command line and in the connection property. */
+  @Override
+  public String toString() {
+    return label;
+  }
+}
