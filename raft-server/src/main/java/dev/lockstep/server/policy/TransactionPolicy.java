@@ -9,7 +9,6 @@ import dev.lockstep.sql.rows.RangeIndex;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -137,12 +136,6 @@ public final class TransactionPolicy {
                     : Math.max(
                         0, profile.updateLocksLeft.getOrDefault(site, Profile.PROBATION) - 1)));
   }
-
-  /**
-   * Records which rows a finished transaction read and then changed. They are used to predict
-   * deadlocks among transactions of the same profile.
-   */
-  public synchronized void learnRewritten(Profile profile, Object client, List<KeyRange> rows) {}
 
   /**
    * Records that a transaction has ended. If deadlocks have led to a limit on how many such

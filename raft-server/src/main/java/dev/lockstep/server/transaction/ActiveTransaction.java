@@ -115,7 +115,6 @@ public final class ActiveTransaction {
   /** Names the connection's previous transaction, of which this one may be a retry. */
   public void follow(ActiveTransaction previous) {
     statements.follow(previous.statements);
-    locks.follow(previous.locks);
   }
 
   // ---- requests

@@ -9,7 +9,6 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.policy.Profile;
-import dev.lockstep.server.policy.RewrittenRows;
 import dev.lockstep.server.policy.Site;
 import dev.lockstep.server.policy.TransactionPolicy.Admission;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
@@ -55,22 +54,16 @@ final class TransactionLocks {
   /** The ranges that the transaction has read and not yet tried to change. */
   private final List<Read> reads = new ArrayList<>();
 
-  private final RewrittenRows rewritten = new RewrittenRows();
-
   private final Map<Site, Boolean> sites = new ConcurrentHashMap<>();
   private volatile Profile profile;
   private volatile boolean wrote;
   private volatile boolean hadConflict;
-  private volatile boolean triedCommit;
   private boolean left;
 
   /** The admission that the transaction has not been granted yet, or null. */
   private Admission admission;
 
   private boolean resuming;
-
-  /** Identifies the connection, whose transactions never overlap. */
-  private volatile Object client = new Object();
 
   /**
    * Whether the current request has already waited for its turn on the write connection. After the
@@ -88,11 +81,6 @@ final class TransactionLocks {
     this.owner = new LockOwner(id);
     this.optimistic = start.mode() == TransactionMode.OPTIMISTIC;
     this.readCommitted = start.isolation() == Isolation.READ_COMMITTED;
-  }
-
-  /** Names the locks of the connection's previous transaction. */
-  void follow(TransactionLocks previous) {
-    client = previous.client;
   }
 
   /** Returns the transaction's identity in the lock manager. Thread-safe. */
@@ -187,11 +175,9 @@ final class TransactionLocks {
       Read read = each.next();
       if (context.policy.isRewritten(profile, read.site, read.range, changed, lost)) {
         sites.put(read.site, true);
-        rewritten.addRead(read.range);
         each.remove();
       }
     }
-    rewritten.addChanges(changes);
   }
 
   /**
@@ -315,7 +301,6 @@ final class TransactionLocks {
    * those ranges.
    */
   void lockCommit(List<KeyRange> changes) throws LockWaitException {
-    triedCommit = true;
     Set<Lock> distinct = new LinkedHashSet<>();
     for (KeyRange range : changes) {
       distinct.add(new Lock(LockMode.COMMIT, range));
@@ -448,10 +433,6 @@ final class TransactionLocks {
       left = true;
       if (profile != null) {
         context.policy.learn(profile, wrote, sites);
-        if (triedCommit || hadConflict) {
-          // After a rollback, a retry with the same rows would look like contention.
-          context.policy.learnRewritten(profile, client, rewritten.rows());
-        }
         context.policy.ended(profile);
       }
     }

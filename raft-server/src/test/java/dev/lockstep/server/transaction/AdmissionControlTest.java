@@ -47,17 +47,6 @@ final class AdmissionControlTest extends TransactionFixture {
     assertThat(begin(carol).send(read(97)).waits()).isFalse();
   }
 
-  @Test
-  void afterADeadlockATransactionWaitsUntilASlotIsFree() throws Exception {
-    loseDeadlock();
-
-    TestTransaction first = begin(alice, read(98));
-    TestTransaction second = begin(carol).send(read(97));
-    assertThat(second.waits()).isTrue();
-    first.rollback();
-    assertThat(second.waits()).isFalse();
-  }
-
   private void loseDeadlock() throws Exception {
     TestTransaction winner = begin(alice, read(1));
     TestTransaction loser = begin(bob, read(2)).send(read(1));

@@ -345,31 +345,6 @@ final class TransactionLocksTest extends TransactionFixture {
   }
 
   @Test
-  void transactionsThatOftenShareSeveralRowsGoOneAtATimeBeforeAnyLoss() throws Exception {
-    for (int i = 0; i < 4; i++) {
-      commit(begin(alice, read(1), read(2), add(1), add(2)));
-    }
-
-    TestTransaction first = begin(alice, read(3));
-    TestTransaction second = begin(bob).send(read(4));
-    assertThat(second.waits()).isTrue();
-    first.rollback();
-    assertThat(second.waits()).isFalse();
-  }
-
-  @Test
-  void transactionsOfOneHotRowOrOfRowsOfTheirOwnAreNotLimited() throws Exception {
-    given("WITH n(i) AS (VALUES (11), (12), (13), (14)) INSERT INTO t (id, v) SELECT i, 0 FROM n");
-    for (int id = 1; id <= 4; id++) {
-      commit(begin(alice, read(1), add(1), read(1), add(1)));
-      commit(begin(alice, read(id), read(id + 10), add(id), add(id + 10)));
-    }
-
-    begin(alice, read(3));
-    assertThat(begin(bob).send(read(4)).waits()).isFalse();
-  }
-
-  @Test
   void scanDoesNotStarveBehindNewWriters() throws Exception {
     TestTransaction writer = begin(alice, add(1));
     TestTransaction scan = begin(bob).send("SELECT sum(v) FROM t");

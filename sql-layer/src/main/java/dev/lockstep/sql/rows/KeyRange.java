@@ -203,20 +203,6 @@ public final class KeyRange {
   }
 
   /**
-   * Returns a hash of the table name and the first unique key, with evenly distributed bits. Use it
-   * only for a range that identifies {@link #isOneRow a single row}.
-   */
-  public int rowHash() {
-    long hash = table.hashCode();
-    for (int axis : layout.keyNamedBy(intervals)) {
-      hash += intervals[axis].low().hashCode();
-      hash *= GOLDEN_RATIO;
-      hash ^= hash >>> 29;
-    }
-    return Long.hashCode(hash);
-  }
-
-  /**
    * Returns false if the two ranges select their rows by entirely different indexed columns, as
    * {@code id = 1} and {@code mail = 'a'} do. Their keys then say nothing about whether they share
    * a row. The same goes for two unique keys that share a column, such as the tenant, and for the

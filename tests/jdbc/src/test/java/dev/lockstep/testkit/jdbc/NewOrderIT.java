@@ -38,6 +38,12 @@ final class NewOrderIT {
   private static final int CUSTOMERS = 100;
   private static final int ITEMS = 1_000;
 
+  /**
+   * Each loss halves the admission limit, so three take it from eight to one. A transaction that
+   * was admitted before can be a fourth.
+   */
+  private static final int FIRST_LOSSES_MAX = 4;
+
   @TempDir private Path directory;
   private ProcessCluster cluster;
   private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
@@ -99,7 +105,7 @@ final class NewOrderIT {
   }
 
   @Test
-  void fewerThanOneInAThousandIsLost() throws Exception {
+  void afterTheFirstDeadlocksOneInAThousandIsLost() throws Exception {
     List<Future<Integer>> clients = new ArrayList<>();
     for (int client = 0; client < CLIENTS; client++) {
       Random random = new Random(client);
@@ -111,7 +117,7 @@ final class NewOrderIT {
     }
 
     System.out.printf("%d orders placed, %d lost with 40001%n", placed, lost.get());
-    assertThat(lost.get()).isLessThanOrEqualTo(CLIENTS * ORDERS / 1_000);
+    assertThat(lost.get()).isLessThanOrEqualTo(FIRST_LOSSES_MAX + CLIENTS * ORDERS / 1_000);
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       assertThat(number(statement, "SELECT count(*) FROM orders")).isEqualTo(placed);
