@@ -52,7 +52,7 @@ final class OlderNodeIsolationIT {
     try (FakeCluster cluster = new FakeCluster(3);
         Connection connection = DriverManager.getConnection(cluster.url(PROPERTY));
         Statement statement = connection.createStatement()) {
-      Receipt receipt = new Receipt(1_234, 5, new Fingerprint(0, 0));
+      Receipt receipt = new Receipt(1_234, ~1_234, new Fingerprint(0, 0));
       cluster.lay("SELECT 1", List.of());
       cluster.next(
           Execute.class,

@@ -137,7 +137,7 @@ final class CursorFetcher {
         sender.exchange(
             inTransaction
                 ? new TransactionStep(state, transaction, again, options, seen)
-                : new ResumedQuery(state, again, options, seen),
+                : new ResumedQuery(state, again, options, seen, cursor.earlyIn()),
             0,
             again.readOnly() && options.readTarget() != ReadTarget.PRIMARY);
     List<StatementResult> results = sender.executed(answer).results();

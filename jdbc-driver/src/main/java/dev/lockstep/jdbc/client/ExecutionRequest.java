@@ -60,6 +60,13 @@ public record ExecutionRequest(
         fitsAnswer);
   }
 
+  /** Builds the message that continues an early read, whatever has become of its transaction. */
+  Execute restOfEarlyRead(
+      ClientState state, Transaction reader, int timeoutMillisLeft, ClientOptions options, RowsSeen seen) {
+    return message(
+        state, 0, reader.number(), reader.parameters(), timeoutMillisLeft, options, seen, false);
+  }
+
   private Execute message(
       ClientState state,
       long sequence,

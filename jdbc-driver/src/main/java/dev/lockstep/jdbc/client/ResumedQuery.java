@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
@@ -15,7 +16,11 @@ final class ResumedQuery extends Operation {
   private final ClientOptions options;
   private final RowsSeen seen;
 
-  ResumedQuery(ClientState state, ExecutionRequest request, ClientOptions options, RowsSeen seen) {
+  /** The transaction whose clock the query has as an early read, or null. */
+  private final Transaction earlyIn;
+
+  ResumedQuery(ClientState state, ExecutionRequest request, ClientOptions options, RowsSeen seen, Transaction earlyIn) {
+    this.earlyIn = earlyIn;
     this.state = state;
     this.request = request.forReading();
     this.options = options;
@@ -24,6 +29,8 @@ final class ResumedQuery extends Operation {
 
   @Override
   ClientMessage message(Link link, int timeoutMillis) {
-    return request.message(state, 0, timeoutMillis, options, seen);
+    return earlyIn != null && seen.count() > 0 && link.welcome().version() >= Isolation.VERSION
+        ? request.restOfEarlyRead(state, earlyIn, timeoutMillis, options, seen)
+        : request.message(state, 0, timeoutMillis, options, seen);
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
@@ -116,6 +117,15 @@ public final class ConnectionTransactions {
    * null for any other request.
    */
   private ServerMessage readEarly(Request request, Execute execute) throws RefusedException {
+    TransactionParameters begin = execute.begin();
+    boolean asksForIt = begin != null && begin.isolation() == Isolation.READ_COMMITTED;
+    if (asksForIt && execute.seen().count() > 0) {
+      // The rest of an early read's result. Its transaction may have written or ended since.
+      ServerMessage rest = earlyReads.read(request, execute, clockOf(begin), database.nextSeed());
+      return rest != null
+          ? rest
+          : Failures.statement(SqlState.SERIALIZATION_FAILURE, "the query of the result locks rows now");
+    }
     if (isWriting(execute.transaction())) {
       // The transaction has begun here with a savepoint, a number of a sequence, or a refusal.
       TransactionStart start = latest.active().start();
@@ -130,8 +140,7 @@ public final class ConnectionTransactions {
       latest.active().used();
       return earlyReads.read(request, execute, start.clockMillis(), start.seed());
     }
-    TransactionParameters begin = execute.begin();
-    if (begin == null || begin.isolation() != Isolation.READ_COMMITTED) {
+    if (!asksForIt) {
       return null;
     }
     if (!isPast(execute.transaction())) {

@@ -411,7 +411,9 @@ final class ReadCommittedIT {
     String began = run(early, "SELECT now()");
     run(early, READ);
     Connection written = begin(READ_COMMITTED);
-    run(written, READ);
+    Statement dates = written.createStatement();
+    dates.setFetchSize(1);
+    ResultSet dated = dates.executeQuery("SELECT now() FROM item");
     run(written, "UPDATE item SET n = n + 1 WHERE id = 4");
     Connection invoice = begin(READ_COMMITTED);
     run(invoice, RAISE);
@@ -435,6 +437,11 @@ final class ReadCommittedIT {
 
       assertThat(outcome(invoice, "commit")).isEqualTo("40001");
       assertThat(outcome(parent, child)).isEqualTo("40001");
+      String stamp = run(written, "SELECT now()");
+      for (int i = 0; i < 4; i++) {
+        assertThat(dated.next()).isTrue();
+        assertThat(dated.getString(1)).isEqualTo(stamp);
+      }
       assertThat(outcome(written, "commit")).isEqualTo("ok");
       assertThat(run(early, LOG + " RETURNING now()")).isEqualTo(began);
       assertThat(outcome(early, "commit")).isEqualTo("ok");
