@@ -65,6 +65,9 @@ final class TransactionLocks {
 
   private boolean resuming;
 
+  /** The number of {@link LockMode#WRITTEN} locks taken so far. */
+  private int guardedRows;
+
   /**
    * Whether the current request has already waited for its turn on the write connection. After the
    * wait, the request starts over but holds no lock to show for it. This flag keeps it from queuing
@@ -237,13 +240,22 @@ final class TransactionLocks {
       }
     }
     manager.acquireAtOnce(owner, locks);
-    guard(locks);
+    // The pins have the keys of a large batch, but no new rows.
+    guard(Stream.concat(changes.stream(), locks.stream().map(Lock::range)));
   }
 
-  /** At READ COMMITTED, keeps the writers of that level away from pinned rows. Never waits. */
-  private void guard(List<Lock> pins) {
-    if (readCommitted && pins.size() <= CHANGED_ROWS_MAX) {
-      manager.acquireAtOnce(owner, WrittenRows.guarding(pins));
+  /** At READ COMMITTED, keeps the writers of that level away from single rows. Never waits. */
+  private void guard(Stream<KeyRange> ranges) {
+    if (readCommitted) {
+      List<Lock> locks =
+          ranges
+              .filter(KeyRange::isOneRow)
+              .distinct()
+              .limit(CHANGED_ROWS_MAX - guardedRows)
+              .map(row -> new Lock(LockMode.WRITTEN, row))
+              .toList();
+      guardedRows += locks.size();
+      manager.acquireAtOnce(owner, locks);
     }
   }
 
@@ -268,7 +280,7 @@ final class TransactionLocks {
       throw new RowLockedException(waits);
     }
     escalation.granted(locks);
-    guard(rows);
+    guard(rows.stream().map(Lock::range));
   }
 
   /** Waits until no other transaction has uncommitted changes in the range. */

@@ -93,13 +93,4 @@ public final class WrittenRows {
     }
     return wanted;
   }
-
-  /** Returns the locks that keep writers away from the single rows among these pinned locks. */
-  static List<Lock> guarding(List<Lock> pins) {
-    return pins.stream()
-        .map(Lock::range)
-        .filter(KeyRange::isOneRow)
-        .map(row -> new Lock(LockMode.WRITTEN, row))
-        .toList();
-  }
 }
