@@ -88,6 +88,19 @@ function totalsTable(rows, sortButton) {
         (row) => (row.errors === "0" ? "0" : badge(count(row.errors), "bad")),
         "number",
       ],
+      [
+        sortButton("Conflicts", "conflicts"),
+        (row) => (row.conflicts === "0" ? "0" : badge(count(row.conflicts), "bad")),
+        "number",
+      ],
+      [
+        sortButton("Lock waits", "lock_wait_millis"),
+        (row) =>
+          row.lock_waits === "0"
+            ? "0"
+            : `${count(row.lock_waits)} in ${duration(row.lock_wait_millis)}`,
+        "number",
+      ],
     ],
     "No statements.",
   );

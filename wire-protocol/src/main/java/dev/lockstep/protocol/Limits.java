@@ -48,8 +48,11 @@ public final class Limits {
   /** The maximum number of parameter rows per statement in a {@link ClientMessage.Execute}. */
   public static final int BATCH_ROWS_MAX = 1_048_576;
 
-  /** The maximum number of steps (requests) in one transaction. */
-  public static final int STEPS_MAX = 10_000;
+  /**
+   * The maximum number of steps (requests) in one transaction. Each has a digest of 16 bytes, so
+   * {@link #SCRIPT_BYTES_MAX} is reached first.
+   */
+  public static final int STEPS_MAX = SCRIPT_BYTES_MAX / 16;
 
   /** The maximum number of rows in one batch of a result. */
   public static final int ROWS_MAX = 1_048_576;

@@ -21,6 +21,9 @@ public record ScriptStep(
     List<NumberRange> numbers,
     List<LockedRows> lockedRows,
     List<Fetched> fetched) {
+  /** The first protocol version in which the steps of a script share the texts that recur. */
+  private static final int SHARED_SQL_VERSION = 5;
+
   private static final int WANTS_KEYS = 1;
   private static final int HAS_NUMBERS = 2;
   private static final int HAS_LOCKED_ROWS = 4;
@@ -74,6 +77,9 @@ public record ScriptStep(
   }
 
   public void encode(WireWriter out) {
+    if (out.version() >= SHARED_SQL_VERSION) {
+      out.shareSql();
+    }
     out.writeByte(
         (keys.wanted() ? WANTS_KEYS : 0)
             | (numbers.isEmpty() ? 0 : HAS_NUMBERS)
@@ -94,6 +100,7 @@ public record ScriptStep(
   }
 
   public static ScriptStep decode(WireReader in) {
+    in.shareSql();
     int flags = in.readByte();
     if ((flags & ~(WANTS_KEYS | HAS_NUMBERS | HAS_LOCKED_ROWS)) != 0) {
       throw new ProtocolException("unknown flags of a step: " + flags);

@@ -15,6 +15,9 @@ import java.util.zip.CRC32;
  *     ParameterCodec} lists their classes; owned by this record
  */
 public record StatementCall(String sql, List<Object[]> parameterRows) {
+  /** The most bytes that a {@linkplain WireWriter#shareSql shared} text takes when it recurs. */
+  private static final int SQL_REFERENCE_BYTES_MAX = 4;
+
   private static final List<Object[]> NO_PARAMETERS = List.<Object[]>of(new Object[0]);
 
   /**
@@ -133,7 +136,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
    */
   public void encode(WireWriter out) {
     int start = out.size();
-    out.writeString(sql);
+    out.writeSql(sql);
     if (out.size() - start - LENGTH_BYTES_MAX > Limits.SQL_BYTES_MAX) {
       throw new ProtocolException(
           "statement of more than "
@@ -153,6 +156,11 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     }
   }
 
+  /** Returns a lower bound for the bytes that a reference to this statement's text saves. */
+  public int bytesSavedByReference() {
+    return sql.length() + 1 - SQL_REFERENCE_BYTES_MAX;
+  }
+
   /** Returns an upper bound for the bytes that {@link #encode} writes, without reading any text. */
   public long sizeBound() {
     long bytes = ParameterCodec.sizeBound(sql) + COUNTS_BYTES_MAX;
@@ -165,7 +173,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   }
 
   public static StatementCall decode(WireReader in) {
-    String sql = in.readString(Limits.SQL_BYTES_MAX, "bytes of a statement");
+    String sql = in.readSql();
     int parameters = in.readNonNegativeInt(Limits.PARAMETERS_MAX, "number of parameters");
     int rowCount = in.readNonNegativeInt(Limits.BATCH_ROWS_MAX, "number of rows");
     if (rowCount == 0) {

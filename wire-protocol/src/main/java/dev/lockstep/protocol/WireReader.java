@@ -1,6 +1,8 @@
 package dev.lockstep.protocol;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Reads {@link WireWriter}'s encodings from a slice of a byte array. Malformed input causes a
@@ -8,9 +10,15 @@ import java.nio.charset.StandardCharsets;
  * before use. Not thread-safe.
  */
 public final class WireReader {
+  /** Stands for the first shared text in place of a length. The next number is the second text. */
+  static final int FIRST_SQL_REFERENCE = Limits.SQL_BYTES_MAX + 1;
+
   private final byte[] buffer;
   private final int end;
   private int position;
+
+  /** The texts of the statements since {@link #shareSql}; null before that call. */
+  private List<String> sharedSql;
 
   public WireReader(byte[] buffer) {
     this(buffer, 0, buffer.length);
@@ -159,6 +167,28 @@ public final class WireReader {
   /** Seeks to a position that has been read before. */
   void moveTo(int newPosition) {
     position = newPosition;
+  }
+
+  /** The counterpart of {@link WireWriter#shareSql}. Idempotent. */
+  public void shareSql() {
+    sharedSql = sharedSql == null ? new ArrayList<>() : sharedSql;
+  }
+
+  /** Reads what {@link WireWriter#writeSql} has written. */
+  String readSql() {
+    if (sharedSql != null) {
+      int start = position;
+      long earlier = readVarLong() - FIRST_SQL_REFERENCE;
+      if (earlier >= 0 && earlier < sharedSql.size()) {
+        return sharedSql.get((int) earlier);
+      }
+      position = start;
+    }
+    String sql = readString(Limits.SQL_BYTES_MAX, "bytes of a statement");
+    if (sharedSql != null) {
+      sharedSql.add(sql);
+    }
+    return sql;
   }
 
   /** Returns the underlying array, for callers that keep a slice of it. */

@@ -2,6 +2,8 @@ package dev.lockstep.protocol;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +24,9 @@ public final class WireWriter {
 
   /** The protocol version of the peer that will read the output. */
   private int version = Frame.VERSION;
+
+  /** The number of each text of a statement since {@link #shareSql}; null before that call. */
+  private Map<String, Integer> sqlNumbers;
 
   /** A callback that is notified before a writer allocates memory. */
   public interface Growth {
@@ -52,6 +57,7 @@ public final class WireWriter {
   /** Writes for a peer of this protocol version from now on. */
   void speak(int peerVersion) {
     version = peerVersion;
+    sqlNumbers = null;
   }
 
   int version() {
@@ -78,6 +84,7 @@ public final class WireWriter {
   /** Discards the content but keeps the buffer for reuse. */
   public void reset() {
     size = 0;
+    sqlNumbers = null;
   }
 
   /** Discards all bytes from {@code newSize} on, to undo a partly written element. */
@@ -86,6 +93,25 @@ public final class WireWriter {
       throw new IllegalArgumentException("cannot truncate " + size + " bytes to " + newSize);
     }
     size = newSize;
+    sqlNumbers = null;
+  }
+
+  /**
+   * Makes the rest of the message refer to the text of an earlier statement instead of repeating
+   * it. The reader must call {@link WireReader#shareSql} at the same place. Idempotent.
+   */
+  public void shareSql() {
+    sqlNumbers = sqlNumbers == null ? new HashMap<>() : sqlNumbers;
+  }
+
+  /** Writes a statement's text, or a reference in the form of a length that no text can have. */
+  void writeSql(String sql) {
+    Integer earlier = sqlNumbers == null ? null : sqlNumbers.putIfAbsent(sql, sqlNumbers.size());
+    if (earlier == null) {
+      writeString(sql);
+    } else {
+      writeVarInt(WireReader.FIRST_SQL_REFERENCE + earlier);
+    }
   }
 
   public byte[] toByteArray() {

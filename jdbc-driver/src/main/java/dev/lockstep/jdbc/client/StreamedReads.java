@@ -1,7 +1,6 @@
 package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.Column;
-import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowsDigest;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementResult;
@@ -21,6 +20,9 @@ import java.util.Objects;
  * transaction. Guarded by the client's lock.
  */
 final class StreamedReads {
+  /** Bounds the memory of a transaction that only reads. Beyond it, a first write fails. */
+  private static final int READS_MAX = 10_000;
+
   /**
    * A request and its outcome.
    *
@@ -120,7 +122,7 @@ final class StreamedReads {
   }
 
   private void add(List<Read> reads, Read read) {
-    kept &= reads.size() < Limits.STEPS_MAX;
+    kept &= reads.size() < READS_MAX;
     if (kept) {
       reads.add(read);
     }

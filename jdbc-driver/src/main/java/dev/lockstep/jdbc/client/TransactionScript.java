@@ -6,8 +6,11 @@ import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Records a transaction's requests and hashes of their results, so that the transaction can be
@@ -15,7 +18,8 @@ import java.util.List;
  * transaction cannot survive a failover. Guarded by the client's lock.
  *
  * <p>Measuring a step means encoding it. Small steps are therefore counted by an upper bound, and
- * measured only when the bounds exceed the limit.
+ * measured only when the bounds exceed the limit. A text that recurs counts once, as in the
+ * message.
  */
 final class TransactionScript {
   /** Steps up to this size are far below the protocol's limits, so encoding them cannot fail. */
@@ -33,6 +37,9 @@ final class TransactionScript {
 
   /** The exact size of all other steps. */
   private long bytes;
+
+  /** The first text of each measured step. */
+  private final Set<String> texts = new HashSet<>();
 
   private boolean kept = true;
 
@@ -93,12 +100,15 @@ final class TransactionScript {
     }
     if (!kept) {
       steps.clear();
+      texts.clear();
     }
   }
 
   private void measure(Kept step) {
     try {
       bytes += WireWriter.sizeOf(step.step()::encode, Limits.FRAME_BYTES_MAX);
+      StatementCall first = step.request().calls().get(0);
+      bytes -= texts.add(first.sql()) ? 0 : first.bytesSavedByReference();
       kept = kept && bytes <= bytesMax;
     } catch (ProtocolException e) {
       // The request is too large to be replayed in any message.
@@ -113,6 +123,7 @@ final class TransactionScript {
     copy.unmeasured.addAll(unmeasured);
     copy.unmeasuredBound = unmeasuredBound;
     copy.bytes = bytes;
+    copy.texts.addAll(texts);
     copy.kept = kept;
     return copy;
   }
@@ -150,7 +161,18 @@ final class TransactionScript {
     return bytesMax;
   }
 
+  /** Returns a view of the steps, which takes constant time. */
   List<ScriptStep> steps() {
-    return steps.stream().map(Kept::step).toList();
+    return new AbstractList<>() {
+      @Override
+      public ScriptStep get(int index) {
+        return steps.get(index).step();
+      }
+
+      @Override
+      public int size() {
+        return steps.size();
+      }
+    };
   }
 }

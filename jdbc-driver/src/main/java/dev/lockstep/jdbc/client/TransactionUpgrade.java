@@ -73,7 +73,10 @@ final class TransactionUpgrade {
       }
       for (Read read : reads.all()) {
         if (!showsSame(read)) {
-          throw lose("could not serialize access: what the transaction has read has changed");
+          throw lose(
+              "could not serialize access: what the transaction has read has changed; run the"
+                  + " transaction again, or connect with isolation=readCommitted\n  Statement: "
+                  + read.request().calls().get(0).abbreviated());
         }
       }
     } catch (SQLException | RuntimeException e) {

@@ -66,7 +66,10 @@ final class AnsweredRequests {
     }
     if (request.message() instanceof Execute execute) {
       statistics.executed(execute, answer, nanos);
+    } else if (request.message() instanceof Commit) {
+      statistics.committed(answer, nanos);
     }
+    statistics.contended(request.message(), request.contention());
   }
 
   /** Whether the client has only tried a write as a query, so that the refusal is no error. */

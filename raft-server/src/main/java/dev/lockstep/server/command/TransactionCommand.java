@@ -1,6 +1,7 @@
 package dev.lockstep.server.command;
 
 import com.google.common.collect.Iterables;
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
@@ -36,7 +37,15 @@ public record TransactionCommand(
     int triggerDigest)
     implements Command {
   /** The maximum number of client requests in a transaction. */
-  public static final int STEPS_MAX = 10_000;
+  public static final int STEPS_MAX = Limits.STEPS_MAX;
+
+  /**
+   * The most steps of an entry before {@link #MANY_STEPS_FORMAT}. An entry with more has the text
+   * of each statement only once.
+   */
+  public static final int FEW_STEPS_MAX = 10_000;
+
+  public static final int MANY_STEPS_FORMAT = 5;
 
   private static final int FOREIGN_KEYS_OFF = 1;
   private static final int HAS_BUDGET = 2;
@@ -114,6 +123,9 @@ public record TransactionCommand(
 
   @Override
   public int entryFormat() {
+    if (steps.size() > FEW_STEPS_MAX) {
+      return MANY_STEPS_FORMAT;
+    }
     if (triggerDigest != 0) {
       return 3;
     }
@@ -141,6 +153,9 @@ public record TransactionCommand(
       out.writeVarLong(operationsMax);
     }
     out.writeVarInt(steps.size());
+    if (steps.size() > FEW_STEPS_MAX) {
+      out.shareSql();
+    }
     for (Step step : steps) {
       step.encode(out);
     }
@@ -160,9 +175,12 @@ public record TransactionCommand(
       throw new ProtocolException("unknown flags of a transaction: " + flags);
     }
     long operationsMax = (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0;
-    int count = in.readCount(STEPS_MAX, "steps");
+    int count = in.readCount(entryFormat < MANY_STEPS_FORMAT ? FEW_STEPS_MAX : STEPS_MAX, "steps");
     if (count == 0) {
       throw new ProtocolException("no step in a transaction");
+    }
+    if (count > FEW_STEPS_MAX) {
+      in.shareSql();
     }
     List<Step> steps = new ArrayList<>(Math.min(count, 64));
     for (int i = 0; i < count; i++) {

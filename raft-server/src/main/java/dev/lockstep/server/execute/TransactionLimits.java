@@ -63,13 +63,17 @@ public record TransactionLimits(
 
   /**
    * Returns a copy of these limits that is valid for the given log format version. Version 1 allows
-   * a smaller {@code scriptBytesMax} than later versions.
+   * a smaller {@code scriptBytesMax} than later versions, and versions before 5 allow fewer steps.
    */
   public TransactionLimits inFormat(int format) {
     int bytesMax =
         format > 1 ? scriptBytesMax : Math.min(scriptBytesMax, FORMAT_1_SCRIPT_BYTES_MAX);
+    int countMax =
+        format >= TransactionCommand.MANY_STEPS_FORMAT
+            ? stepsMax
+            : Math.min(stepsMax, TransactionCommand.FEW_STEPS_MAX);
     return new TransactionLimits(
-        totalMillisMax, idleMillisMax, turnMillisMax, stepsMax, bytesMax, resultBytesMax);
+        totalMillisMax, idleMillisMax, turnMillisMax, countMax, bytesMax, resultBytesMax);
   }
 
   /** Returns the minimum of each of these limits and its counterpart in {@code max}. */

@@ -1,10 +1,13 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.request.Contention;
 import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.system.SystemContent;
 import dev.lockstep.sql.text.ClientTokens;
@@ -62,6 +65,8 @@ public final class StatementStatistics {
   private static final Set<String> BEFORE_STATEMENT =
       Set.of("EXPLAIN", "QUERY", "PLAN", "LOCKSTEP");
 
+  private static final StatementCall COMMIT = new StatementCall("COMMIT");
+
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final Map<String, Counters> byText = new ConcurrentHashMap<>();
@@ -78,6 +83,9 @@ public final class StatementStatistics {
     private final String text;
     private final LongAdder calls = new LongAdder();
     private final LongAdder errors = new LongAdder();
+    private final LongAdder conflicts = new LongAdder();
+    private final LongAdder lockWaits = new LongAdder();
+    private final LongAdder lockWaitNanos = new LongAdder();
     private final LongAdder rows = new LongAdder();
     private final LongAdder nanos = new LongAdder();
     private final LongAccumulator nanosMax = new LongAccumulator(Math::max, 0);
@@ -96,6 +104,9 @@ public final class StatementStatistics {
     void addAll(Counters from) {
       calls.add(from.calls.sumThenReset());
       errors.add(from.errors.sumThenReset());
+      conflicts.add(from.conflicts.sumThenReset());
+      lockWaits.add(from.lockWaits.sumThenReset());
+      lockWaitNanos.add(from.lockWaitNanos.sumThenReset());
       rows.add(from.rows.sumThenReset());
       nanos.add(from.nanos.sumThenReset());
       nanosMax.accumulate(from.nanosMax.getThenReset());
@@ -111,6 +122,34 @@ public final class StatementStatistics {
    * @param nanos the time from the request's arrival to its answer
    */
   public void executed(Execute execute, ServerMessage answer, long nanos) {
+    executed(execute.calls(), answer, nanos);
+  }
+
+  /** Records a finished commit, as the statement {@code COMMIT}. */
+  public void committed(ServerMessage answer, long nanos) {
+    executed(List.of(COMMIT), answer, nanos);
+  }
+
+  /**
+   * Records a request's waits for locks with its first statement, and its conflict with the
+   * statement whose result has changed.
+   */
+  public void contended(ClientMessage request, Contention contention) {
+    if (contention.lockWaits() > 0 && (request instanceof Execute || request instanceof Commit)) {
+      Counters counters =
+          counters((request instanceof Execute execute ? execute.calls().get(0) : COMMIT).sql());
+      counters.lockWaits.add(contention.lockWaits());
+      counters.lockWaitNanos.add(contention.lockWaitNanos());
+      settle(counters);
+    }
+    if (contention.conflictingSql() != null) {
+      Counters counters = counters(contention.conflictingSql());
+      counters.conflicts.increment();
+      settle(counters);
+    }
+  }
+
+  private void executed(List<StatementCall> calls, ServerMessage answer, long nanos) {
     ServerMessage.Failure failure = null;
     List<StatementResult> results = List.of();
     if (answer instanceof ServerMessage.Executed executed) {
@@ -126,7 +165,6 @@ public final class StatementStatistics {
         && failure.kind() != FailureKind.TRANSACTION_LOST) {
       return;
     }
-    List<StatementCall> calls = execute.calls();
     long now = System.currentTimeMillis();
     for (int i = 0; i < calls.size(); i++) {
       Counters counters = counters(calls.get(i).sql());
@@ -295,12 +333,14 @@ public final class StatementStatistics {
     for (Counters each : byText.values()) {
       add(each, rows);
     }
-    if (others.calls.sum() > 0) {
-      add(others, rows);
-    }
+    add(others, rows);
   }
 
   private static void add(Counters counters, SystemContent.Rows rows) throws SQLException {
+    if (counters.calls.sum() == 0) {
+      // Queries divide by the calls.
+      return;
+    }
     rows.add(
         counters.text,
         counters.calls.sum(),
@@ -308,7 +348,10 @@ public final class StatementStatistics {
         counters.rows.sum(),
         counters.nanos.sum() / NANOS_PER_MILLI,
         counters.nanosMax.get() / NANOS_PER_MILLI,
-        SystemTables.time(counters.lastUsedMillis));
+        SystemTables.time(counters.lastUsedMillis),
+        counters.conflicts.sum(),
+        counters.lockWaits.sum(),
+        counters.lockWaitNanos.sum() / NANOS_PER_MILLI);
   }
 
   /** Returns the number of distinct statements tracked. */

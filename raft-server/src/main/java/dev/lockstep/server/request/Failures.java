@@ -17,6 +17,8 @@ import dev.lockstep.sql.error.StatementException;
 
 /** Creates the failures sent to clients, and converts command results to answers. */
 public final class Failures {
+  private static final String RETRY = "; run the transaction again";
+
   private static final int MESSAGE_CHARS_MAX = Limits.ERROR_MESSAGE_BYTES_MAX / 4;
 
   public static final Failure TOO_MANY_RESULTS =
@@ -162,7 +164,12 @@ public final class Failures {
 
   public static Failure transactionLost(String message) {
     return new Failure(
-        FailureKind.TRANSACTION_LOST, SqlState.SERIALIZATION_FAILURE.code(), message);
+        FailureKind.TRANSACTION_LOST, SqlState.SERIALIZATION_FAILURE.code(), message + RETRY);
+  }
+
+  /** Adds the remedy to the message of a serialization failure. */
+  private static String withRemedy(String sqlState, String message) {
+    return sqlState.equals(SqlState.SERIALIZATION_FAILURE.code()) ? message + RETRY : message;
   }
 
   /**
@@ -179,7 +186,14 @@ public final class Failures {
           case DISK_FULL -> FailureKind.BUSY;
           default -> FailureKind.TRANSACTION_LOST;
         };
-    return new Failure(kind, lost.sqlState(), 0, cut(lost.getMessage()), 0, 0, topology);
+    return new Failure(
+        kind,
+        lost.sqlState(),
+        0,
+        withRemedy(lost.sqlState(), cut(lost.getMessage())),
+        0,
+        0,
+        topology);
   }
 
   public static Failure sessionUnknown(SessionId session) {
@@ -248,7 +262,9 @@ public final class Failures {
         failed.cause().failureKind(),
         failed.sqlState(),
         StatementRefused.isResultTooLarge(failed) ? Limits.RESULT_TOO_LARGE : failed.vendorCode(),
-        withAdvice(failed.message()),
+        failed.cause() == CommandResult.Cause.TRANSACTION_LOST
+            ? withRemedy(failed.sqlState(), failed.message())
+            : withAdvice(failed.message()),
         failed.statement(),
         failed.row(),
         Topology.UNKNOWN);

@@ -28,6 +28,7 @@ public abstract class Request implements RequestOutcome.Recipient {
   private final ClientMessage message;
   private long arrivedNanos = System.nanoTime();
   private final RequestOutcome outcome = new RequestOutcome(this);
+  private final Contention contention = new Contention();
 
   // When execution began. This field and the next need not be volatile, because the event loop
   // reads them only after the answer has been published atomically.
@@ -98,6 +99,10 @@ public abstract class Request implements RequestOutcome.Recipient {
   /** Returns what a thread enters in the crash record while it works on this request. */
   public final Run run() {
     return run;
+  }
+
+  public final Contention contention() {
+    return contention;
   }
 
   // ---- for the executing thread

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.proposal.PendingWrite;
 import dev.lockstep.server.proposal.Proposals;
@@ -61,7 +62,7 @@ public final class CommitRequests {
       return ended == null ? e.failure() : ended;
     } catch (TransactionLostException e) {
       transaction.ended();
-      answer = Failures.of(e, database.topology());
+      answer = ConflictReports.of(request, e, database.topology());
     } catch (SQLException e) {
       throw new IllegalStateException("a commit analyses no text", e);
     } finally {
@@ -103,12 +104,14 @@ public final class CommitRequests {
 
           @Override
           public ServerMessage ended(ServerMessage answer) {
-            if (answer instanceof Failure failure
-                && failure.sqlState().equals(SqlState.SERIALIZATION_FAILURE.code())) {
-              active.refused();
+            try {
+              return answer instanceof Failure failure
+                      && failure.sqlState().equals(SqlState.SERIALIZATION_FAILURE.code())
+                  ? refused(request, failure, active)
+                  : answer;
+            } finally {
+              active.committed();
             }
-            active.committed();
-            return answer;
           }
 
           /**
@@ -130,5 +133,14 @@ public final class CommitRequests {
             });
     transaction.ended();
     return proposed ? null : database.done();
+  }
+
+  /** Handles a commit that certification has refused, and returns the answer for its client. */
+  private static Failure refused(Request request, Failure failure, ActiveTransaction active) {
+    active.refused();
+    int position = failure.statement();
+    boolean namesStep = failure.message().startsWith(ScriptRunner.changed(position).message());
+    return ConflictReports.explain(
+        request, failure, namesStep ? active.statements().conflictAt(position) : null);
   }
 }

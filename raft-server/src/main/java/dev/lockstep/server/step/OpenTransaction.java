@@ -151,7 +151,12 @@ final class OpenTransaction {
         return work.run();
       } catch (LockWaitException wait) {
         long since = System.nanoTime();
-        await(request, wait, TimeUnit.NANOSECONDS.toMillis(waitedNanos));
+        request.contention().beginLockWait();
+        try {
+          await(request, wait, TimeUnit.NANOSECONDS.toMillis(waitedNanos));
+        } finally {
+          request.contention().endLockWait();
+        }
         waitedNanos += System.nanoTime() - since;
       }
     }

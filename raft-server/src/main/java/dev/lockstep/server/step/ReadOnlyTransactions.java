@@ -34,6 +34,7 @@ import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -270,7 +271,7 @@ public final class ReadOnlyTransactions {
       Execute execute = StepRequests.executeOf(resume, step);
       if (request.isOver() || !replaysIdentically(execute, step, reading.withOtherResults())) {
         reading.snapshot.end();
-        return Failures.transactionLost(StepRequests.CHANGED);
+        return ConflictReports.ofResumption(request, step.calls().get(0).sql(), List.of());
       }
     }
     return database.done();

@@ -73,7 +73,7 @@ final class StepAttempts {
       SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction active = transaction.active();
-
+    active.statements().expectText(execute.calls().get(0).sql());
     Plan plan;
     try {
       plan = planner.plan(execute, transaction);
@@ -168,6 +168,7 @@ final class StepAttempts {
   boolean replaysIdentically(Execute execute, ScriptStep step, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction active = transaction.active();
+    active.statements().expectText(execute.calls().get(0).sql());
     StepOutcome result;
     long firstKey = 0;
     boolean isPlaceholder = false;

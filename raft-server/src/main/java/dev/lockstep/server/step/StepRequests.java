@@ -23,6 +23,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.sequence.SequenceSteps;
 import dev.lockstep.server.step.StepPlanner.EarlyPlan;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.Conflict;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
@@ -44,9 +45,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StepRequests {
   private static final Logger LOG = LoggerFactory.getLogger(StepRequests.class);
-  static final String CHANGED =
-      "could not serialize access: the transaction had to be resumed, and what it has read has"
-          + " changed";
 
   private final ServedDatabase database;
   private final SystemContent system;
@@ -218,8 +216,12 @@ public final class StepRequests {
             transaction.results().setPosition(i);
             if (request.isOver()
                 || !attempts.replaysIdentically(executeOf(resume, step), step, transaction)) {
+              Conflict conflict = active.statements().conflictAt(i);
               transaction.rollback();
-              return Failures.transactionLost(CHANGED);
+              return ConflictReports.ofResumption(
+                  request,
+                  step.calls().get(0).sql(),
+                  conflict == null ? List.of() : conflict.tables());
             }
           }
           if (active.hasWritten()
@@ -245,7 +247,7 @@ public final class StepRequests {
       return ended == null || answer instanceof ServerMessage.Stepped ? answer : ended;
     } catch (TransactionLostException e) {
       transaction.ended();
-      return Failures.of(e, database.topology());
+      return ConflictReports.of(request, e, database.topology());
     } catch (SQLException e) {
       return analysisFailed(e);
     } finally {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.ExecutedEntry;
 import dev.lockstep.server.apply.WriterAccess;
@@ -86,7 +87,7 @@ final class Committer {
 
   /**
    * The key ranges that the transaction read and wrote, recorded when its commit starts. Null
-   * before that. They are never recorded for a long transaction.
+   * before that. They are never recorded for a long transaction, or one with bulk inserts.
    */
   private volatile AppliedChanges.Captured captured;
 
@@ -168,7 +169,7 @@ final class Committer {
             start.foreignKeys(),
             script,
             steps.schema.triggerDigest());
-    if (!session.isLong()) {
+    if (!session.isLong() && !steps.hasBulkInserts()) {
       captured =
           new AppliedChanges.Captured(steps.dependencies(), steps.changes(), steps.validAt());
     }
@@ -186,12 +187,11 @@ final class Committer {
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     // Replicas cannot cancel a commit once it is in the log. If the statements are slow, or newer
     // data or a new schema may have made them slow, run them here first, where they can be
-    // interrupted.
+    // interrupted. Bulk inserts are quick on any data, so certification alone judges them.
     if (session.isLong()
         || steps.schema.isOutdated()
-        || !steps
-            .conflictsAmong(context.changesAfter(steps.validAt(), steps.processorNanos()))
-            .isEmpty()) {
+        || steps.conflictsBesideBulkInserts(
+            context.changesAfter(steps.validAt(), steps.processorNanos()))) {
       validate();
     }
   }
@@ -253,6 +253,10 @@ final class Committer {
   private byte[] encode(TransactionCommand command) throws TransactionLostException {
     try {
       return command.encode(steps.bytes() + BESIDE_STEPS_BYTES);
+    } catch (ProtocolException e) {
+      // The size of the steps is only an estimate once DDL has changed their shared texts.
+      throw state.lose(
+          SqlState.PROGRAM_LIMIT_EXCEEDED, "the transaction is too large: " + e.getMessage());
     } catch (OutOfMemoryError e) {
       // End the transaction, which would otherwise wait for a commit that never happens.
       throw state.lose(

@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
+import com.google.common.primitives.ImmutableIntArray;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * An executed step (one request) of an open transaction, with its read and write sets. Confined to
@@ -57,7 +59,16 @@ final class ExecutedStep {
   List<KeyRange> tableEnds = List.of();
 
   /** The positions of the transaction's earlier requests on which this request's result depends. */
-  BitSet needs = new BitSet(0);
+  ImmutableIntArray needs = ImmutableIntArray.of();
+
+  /** The text that the client sent, for reports of conflicts; null if it is unknown. */
+  String clientSql;
+
+  /** Whether this request has locked rows with FOR UPDATE. */
+  boolean locksRows;
+
+  /** Whether this is an INSERT that {@link BulkInserts} could take, wherever it stands. */
+  boolean isSimpleInsert;
 
   /**
    * The log index of the snapshot on which this request last ran, or -1 if it ran on the write
@@ -101,6 +112,12 @@ final class ExecutedStep {
     reads = new ArrayList<>(effects.reads());
     if (!tableEnds.isEmpty() && ranges.exposesRowids()) {
       reads.addAll(tableEnds);
+    }
+  }
+
+  void addNeeds(BitSet more) {
+    if (!more.isEmpty()) {
+      needs = ImmutableIntArray.copyOf(IntStream.concat(needs.stream(), more.stream()).distinct());
     }
   }
 

@@ -9,7 +9,6 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.server.transaction.StepOutcome.NoRoom;
 import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
@@ -18,8 +17,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -31,37 +32,29 @@ import java.util.function.LongPredicate;
  */
 final class ExecutedSteps {
 
-  /**
-   * A transaction whose encoded statements total at most this size is not charged to the node's
-   * memory budget.
-   */
-  private static final int SMALL_BYTES = 16 << 10;
-
-  /**
-   * The extra bytes added to each memory reservation, so that the transaction need not reserve
-   * again for every request.
-   */
-  private static final int ROOM_BYTES = 64 << 10;
-
   /** More conflicting changes than this count as a change of everything. */
   private static final int CONFLICTS_MAX = 1_024;
 
   final TransactionLimits limits;
   final SchemaDependencies schema;
-  private final LongPredicate reserveMemory;
+  private final ScriptSize size;
+  private BulkInserts bulk = new BulkInserts();
 
   private volatile List<ExecutedStep> steps = new ArrayList<>();
   private volatile int count;
   private int emptySavepoints;
   private boolean onlySelects = true;
-  private int bytes;
-  private int lastStepBytes;
+  private int simpleInserts;
+  private long simpleInsertNanos;
 
-  /**
-   * How many bytes of encoded statements the transaction may hold before it must reserve more
-   * memory.
-   */
-  private long roomBytes = SMALL_BYTES;
+  /** The positions of the steps that may have {@link ExecutedStep#tableEnds}. */
+  private final BitSet withTableEnds = new BitSet(0);
+
+  /** The client's text of the request in progress, or null. */
+  private String clientSql;
+
+  /** Lets the steps of a large transaction share equal texts. */
+  private Map<String, String> clientTexts = new HashMap<>(0);
 
   private volatile boolean wrote;
   private volatile boolean onlyPlainReads = true;
@@ -81,7 +74,7 @@ final class ExecutedSteps {
   ExecutedSteps(TransactionLimits limits, SchemaDependencies schema, LongPredicate reserveMemory) {
     this.schema = schema;
     this.limits = limits;
-    this.reserveMemory = reserveMemory;
+    this.size = new ScriptSize(limits, reserveMemory);
   }
 
   /**
@@ -104,28 +97,40 @@ final class ExecutedSteps {
    * for it. Returns the refusal, if any.
    */
   Optional<StepOutcome> admit(int stepBytes) {
-    if (steps.size() >= limits.stepsMax()) {
-      return Optional.of(
-          tooLarge(
-              "a transaction has at most "
-                  + limits.stepsMax()
-                  + " requests: commit, or use batches"));
+    return size.admit(count, stepBytes);
+  }
+
+  /** Names the text that the client has sent for the next step. */
+  void expect(String sql) {
+    clientSql =
+        count < BulkInserts.FIRST_POSITION ? sql : clientTexts.computeIfAbsent(sql, first -> sql);
+  }
+
+  /** Describes the request in progress as the cause of a conflict. */
+  Conflict conflictOfRequest(List<KeyRange> reads) {
+    return Conflict.of(clientSql, reads, Conflict.Remedy.RETRY);
+  }
+
+  /** Describes a step whose result has changed. */
+  Conflict conflictOf(ExecutedStep step) {
+    Conflict.Remedy remedy = Conflict.Remedy.RETRY;
+    if (step.isPlainQuery && !step.locksRows) {
+      boolean isBeforeWrites =
+          steps.stream()
+              .takeWhile(each -> each != step)
+              .noneMatch(each -> each.writes() || each.locksRows);
+      remedy = isBeforeWrites ? Conflict.Remedy.READ_COMMITTED : Conflict.Remedy.FOR_UPDATE;
     }
-    if (stepBytes > limits.scriptBytesMax() - bytes) {
-      return Optional.of(
-          tooLarge(
-              "the statements of a transaction take at most "
-                  + limits.scriptBytesMax()
-                  + " bytes"));
-    }
-    long needed = (long) bytes + stepBytes;
-    if (needed > roomBytes) {
-      if (!reserveMemory.test(needed + ROOM_BYTES)) {
-        return Optional.of(new NoRoom());
-      }
-      roomBytes = needed + ROOM_BYTES;
-    }
-    return Optional.empty();
+    return Conflict.of(step.clientSql, step.reads, remedy);
+  }
+
+  /** Whether a step that is about to be added becomes one of the {@link BulkInserts}. */
+  boolean isBulk(ExecutedStep next) {
+    return next.isSimpleInsert && count >= BulkInserts.FIRST_POSITION;
+  }
+
+  boolean hasBulkInserts() {
+    return !bulk.isEmpty();
   }
 
   /**
@@ -136,11 +141,19 @@ final class ExecutedSteps {
    * @param cpuNanos the CPU time that the request took
    */
   void add(ExecutedStep taken, int stepBytes, int statementsRun, long cpuNanos) {
+    if (isBulk(taken)) {
+      bulk.add(count, taken);
+    }
+    if (taken.isSimpleInsert) {
+      simpleInserts++;
+      simpleInsertNanos += cpuNanos;
+    }
+    taken.clientSql = clientSql;
     steps.add(taken);
+    noteRanges(count);
     schema.record(taken);
     count = steps.size();
-    bytes += stepBytes;
-    lastStepBytes = stepBytes;
+    size.add(steps, stepBytes);
     nextStatement = statementsRun;
     processorNanos += cpuNanos;
     operations += taken.operations;
@@ -151,6 +164,13 @@ final class ExecutedSteps {
     if (taken.writes()) {
       wrote = true;
       appendedTables.addAll(taken.ranges.appendedTables());
+    }
+  }
+
+  /** Call after the key ranges of the step at this position were found. */
+  void noteRanges(int position) {
+    if (!steps.get(position).tableEnds.isEmpty()) {
+      withTableEnds.set(position);
     }
   }
 
@@ -172,11 +192,9 @@ final class ExecutedSteps {
       return false;
     }
     Step replaced = new Step(statements, step.step.seen());
-    int growth = bytesOf(replaced) - bytesOf(step.step);
-    if (growth > limits.scriptBytesMax() - bytes) {
+    if (!size.grow(bytesOf(replaced) - bytesOf(step.step))) {
       return false;
     }
-    bytes += growth;
     step.step = replaced;
     step.source.adopt(there, schemaVersion);
     if (!former.meansSameAs(there)) {
@@ -190,7 +208,7 @@ final class ExecutedSteps {
   void removeLastQuery() {
     ExecutedStep query = steps.remove(steps.size() - 1);
     count = steps.size();
-    bytes -= lastStepBytes;
+    size.removeLast();
     nextStatement = query.firstStatement;
     operations -= query.operations;
     onlyPlainReads |= dataSteps() == 0;
@@ -213,18 +231,31 @@ final class ExecutedSteps {
     // statement might call changes(), which returns the last write's row count.
     boolean all = reads.contains(KeyRange.EVERYTHING);
     RangeIndex<KeyRange> index = RangeIndex.of(reads);
-    for (int i = 0; i < before; i++) {
+    for (int i = bulk.nextOther(0); i < before; i = bulk.nextOther(i + 1)) {
       ExecutedStep earlier = steps.get(i);
       if (earlier.isPlainQuery) {
         continue;
       }
       if (all ? earlier.writes() : earlier.isSeenBy(index) || earlier.changesTable(wholeTables)) {
-        needs.set(i);
-        needs.or(earlier.needs);
+        addWithItsNeeds(needs, i);
       }
     }
+    addBulkInserts(needs, reads, before, wholeTables);
     addForChosenRowids(needs, before);
     return needs;
+  }
+
+  private void addWithItsNeeds(BitSet needs, int position) {
+    needs.set(position);
+    steps.get(position).needs.forEach(needs::set);
+  }
+
+  private void addBulkInserts(BitSet needs, List<KeyRange> reads, int before, Set<String> tables) {
+    if (!bulk.isEmpty()) {
+      bulk.seenBy(reads, tables).stream()
+          .filter(i -> i < before)
+          .forEach(i -> addWithItsNeeds(needs, i));
+    }
   }
 
   /**
@@ -242,12 +273,12 @@ final class ExecutedSteps {
       if (tables.size() == known) {
         return;
       }
-      for (int i = 0; i < before; i++) {
+      for (int i = bulk.nextOther(0); i < before; i = bulk.nextOther(i + 1)) {
         if (steps.get(i).changesTable(tables)) {
-          needs.set(i);
-          needs.or(steps.get(i).needs);
+          addWithItsNeeds(needs, i);
         }
       }
+      addBulkInserts(needs, List.of(), before, tables);
     }
   }
 
@@ -260,7 +291,7 @@ final class ExecutedSteps {
    */
   List<KeyRange> tableEnds(BitSet needs, StepRanges reader, List<KeyRange> reads) {
     List<KeyRange> ends = new ArrayList<>(0);
-    for (int i = 0; !appendedTables.isEmpty() && i < steps.size(); i++) {
+    for (int i = withTableEnds.nextSetBit(0); i >= 0; i = withTableEnds.nextSetBit(i + 1)) {
       if (needs != null && !needs.get(i)) {
         continue;
       }
@@ -311,7 +342,7 @@ final class ExecutedSteps {
       return step.reads;
     }
     List<KeyRange> ends = new ArrayList<>(0);
-    step.needs.stream().forEach(i -> ends.addAll(steps.get(i).tableEnds));
+    step.needs.forEach(i -> ends.addAll(steps.get(i).tableEnds));
     if (!step.tableEnds.isEmpty() && step.ranges.exposesRowids()) {
       ends.addAll(step.tableEnds);
     }
@@ -325,10 +356,44 @@ final class ExecutedSteps {
    * {@link KeyRange#EVERYTHING} if there are many.
    */
   List<KeyRange> conflictsAmong(List<KeyRange> changes) {
-    if (changes.isEmpty()) {
-      return changes;
+    List<KeyRange> all = changes;
+    if (hasUncheckedInserts()) {
+      all = new ArrayList<>(changes);
+      all.addAll(bulk.unchecked());
     }
-    RangeIndex<KeyRange> index = RangeIndex.of(dependencies());
+    return all.isEmpty() ? all : overlapping(all, dependencies());
+  }
+
+  /** Whether the changes could alter the result of a step that is none of the bulk inserts. */
+  boolean conflictsBesideBulkInserts(List<KeyRange> changes) {
+    if (changes.isEmpty()) {
+      return false;
+    }
+    List<KeyRange> reads = new ArrayList<>();
+    for (int i = bulk.nextOther(0); i < count; i = bulk.nextOther(i + 1)) {
+      ExecutedStep step = steps.get(i);
+      if (bulk.isEmpty() || !step.isSimpleInsert) {
+        reads.addAll(dependenciesOf(step));
+      }
+    }
+    return !reads.isEmpty() && !overlapping(changes, reads).isEmpty();
+  }
+
+  /**
+   * Moves {@link #validAt} past changes that {@link #conflictsBesideBulkInserts} has let pass. The
+   * next {@link #conflictsAmong} includes them.
+   */
+  void deferValidation(List<KeyRange> changes, long index) {
+    bulk.defer(changes);
+    validAt = Math.max(validAt, index);
+  }
+
+  boolean hasUncheckedInserts() {
+    return !bulk.unchecked().isEmpty();
+  }
+
+  private static List<KeyRange> overlapping(List<KeyRange> changes, List<KeyRange> reads) {
+    RangeIndex<KeyRange> index = RangeIndex.of(reads);
     List<KeyRange> conflicts =
         changes.stream().filter(index::mayOverlap).limit(CONFLICTS_MAX + 1).toList();
     return conflicts.size() > CONFLICTS_MAX ? List.of(KeyRange.EVERYTHING) : conflicts;
@@ -375,6 +440,7 @@ final class ExecutedSteps {
   }
 
   void setValidAt(long index) {
+    bulk.validated();
     validAt = Math.max(validAt, index);
   }
 
@@ -401,6 +467,16 @@ final class ExecutedSteps {
     return processorNanos;
   }
 
+  /** Returns the number of steps that count towards becoming long: all but simple inserts. */
+  int costlySteps() {
+    return count - simpleInserts;
+  }
+
+  /** Returns the CPU time of the {@link #costlySteps}. */
+  long costlyNanos() {
+    return processorNanos - simpleInsertNanos;
+  }
+
   /**
    * Returns the number of SQLite bytecode operations that the transaction's statements took on the
    * write connection.
@@ -422,6 +498,7 @@ final class ExecutedSteps {
    * counts as read-only, and its commit must go through the Raft log.
    */
   void noteLocking() {
+    steps.get(count - 1).locksRows = true;
     onlyPlainReads = false;
   }
 
@@ -437,6 +514,9 @@ final class ExecutedSteps {
   /** Discards the recorded requests to free their memory. */
   void drop() {
     steps = new ArrayList<>();
+    bulk = new BulkInserts();
+    clientTexts = new HashMap<>(0);
+    size.drop();
   }
 
   List<ExecutedStep> list() {
@@ -462,7 +542,7 @@ final class ExecutedSteps {
   }
 
   int bytes() {
-    return bytes;
+    return size.bytes();
   }
 
   /** Whether the transaction has attempted a write. */
@@ -490,8 +570,9 @@ final class ExecutedSteps {
    *     the table was not an insert with leader-generated keys
    */
   long greatestDrawnKey(String table) {
-    long greatest = 0;
-    for (ExecutedStep step : steps) {
+    long greatest = bulk.greatestKey(table);
+    for (int i = bulk.nextOther(0); i < count; i = bulk.nextOther(i + 1)) {
+      ExecutedStep step = steps.get(i);
       if (step.changesTable(Set.of(table))) {
         if (!table.equals(step.keyedTable)) {
           return -1;

@@ -111,6 +111,7 @@ final class PartialReplayWorkspace extends WriterWorkspace {
         ChangeCapture.Effects effects = capture.finish(!inPlace);
         taken.renew(effects);
         session.noteChangedRows(effects.rowCount());
+        taken.isSimpleInsert = session.runsSimpleInsert() && BulkInserts.hasOnlyAddedRow(taken);
       }
       boolean returnsRowids = ranges.returnsRows() && ranges.exposesRowids();
       lock(taken, returnsRowids ? concat(observed, taken.tableEnds) : observed);
@@ -125,7 +126,10 @@ final class PartialReplayWorkspace extends WriterWorkspace {
       throws SQLException, LockWaitException {
     locks.noteIntent(taken.changes);
     try {
-      locks.lockWrite(taken.ranges, taken.reads, taken.changes, observed);
+      // So many locks would escalate to the table, and keep other inserts out of it.
+      if (!steps.isBulk(taken) || !observed.isEmpty()) {
+        locks.lockWrite(taken.ranges, taken.reads, taken.changes, observed);
+      }
     } catch (LockWaitException e) {
       context.writer.rollback();
       throw e;

@@ -136,7 +136,7 @@ final class SnapshotWorkspace implements Workspace {
         && runOnSnapshot(planned.onlyIfFailing(), reads) instanceof Recorded failure) {
       return failure;
     }
-    throw state.lose(locks.conflict());
+    throw lose(steps.conflictOfRequest(reads));
   }
 
   /** Runs a query that is not recorded as a step. The view must be {@linkplain #freeze frozen}. */
@@ -145,16 +145,20 @@ final class SnapshotWorkspace implements Workspace {
     return this.<T, E>work(
         () -> {
           if (snapshot == null && !move()) {
-            throw state.lose(locks.conflict());
+            throw lose(steps.conflictOfRequest(List.of()));
           }
           boolean holds = plannedHolds();
           // Run it in any case, so that a table which is newer than the snapshot gives its error.
           T result = query.run(snapshot.connection());
           if (!holds) {
-            throw state.lose(locks.conflict());
+            throw lose(steps.conflictOfRequest(List.of()));
           }
           return result;
         });
+  }
+
+  private TransactionLostException lose(Conflict conflict) {
+    return state.lose(locks.conflict().because(conflict));
   }
 
   /** Whether the request in progress means the same under the snapshot's schema. */
@@ -274,7 +278,7 @@ final class SnapshotWorkspace implements Workspace {
       }
       if (!givesSameResult(step, candidate)) {
         if (snapshot == null || !steps.onlyPlainReads()) {
-          throw state.lose(locks.conflict());
+          throw lose(steps.conflictOf(step));
         }
         freeze();
         return true;
@@ -395,7 +399,7 @@ final class SnapshotWorkspace implements Workspace {
             if (!step.isEmptySavepoint
                 && step.ranAt != snapshot.index()
                 && !givesSameResult(step, snapshot)) {
-              throw state.lose(locks.conflict());
+              throw lose(steps.conflictOf(step));
             }
           }
           return null;

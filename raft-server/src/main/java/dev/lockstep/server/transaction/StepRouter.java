@@ -112,6 +112,17 @@ public final class StepRouter {
     }
   }
 
+  /** Names the text that the client has sent for the next step, for reports of conflicts. */
+  public void expectText(String sql) {
+    steps.expect(sql);
+  }
+
+  /** Describes a step as the cause of a conflict, or returns null if it has not run. */
+  public Conflict conflictAt(int position) {
+    List<ExecutedStep> all = steps.list();
+    return position < all.size() ? steps.conflictOf(all.get(position)) : null;
+  }
+
   /** Records the row locks of the routines that the transaction will run next, by their SQL. */
   public void expectLocks(Map<String, RowLock> next) {
     routineLocks = next;
@@ -193,8 +204,13 @@ public final class StepRouter {
         false,
         step -> {
           StepRanges withoutKeys = rangesOf(insert.withoutKeys());
-          return withRoutineLocks(
-              step, (workspace, same) -> workspace.runKeyed(same, insert, withoutKeys));
+          session.setRunsSimpleInsert(BulkInserts.isSimple(step.ranges()));
+          try {
+            return withRoutineLocks(
+                step, (workspace, same) -> workspace.runKeyed(same, insert, withoutKeys));
+          } finally {
+            session.setRunsSimpleInsert(false);
+          }
         });
   }
 
@@ -356,7 +372,7 @@ public final class StepRouter {
             if (current == null && step.ifFailing()) {
               return NO_LONGER_FAILS;
             } else if (current == null) {
-              throw state.lose(locks.conflict());
+              throw session.conflictOfRequest(step.ranges().reads());
             }
             // Choose only now: an interruption or the validation may have made the transaction
             // long.

@@ -11,6 +11,7 @@ public final class TransactionLostException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final SqlState sqlState;
+  private transient Conflict conflict;
 
   TransactionLostException(SqlState sqlState, String message) {
     // Do not capture a stack trace. It is never logged, and would be a cost for every transaction,
@@ -40,6 +41,17 @@ public final class TransactionLostException extends Exception {
    */
   public String sqlState() {
     return sqlState.code();
+  }
+
+  /** Names the statement that has conflicted, and returns this exception. */
+  TransactionLostException because(Conflict cause) {
+    conflict = cause;
+    return this;
+  }
+
+  /** Returns the statement that has conflicted, or null if none is to blame. */
+  public Conflict conflict() {
+    return conflict;
   }
 
   SqlState state() {

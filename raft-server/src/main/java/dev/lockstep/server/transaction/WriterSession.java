@@ -42,6 +42,9 @@ final class WriterSession {
    */
   private static final int NANOS_PER_OPERATION = 10;
 
+  /** How often a simple insert is repeated after an interruption before it counts as slow. */
+  private static final int INSERT_RETRIES_MAX = 2;
+
   /**
    * An action of a transaction on the write connection. Other users of the connection may have
    * rolled back the transaction's work, so the action should first call {@link #validate}, and then
@@ -74,6 +77,12 @@ final class WriterSession {
 
   private ScriptContext script;
   private boolean isLong;
+
+  /** Whether the step in progress is a {@linkplain BulkInserts#isSimple simple insert}. */
+  private boolean runsSimpleInsert;
+
+  /** The steps of the largest replay so far. */
+  private int replayStepsMax;
 
   /** The SQLite operations of the largest replay so far. */
   private long replayOperationsMax;
@@ -121,9 +130,20 @@ final class WriterSession {
   void becomeLongIfCostly() {
     if (!isLong
         && context.policy.isCostly(
-            steps.count(), steps.processorNanos(), replayOperationsMax, changedRowsMax)) {
+            Math.max(steps.costlySteps(), replayStepsMax),
+            steps.costlyNanos(),
+            replayOperationsMax,
+            changedRowsMax)) {
       becomeLong(LongReason.COSTLY);
     }
+  }
+
+  void setRunsSimpleInsert(boolean runs) {
+    runsSimpleInsert = runs;
+  }
+
+  boolean runsSimpleInsert() {
+    return runsSimpleInsert;
   }
 
   void noteChangedRows(long rows) {
@@ -147,7 +167,7 @@ final class WriterSession {
    * and nothing else.
    */
   boolean holdsAllSteps() {
-    return isOpen() && ran.cardinality() == steps.count();
+    return isOpen() && ran.nextClearBit(0) == steps.count();
   }
 
   private boolean isOpen() {
@@ -196,6 +216,7 @@ final class WriterSession {
     longWork.begin(statements);
     try {
       boolean triedHold = false;
+      int retries = runsSimpleInsert && !isLong ? INSERT_RETRIES_MAX : 0;
       while (true) {
         if (!triedHold && longWork.deservesHold(progress.workNanos(), holdsAllSteps())) {
           triedHold = true;
@@ -207,6 +228,10 @@ final class WriterSession {
           state.check();
           if (state.isCancelledOrEnded()) {
             throw e;
+          }
+          if (retries-- > 0) {
+            // Among very many quick steps, some meet a pause of the JVM.
+            continue;
           }
           longWork.interrupted();
           becomeLong(LongReason.INTERRUPTED);
@@ -308,7 +333,7 @@ final class WriterSession {
         // client's statements are returned as results, not thrown. The schema has changed since
         // that query was built, so report a conflict.
         access.rollback();
-        throw state.lose(locks.conflict());
+        throw conflictOfRequest(List.of());
       }
       throw e;
     } finally {
@@ -346,19 +371,23 @@ final class WriterSession {
       restart();
     }
     if (steps.schema.hasModeChanged()) {
-      throw state.lose(locks.conflict());
+      throw conflictOfRequest(List.of());
     }
-    if (isLong) {
+    if (!isLong && steps.count() > 0 && (steps.validAt() < latest || steps.hasUncheckedInserts())) {
+      List<KeyRange> changes =
+          context.applied.between(steps.validAt(), latest, context::knownRangesOf);
+      if (runsSimpleInsert
+          && steps.hasBulkInserts()
+          && !steps.conflictsBesideBulkInserts(changes)) {
+        steps.deferValidation(changes, latest);
+        return;
+      }
+      renew(steps.conflictsAmong(changes));
+    }
+    if (isLong && !holdsAllSteps()) {
       long began = System.nanoTime();
       if (replay(allSteps()) && !isCheap()) {
         longWork.replayed(System.nanoTime() - began);
-      }
-    } else if (steps.count() > 0 && steps.validAt() < latest) {
-      List<KeyRange> changes =
-          steps.conflictsAmong(
-              context.applied.between(steps.validAt(), latest, context::knownRangesOf));
-      if (!changes.isEmpty()) {
-        renew(changes);
       }
     }
     steps.setValidAt(latest);
@@ -384,11 +413,18 @@ final class WriterSession {
    */
   private void renew(List<KeyRange> changes)
       throws SQLException, Interrupted, TransactionLostException {
-    context.counters.count(Event.REPLAY);
+    if (changes.isEmpty()) {
+      return;
+    }
     if (!ran.isEmpty()) {
       restart();
     }
-
+    if (steps.hasBulkInserts()) {
+      // There are too many to run them again after each such change.
+      becomeLong(LongReason.COSTLY);
+      return;
+    }
+    context.counters.count(Event.REPLAY);
     for (int i = 0; i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
       boolean hit = RangeIndex.anyMayOverlap(step.reads, changes);
@@ -396,7 +432,8 @@ final class WriterSession {
         continue;
       }
       renew(i, step);
-      step.needs.or(steps.neededBy(step.reads, i, Set.of()));
+      steps.noteRanges(i);
+      step.addNeeds(steps.neededBy(step.reads, i, Set.of()));
     }
   }
 
@@ -454,6 +491,7 @@ final class WriterSession {
       runAgain(i, step);
       operations += step.operations;
     }
+    replayStepsMax = Math.max(replayStepsMax, missing.cardinality());
     replayOperationsMax = Math.max(replayOperationsMax, operations);
     return true;
   }
@@ -468,7 +506,7 @@ final class WriterSession {
     }
     if (!steps.translate(step, writer.connection(), access.schema().version())) {
       access.rollback();
-      throw state.lose(locks.conflict());
+      throw conflictOf(step);
     }
     script.setStatementsRun(step.firstStatement);
     script.fuel().fill(Fuel.afterRun(step.fuel));
@@ -499,14 +537,19 @@ final class WriterSession {
       writer.limitOperations(Long.MAX_VALUE);
     }
     access.rollback();
-    throw conflict();
-  }
-
-  private TransactionLostException conflict() {
-    if (steps.validAt() == context.replica.appliedIndex()) {
+    if (steps.validAt() == context.replica.appliedIndex() && !steps.hasUncheckedInserts()) {
       missedDependency();
     }
-    return state.lose(locks.conflict());
+    throw conflictOf(step);
+  }
+
+  private TransactionLostException conflictOf(ExecutedStep step) {
+    return state.lose(locks.conflict().because(steps.conflictOf(step)));
+  }
+
+  /** Ends the transaction, because the request in progress was planned for another schema. */
+  TransactionLostException conflictOfRequest(List<KeyRange> reads) {
+    return state.lose(locks.conflict().because(steps.conflictOfRequest(reads)));
   }
 
   /** Records that a step's result has changed although none of its key ranges did. */

@@ -42,6 +42,9 @@ abstract class WriterWorkspace implements Workspace {
   final WriterSession session;
   private final SequenceReservations numbers;
 
+  /** The INSERT that is running with drawn keys, or null. */
+  private KeyedStep drawing;
+
   WriterWorkspace(
       TransactionContext context,
       ExecutedSteps steps,
@@ -87,13 +90,12 @@ abstract class WriterWorkspace implements Workspace {
     List<StatementCommand> drawn = keyed.draw(context.keys, locks.owner(), session.writer(), own);
     StepRanges ranges =
         keyed.firstKey() == 0 ? withoutKeys : new StepRanges(drawn, step.ranges().ranges());
-    StepOutcome result = run(new NewStep(ranges, step.bytes(), false, step.large(), step.cost()));
-    if (result instanceof Recorded && keyed.firstKey() != 0) {
-      ExecutedStep taken = steps.list().get(steps.count() - 1);
-      taken.keyedTable = keyed.table();
-      taken.lastKey = keyed.firstKey() + drawn.get(0).call().parameterRows().size() - 1;
+    drawing = keyed.firstKey() == 0 ? null : keyed;
+    try {
+      return run(new NewStep(ranges, step.bytes(), false, step.large(), step.cost()));
+    } finally {
+      drawing = null;
     }
-    return result;
   }
 
   /**
@@ -299,13 +301,17 @@ abstract class WriterWorkspace implements Workspace {
         ExecutedStep taken = new ExecutedStep(digested, steps.nextStatement(), ranges, reads);
         taken.operations = runner.stepOperations();
         taken.fuel = script.fuel().used();
+        if (drawing != null) {
+          taken.keyedTable = drawing.table();
+          taken.lastKey = drawing.firstKey() + statements.get(0).call().parameterRows().size() - 1;
+        }
         return new Run(result, taken, script.statementsRun(), cpuNanos);
       }
     }
   }
 
   StepOutcome add(Run run, BitSet needs, NewStep step, boolean inPlace) {
-    run.taken.needs = needs;
+    run.taken.addNeeds(needs);
     steps.add(run.taken, step.bytes(), run.statementsRun, run.cpuNanos);
     if (inPlace) {
       session.ranLastStep();

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ public final class RangeIndex<T> {
   /** Fewer candidates than this are scanned instead of sorted. */
   private static final int SORTED_ITEMS_MIN = 128;
 
-  /** Hashing waits for this many scans of an unchanged list, which cost about as much. */
+  /** Hashing waits for this many scans since the last removal, which cost about as much. */
   private static final int SCANS_MAX = 32;
 
   /** The comparisons after which {@link #mayOverlap} gives up. */
@@ -75,16 +76,15 @@ public final class RangeIndex<T> {
   public void add(T item) {
     KeyRange range = rangeOf.apply(item);
     tableBits |= range.tableBit();
-    entries.add(new Entry<>(range, item));
-    dropHashes();
+    Entry<T> entry = new Entry<>(range, item);
+    entries.add(entry);
+    if (tables != null) {
+      group(entry);
+    }
   }
 
   public void removeIf(Predicate<T> filter) {
     entries.removeIf(entry -> filter.test(entry.item));
-    dropHashes();
-  }
-
-  private void dropHashes() {
     tables = null;
     scans = 0;
   }
@@ -130,7 +130,8 @@ public final class RangeIndex<T> {
       return null;
     }
     if (tables == null && entries.size() >= HASHED_ITEMS_MIN && ++scans > SCANS_MAX) {
-      tables = groupItems();
+      tables = new HashMap<>();
+      entries.forEach(this::group);
     }
     if (tables == null || range.table() == null) {
       return scan(entries, range, filter);
@@ -139,18 +140,22 @@ public final class RangeIndex<T> {
     return found != null ? found : findInTable(KeyRange.EVERYTHING.table(), range, filter);
   }
 
-  private Map<String, Map<Shape, Group>> groupItems() {
-    Map<String, Map<Shape, Group>> grouped = new HashMap<>();
-    for (Entry<T> entry : entries) {
-      KeyRange range = entry.range;
-      Map<Shape, Group> groups =
-          grouped.computeIfAbsent(range.table(), table -> new LinkedHashMap<>());
-      groups
-          .computeIfAbsent(new Shape(range.axes(), range.fixedAxes()), Group::new)
-          .members
-          .add(entry);
-    }
-    return grouped;
+  /** Passes each item that overlaps the range to the action. */
+  public void forEachOverlapping(KeyRange range, Consumer<T> action) {
+    find(
+        range,
+        item -> {
+          action.accept(item);
+          return false;
+        });
+  }
+
+  private void group(Entry<T> entry) {
+    KeyRange range = entry.range;
+    tables
+        .computeIfAbsent(range.table(), table -> new LinkedHashMap<>())
+        .computeIfAbsent(new Shape(range.axes(), range.fixedAxes()), Group::new)
+        .add(entry);
   }
 
   private T findInTable(String table, KeyRange range, Predicate<T> filter) {
@@ -190,14 +195,22 @@ public final class RangeIndex<T> {
       this.shape = shape;
     }
 
+    void add(Entry<T> entry) {
+      members.add(entry);
+      byAxis.forEach((axis, byValue) -> hash(entry, axis, byValue));
+      sorted.clear();
+    }
+
     /** Returns the members that agree with the range on the most selective axis. */
     List<Entry<T>> candidatesFor(KeyRange range) {
       if (!Objects.equals(shape.axes(), range.axes())) {
         return members;
       }
       List<Entry<T>> fewest = members;
-      long shared = range.fixedAxes() & shape.fixed();
-      for (; shared != 0 && !fewest.isEmpty(); shared -= Long.lowestOneBit(shared)) {
+      long hashed = range.fixedAxes() & shape.fixed();
+      for (long shared = hashed;
+          shared != 0 && !fewest.isEmpty();
+          shared -= Long.lowestOneBit(shared)) {
         int axis = Long.numberOfTrailingZeros(shared);
         Object value = range.interval(axis).low();
         List<Entry<T>> equal =
@@ -207,7 +220,7 @@ public final class RangeIndex<T> {
       for (int axis = 0; axis < range.axisCount() && fewest.size() >= SORTED_ITEMS_MIN; axis++) {
         Interval interval = range.interval(axis);
         List<Entry<T>> near =
-            interval == null
+            interval == null || (axis < Long.SIZE && (hashed & (1L << axis)) != 0)
                 ? fewest
                 : sorted.computeIfAbsent(axis, this::sortBy).candidatesFor(interval);
         fewest = near.size() < fewest.size() ? near : fewest;
@@ -221,11 +234,13 @@ public final class RangeIndex<T> {
 
     private Map<Object, List<Entry<T>>> hashBy(int axis) {
       Map<Object, List<Entry<T>>> byValue = new HashMap<>();
-      for (Entry<T> entry : members) {
-        Object value = entry.range.interval(axis).low();
-        byValue.computeIfAbsent(value, absent -> new ArrayList<>(1)).add(entry);
-      }
+      members.forEach(entry -> hash(entry, axis, byValue));
       return byValue;
+    }
+
+    private void hash(Entry<T> entry, int axis, Map<Object, List<Entry<T>>> byValue) {
+      Object value = entry.range.interval(axis).low();
+      byValue.computeIfAbsent(value, absent -> new ArrayList<>(1)).add(entry);
     }
   }
 }

@@ -35,8 +35,9 @@ public enum SystemTable {
       10),
   STATEMENTS(
       "text TEXT, calls BIGINT, errors BIGINT, rows BIGINT, total_millis DOUBLE,"
-          + " max_millis DOUBLE, last_used TIMESTAMP",
-      7),
+          + " max_millis DOUBLE, last_used TIMESTAMP, conflicts BIGINT, lock_waits BIGINT,"
+          + " lock_wait_millis DOUBLE",
+      10),
   USERS("name TEXT, superuser BOOLEAN, has_password BOOLEAN, roles TEXT", 4),
   GRANTS("grantee TEXT, object TEXT, privileges TEXT", 3),
   SLOW_STATEMENTS(

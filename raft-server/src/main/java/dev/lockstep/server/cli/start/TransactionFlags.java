@@ -66,9 +66,11 @@ final class TransactionFlags {
 
   @Option(
       names = "--transaction-steps-max",
-      defaultValue = "10000",
+      defaultValue = "0",
       paramLabel = "N",
-      description = "Number of requests in a transaction (54000). Default: ${DEFAULT-VALUE}.")
+      description =
+          "Number of requests in a transaction (54000), 0 for any number."
+              + " Default: ${DEFAULT-VALUE}.")
   private int stepsMax;
 
   @Option(
@@ -115,7 +117,9 @@ final class TransactionFlags {
             millis("--transaction-total-millis-max", totalMillisMax, 1),
             millis("--transaction-idle-millis-max", idleMillisMax, 1),
             millis("--transaction-wait-millis-max", waitMillisMax, 1),
-            Range.check("--transaction-steps-max", stepsMax, 1, TransactionCommand.STEPS_MAX),
+            Range.check("--transaction-steps-max", stepsMax, 0, TransactionCommand.STEPS_MAX) == 0
+                ? TransactionCommand.STEPS_MAX
+                : stepsMax,
             (int)
                 bytes(
                     "--transaction-script-kib-max",

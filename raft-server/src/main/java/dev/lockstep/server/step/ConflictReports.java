@@ -1,0 +1,86 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.query.StatementStatistics;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.transaction.Conflict;
+import dev.lockstep.server.transaction.TransactionLostException;
+import java.util.List;
+
+/**
+ * Tells the client and the statistics which statement has conflicted. Only answers are changed: the
+ * result that replicas store and compare names no statement.
+ */
+final class ConflictReports {
+  private static final int TEXT_CHARACTERS_MAX = 500;
+  private static final int TABLES_MAX = 8;
+
+  private ConflictReports() {}
+
+  /** Returns the answer to a request whose transaction is lost. */
+  static Failure of(Request request, TransactionLostException lost, Topology topology) {
+    return explain(request, Failures.of(lost, topology), lost.conflict());
+  }
+
+  /** Returns the answer to a resumption whose step has given another result. */
+  static Failure ofResumption(Request request, String sql, List<String> tables) {
+    return explain(
+        request,
+        Failures.transactionLost(
+            "could not serialize access: the transaction had to be resumed, and what it has read"
+                + " has changed"),
+        new Conflict(sql, tables, Conflict.Remedy.RETRY));
+  }
+
+  /**
+   * Adds the conflict to a serialization failure.
+   *
+   * @param conflict null if no statement is to blame
+   */
+  static Failure explain(Request request, Failure failure, Conflict conflict) {
+    if (conflict == null || conflict.sql() == null) {
+      return failure;
+    }
+    request.contention().noteConflict(conflict.sql());
+    return new Failure(
+        failure.kind(),
+        failure.sqlState(),
+        failure.vendorCode(),
+        failure.message()
+            + adviceOf(conflict.remedy())
+            + "\n  Statement: "
+            + textOf(conflict.sql())
+            + tablesOf(conflict.tables()),
+        failure.statement(),
+        failure.row(),
+        failure.topology());
+  }
+
+  private static String adviceOf(Conflict.Remedy remedy) {
+    return switch (remedy) {
+      case RETRY -> "";
+      case FOR_UPDATE -> ", or lock the query's rows with FOR UPDATE";
+      case READ_COMMITTED ->
+          ", lock the query's rows with FOR UPDATE, or connect with isolation=readCommitted if"
+              + " they may change";
+    };
+  }
+
+  private static String textOf(String sql) {
+    String text = StatementStatistics.withoutLiterals(sql);
+    return text.length() <= TEXT_CHARACTERS_MAX
+        ? text
+        : text.substring(0, TEXT_CHARACTERS_MAX) + "…";
+  }
+
+  private static String tablesOf(List<String> tables) {
+    if (tables.isEmpty()) {
+      return "";
+    }
+    return (tables.size() == 1 ? "\n  Table: " : "\n  Tables: ")
+        + String.join(", ", tables.subList(0, Math.min(tables.size(), TABLES_MAX)))
+        + (tables.size() > TABLES_MAX ? ", …" : "");
+  }
+}
