@@ -117,16 +117,14 @@ final class LockManagerTest {
   }
 
   @Test
-  void deadlockOnWrittenRowsLeavesTheDecisionToCertification() {
+  void writeOfARangeWaitsOnlyForOlderOwners() {
     holds(alice, LockMode.WRITTEN, "a");
-    holds(bob, LockMode.WRITTEN, "b");
-    CompletableFuture<Outcome> first = waits(alice, LockMode.OVERWRITE, "b");
+    CompletableFuture<Outcome> write = waits(bob, LockMode.OVERWRITE, "a");
+    holds(carol, LockMode.WRITTEN, "a");
 
-    CompletableFuture<Outcome> second = waits(bob, LockMode.OVERWRITE, "a");
-
-    assertThat(first).isCompletedWithValue(Outcome.GRANTED);
     manager.close(alice);
-    assertThat(second).isCompletedWithValue(Outcome.GRANTED);
+
+    assertThat(write).isCompletedWithValue(Outcome.GRANTED);
   }
 
   @Test

@@ -266,6 +266,8 @@ final class ReadCommittedIT {
     assertThat(run(connection, "SELECT stamp()")).isEqualTo(began);
     assertThat(run(other, "SELECT now(); SELECT 1")).isNotEqualTo(began);
     assertThat(run(other, "SELECT count(*) FROM lockstep.transactions")).isEqualTo("0");
+    connection.setSavepoint();
+    assertThat(run(connection, "SELECT now()")).isEqualTo(began);
     assertThat(outcome(connection, LOG + " RETURNING now()"))
         .isEqualTo(properties.isEmpty() ? began : "25006");
   }
@@ -349,6 +351,7 @@ final class ReadCommittedIT {
     run(holder, "SELECT n FROM item WHERE id = 2 FOR UPDATE");
     run(holder, "UPDATE item SET n = 31 WHERE id = 3 RETURNING n");
     run(holder, "INSERT INTO item VALUES (5, 50, 5, 'e')");
+    run(holder, LOG);
     Connection second = begin(READ_COMMITTED);
     List<Future<String>> waiters =
         List.of(
@@ -361,6 +364,10 @@ final class ReadCommittedIT {
 
     assertThat(run(connect(READ_COMMITTED), "UPDATE item SET n = 0 WHERE id = 4")).isEqualTo("1");
     assertThat(run(connect(READ_COMMITTED), LOG)).isEqualTo("1");
+    Connection inserting = begin(READ_COMMITTED);
+    run(inserting, LOG);
+    run(inserting, "INSERT INTO item VALUES (7, 70, 5, 'g')");
+    inserting.commit();
     assertThat(waiters).noneMatch(Future::isDone);
     holder.commit();
     List<String> outcomes = new ArrayList<>();
@@ -369,6 +376,30 @@ final class ReadCommittedIT {
     }
     assertThat(outcomes).containsExactly("12", "21", "32", "23505");
     second.commit();
+  }
+
+  @Test
+  void deadlockOfWritesThatCommuteAbortsNobody() throws Exception {
+    String raiseSecond = "UPDATE item SET n = n + 1 WHERE id = 2";
+    Connection first = begin(READ_COMMITTED);
+    Connection second = begin(READ_COMMITTED);
+    run(first, RAISE);
+    run(second, raiseSecond);
+
+    Future<String> one = threads.submit(() -> run(first, raiseSecond) + outcome(first, "commit"));
+    Future<String> two = threads.submit(() -> run(second, RAISE) + outcome(second, "commit"));
+
+    assertThat(List.of(one.get(), two.get())).containsOnly("1ok");
+    assertThat(run(other, "SELECT n FROM item WHERE id < 3 ORDER BY id")).isEqualTo("12 22");
+  }
+
+  @Test
+  void systemTableShowsTheLevel() throws SQLException {
+    run(begin(READ_COMMITTED), RAISE);
+    run(begin(""), LOG);
+
+    assertThat(run(other, "SELECT isolation FROM lockstep.transactions WHERE writes ORDER BY 1"))
+        .isEqualTo("read committed serializable");
   }
 
   @Test
