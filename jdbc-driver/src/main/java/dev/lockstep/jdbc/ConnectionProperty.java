@@ -211,9 +211,9 @@ final class ConnectionProperty<T> {
   static final ConnectionProperty<Integer> TRANSACTION_STEPS_MAX =
       new ConnectionProperty<>(
           "transactionStepsMax",
-          String.valueOf(Limits.STEPS_MAX),
-          integer(1, Limits.STEPS_MAX),
-          "Statements of a transaction. One more is refused with 54000.");
+          "0",
+          integer(0, Limits.STEPS_MAX),
+          "Statements of a transaction, 0 for any number. One more is refused with 54000.");
 
   static final ConnectionProperty<Integer> TRANSACTION_SCRIPT_SIZE_MAX =
       new ConnectionProperty<>(

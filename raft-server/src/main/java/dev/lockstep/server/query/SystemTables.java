@@ -247,7 +247,8 @@ public final class SystemTables implements SystemContent {
         connection == null ? null : database.options().nodeId() + SEPARATOR + connection,
         view.progress().runs(),
         view.progress().workMillis(),
-        view.progress().commitPercent());
+        view.progress().commitPercent(),
+        view.isolation().sqlName());
   }
 
   private void slowStatements(Rows rows) throws SQLException {

@@ -84,7 +84,8 @@ public final class ReadOnlyTransactions {
   }
 
   public void begin(long number, TransactionParameters options) {
-    begin(number, options, database.clockMillis(), database.nextSeed());
+    long clockMillis = options.clockMillis() != 0 ? options.clockMillis() : database.clockMillis();
+    begin(number, options, clockMillis, database.nextSeed());
   }
 
   private void begin(long number, TransactionParameters options, long clockMillis, long seed) {

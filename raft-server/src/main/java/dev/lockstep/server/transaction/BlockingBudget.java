@@ -54,6 +54,11 @@ public final class BlockingBudget {
     budgetMillis = Math.max(budgetMillis, Math.min(millis, LONGEST_MILLIS));
   }
 
+  /** Adds a millisecond for each simple insert to replay. They have kept nobody waiting so far. */
+  void allowReplayOfInserts(int inserts) {
+    allow(budgetMillis + inserts);
+  }
+
   /**
    * Returns whether the running statement has kept other threads waiting for the write connection
    * so long that it should be interrupted. At first, only a short wait is allowed. Once the

@@ -5,7 +5,6 @@ import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,9 +36,6 @@ final class BulkInserts {
   private final BitSet positions = new BitSet(0);
   private final Map<String, Target> targets = new HashMap<>(0);
   private final RangeIndex<Row> rows = new RangeIndex<>(List.of(), Row::range);
-
-  /** The tables that others have changed since the inserts were last validated. */
-  private final Set<KeyRange> unchecked = new HashSet<>(0);
 
   /**
    * Whether an INSERT with a drawn key adds one row, and reads single rows at most. It is then
@@ -106,18 +102,5 @@ final class BulkInserts {
   long greatestKey(String table) {
     Target target = targets.get(table);
     return target == null ? 0 : target.greatestKey;
-  }
-
-  /** Keeps others' changes, as whole tables, for a later validation. */
-  void defer(List<KeyRange> changes) {
-    changes.forEach(change -> unchecked.add(change.toTable()));
-  }
-
-  Set<KeyRange> unchecked() {
-    return unchecked;
-  }
-
-  void validated() {
-    unchecked.clear();
   }
 }

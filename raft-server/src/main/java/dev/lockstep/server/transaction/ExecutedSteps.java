@@ -356,12 +356,7 @@ final class ExecutedSteps {
    * {@link KeyRange#EVERYTHING} if there are many.
    */
   List<KeyRange> conflictsAmong(List<KeyRange> changes) {
-    List<KeyRange> all = changes;
-    if (hasUncheckedInserts()) {
-      all = new ArrayList<>(changes);
-      all.addAll(bulk.unchecked());
-    }
-    return all.isEmpty() ? all : overlapping(all, dependencies());
+    return changes.isEmpty() ? changes : overlapping(changes, dependencies());
   }
 
   /** Whether the changes could alter the result of a step that is none of the bulk inserts. */
@@ -377,19 +372,6 @@ final class ExecutedSteps {
       }
     }
     return !reads.isEmpty() && !overlapping(changes, reads).isEmpty();
-  }
-
-  /**
-   * Moves {@link #validAt} past changes that {@link #conflictsBesideBulkInserts} has let pass. The
-   * next {@link #conflictsAmong} includes them.
-   */
-  void deferValidation(List<KeyRange> changes, long index) {
-    bulk.defer(changes);
-    validAt = Math.max(validAt, index);
-  }
-
-  boolean hasUncheckedInserts() {
-    return !bulk.unchecked().isEmpty();
   }
 
   private static List<KeyRange> overlapping(List<KeyRange> changes, List<KeyRange> reads) {
@@ -440,7 +422,6 @@ final class ExecutedSteps {
   }
 
   void setValidAt(long index) {
-    bulk.validated();
     validAt = Math.max(validAt, index);
   }
 
@@ -470,6 +451,10 @@ final class ExecutedSteps {
   /** Returns the number of steps that count towards becoming long: all but simple inserts. */
   int costlySteps() {
     return count - simpleInserts;
+  }
+
+  int simpleInserts() {
+    return simpleInserts;
   }
 
   /** Returns the CPU time of the {@link #costlySteps}. */

@@ -40,6 +40,9 @@ final class LongWork implements WriterLock.Interruptible {
   /** How long any idle migration keeps a hold that nobody waits for. A new one costs a replay. */
   private static final long UNCONTENDED_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** How long quick work may keep others waiting. Only a pause of the JVM makes it that slow. */
+  private static final long QUICK_WORK_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
   private final TransactionContext context;
   private final SessionId session;
   private final TransactionState state;
@@ -61,6 +64,7 @@ final class LongWork implements WriterLock.Interruptible {
 
   private volatile WriterLease reservation;
   private volatile boolean mayHang;
+  private volatile boolean isQuick;
 
   private boolean isAutocommit;
 
@@ -135,6 +139,11 @@ final class LongWork implements WriterLock.Interruptible {
     isAutocommit = true;
   }
 
+  /** Says whether the next work is known to be quick, so that no interruption would help others. */
+  void setQuick(boolean quick) {
+    isQuick = quick;
+  }
+
   void noteMayHang() {
     mayHang = true;
   }
@@ -146,7 +155,7 @@ final class LongWork implements WriterLock.Interruptible {
 
   @Override
   public boolean isOver(long allNanos, long nanos) {
-    return budget.isOver(allNanos, nanos);
+    return isQuick ? allNanos >= QUICK_WORK_NANOS_MAX : budget.isOver(allNanos, nanos);
   }
 
   @Override

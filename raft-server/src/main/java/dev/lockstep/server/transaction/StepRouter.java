@@ -348,7 +348,7 @@ public final class StepRouter {
       session.becomeLong(LongReason.FOREIGN_KEYS_OFF);
     } else if (!session.isLong() && context.policy.needsFullReplay(locks.profile())) {
       session.becomeLong(LongReason.MISSED_DEPENDENCY);
-    } else if (steps.wrote() && steps.schema.isOutdated()) {
+    } else if (steps.wrote() && steps.schema.isOutdated() && !session.defersValidation()) {
       session.becomeLong(LongReason.SCHEMA_CHANGED);
     }
     return !session.isLong();

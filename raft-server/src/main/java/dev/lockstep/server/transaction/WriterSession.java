@@ -42,9 +42,6 @@ final class WriterSession {
    */
   private static final int NANOS_PER_OPERATION = 10;
 
-  /** How often a simple insert is repeated after an interruption before it counts as slow. */
-  private static final int INSERT_RETRIES_MAX = 2;
-
   /**
    * An action of a transaction on the write connection. Other users of the connection may have
    * rolled back the transaction's work, so the action should first call {@link #validate}, and then
@@ -116,7 +113,9 @@ final class WriterSession {
   void becomeLong(LongReason reason) {
     if (!isLong) {
       isLong = true;
+      longWork.setQuick(false);
       longWork.noteLong();
+      longWork.budget().allowReplayOfInserts(steps.simpleInserts());
       context.counters.countLong(reason);
     }
   }
@@ -140,6 +139,14 @@ final class WriterSession {
 
   void setRunsSimpleInsert(boolean runs) {
     runsSimpleInsert = runs;
+  }
+
+  /**
+   * Whether the step in progress is a simple insert that leaves the validation to a later step or
+   * the commit, because it could make the transaction long. New statistics count as DDL.
+   */
+  boolean defersValidation() {
+    return runsSimpleInsert && !isLong && (steps.hasBulkInserts() || steps.schema.isOutdated());
   }
 
   boolean runsSimpleInsert() {
@@ -214,9 +221,9 @@ final class WriterSession {
       throws TransactionLostException, LockWaitException, Interrupted {
     locks.lockWriter(isLong);
     longWork.begin(statements);
+    longWork.setQuick(runsSimpleInsert && !isLong);
     try {
       boolean triedHold = false;
-      int retries = runsSimpleInsert && !isLong ? INSERT_RETRIES_MAX : 0;
       while (true) {
         if (!triedHold && longWork.deservesHold(progress.workNanos(), holdsAllSteps())) {
           triedHold = true;
@@ -228,10 +235,6 @@ final class WriterSession {
           state.check();
           if (state.isCancelledOrEnded()) {
             throw e;
-          }
-          if (retries-- > 0) {
-            // Among very many quick steps, some meet a pause of the JVM.
-            continue;
           }
           longWork.interrupted();
           becomeLong(LongReason.INTERRUPTED);
@@ -260,7 +263,7 @@ final class WriterSession {
   private <T> T runLocked(Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
     try {
-      if (steps.count() > 0 && !isLong) {
+      if (steps.count() > 0 && !isLong && !defersValidation()) {
         // Called only to fill a cache. Validating the transaction will need to know which rows
         // recent writes changed. Finding that out can block, so do it before locking the write
         // connection.
@@ -356,13 +359,14 @@ final class WriterSession {
 
   /**
    * Checks that each earlier request of the transaction still gives the same result on the latest
-   * committed state.
+   * committed state, unless that is {@linkplain #defersValidation deferred}.
    *
    * @throws TransactionLostException with 40001 if a result differs
    */
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
-    if (steps.schema.isOutdated()) {
+    boolean defers = defersValidation();
+    if (steps.schema.isOutdated() && !defers) {
       // After a schema change, the key ranges that tell which statements depend on each other may
       // be wrong. Classify the transaction as long, so that all its statements are replayed.
       becomeLong(LongReason.SCHEMA_CHANGED);
@@ -373,16 +377,13 @@ final class WriterSession {
     if (steps.schema.hasModeChanged()) {
       throw conflictOfRequest(List.of());
     }
-    if (!isLong && steps.count() > 0 && (steps.validAt() < latest || steps.hasUncheckedInserts())) {
-      List<KeyRange> changes =
-          context.applied.between(steps.validAt(), latest, context::knownRangesOf);
-      if (runsSimpleInsert
-          && steps.hasBulkInserts()
-          && !steps.conflictsBesideBulkInserts(changes)) {
-        steps.deferValidation(changes, latest);
-        return;
-      }
-      renew(steps.conflictsAmong(changes));
+    if (defers) {
+      return;
+    }
+    if (!isLong && steps.count() > 0 && steps.validAt() < latest) {
+      renew(
+          steps.conflictsAmong(
+              context.applied.between(steps.validAt(), latest, context::knownRangesOf)));
     }
     if (isLong && !holdsAllSteps()) {
       long began = System.nanoTime();
@@ -537,7 +538,7 @@ final class WriterSession {
       writer.limitOperations(Long.MAX_VALUE);
     }
     access.rollback();
-    if (steps.validAt() == context.replica.appliedIndex() && !steps.hasUncheckedInserts()) {
+    if (steps.validAt() == context.replica.appliedIndex()) {
       missedDependency();
     }
     throw conflictOf(step);

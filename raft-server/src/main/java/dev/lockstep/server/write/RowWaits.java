@@ -34,7 +34,7 @@ public final class RowWaits {
     long millisMax = database.transactions().limits().turnMillisMax();
     try (WrittenRows.Wait wait =
         database.transactions().writtenRows().await(traits.commands(plan, write.maxRows()))) {
-      if (!request.await(wait.end(), millisMax)) {
+      if (!wait.end().isDone() && !awaitCounted(request, wait, millisMax)) {
         throw new RefusedException(
             Failures.statement(
                 SqlState.LOCK_NOT_AVAILABLE,
@@ -48,5 +48,14 @@ public final class RowWaits {
           Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
     }
     request.check();
+  }
+
+  private static boolean awaitCounted(Request request, WrittenRows.Wait wait, long millisMax) {
+    request.contention().beginLockWait();
+    try {
+      return request.await(wait.end(), millisMax);
+    } finally {
+      request.contention().endLockWait();
+    }
   }
 }

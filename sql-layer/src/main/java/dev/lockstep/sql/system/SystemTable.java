@@ -27,8 +27,8 @@ public enum SystemTable {
       "session_id TEXT, mode TEXT, state TEXT, began TIMESTAMP, age_millis BIGINT,"
           + " idle_millis BIGINT, steps INTEGER, writes BOOLEAN, transaction_id BIGINT,"
           + " waits_for BIGINT, waits_on TEXT, wait_type TEXT, connection_id TEXT,"
-          + " runs INTEGER, work_millis BIGINT, commit_percent INTEGER",
-      16),
+          + " runs INTEGER, work_millis BIGINT, commit_percent INTEGER, isolation TEXT",
+      17),
   CONNECTIONS(
       "connection_id TEXT, node_id TEXT, application TEXT, username TEXT, client TEXT,"
           + " connected TIMESTAMP, session_id TEXT, state TEXT, text TEXT, state_millis BIGINT",
