@@ -9,7 +9,6 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.policy.Profile;
-import dev.lockstep.server.policy.RewrittenRows;
 import dev.lockstep.server.policy.Site;
 import dev.lockstep.server.policy.TransactionPolicy.Admission;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
@@ -55,13 +54,10 @@ final class TransactionLocks {
   /** The ranges that the transaction has read and not yet tried to change. */
   private final List<Read> reads = new ArrayList<>();
 
-  private final RewrittenRows rewritten = new RewrittenRows();
-
   private final Map<Site, Boolean> sites = new ConcurrentHashMap<>();
   private volatile Profile profile;
   private volatile boolean wrote;
   private volatile boolean hadConflict;
-  private volatile boolean triedCommit;
   private boolean left;
 
   /** The admission that the transaction has not been granted yet, or null. */
@@ -69,8 +65,8 @@ final class TransactionLocks {
 
   private boolean resuming;
 
-  /** Identifies the connection, whose transactions never overlap. */
-  private volatile Object client = new Object();
+  /** The number of {@link LockMode#WRITTEN} locks taken so far. */
+  private int guardedRows;
 
   /**
    * Whether the current request has already waited for its turn on the write connection. After the
@@ -88,11 +84,6 @@ final class TransactionLocks {
     this.owner = new LockOwner(id);
     this.optimistic = start.mode() == TransactionMode.OPTIMISTIC;
     this.readCommitted = start.isolation() == Isolation.READ_COMMITTED;
-  }
-
-  /** Names the locks of the connection's previous transaction. */
-  void follow(TransactionLocks previous) {
-    client = previous.client;
   }
 
   /** Returns the transaction's identity in the lock manager. Thread-safe. */
@@ -187,11 +178,9 @@ final class TransactionLocks {
       Read read = each.next();
       if (context.policy.isRewritten(profile, read.site, read.range, changed, lost)) {
         sites.put(read.site, true);
-        rewritten.addRead(read.range);
         each.remove();
       }
     }
-    rewritten.addChanges(changes);
   }
 
   /**
@@ -251,13 +240,22 @@ final class TransactionLocks {
       }
     }
     manager.acquireAtOnce(owner, locks);
-    guard(locks);
+    // The pins have the keys of a large batch, but no new rows.
+    guard(Stream.concat(changes.stream(), locks.stream().map(Lock::range)));
   }
 
-  /** At READ COMMITTED, keeps the writers of that level away from pinned rows. Never waits. */
-  private void guard(List<Lock> pins) {
-    if (readCommitted && pins.size() <= CHANGED_ROWS_MAX) {
-      manager.acquireAtOnce(owner, WrittenRows.guarding(pins));
+  /** At READ COMMITTED, keeps the writers of that level away from single rows. Never waits. */
+  private void guard(Stream<KeyRange> ranges) {
+    if (readCommitted) {
+      List<Lock> locks =
+          ranges
+              .filter(KeyRange::isOneRow)
+              .distinct()
+              .limit(CHANGED_ROWS_MAX - guardedRows)
+              .map(row -> new Lock(LockMode.WRITTEN, row))
+              .toList();
+      guardedRows += locks.size();
+      manager.acquireAtOnce(owner, locks);
     }
   }
 
@@ -282,7 +280,7 @@ final class TransactionLocks {
       throw new RowLockedException(waits);
     }
     escalation.granted(locks);
-    guard(rows);
+    guard(rows.stream().map(Lock::range));
   }
 
   /** Waits until no other transaction has uncommitted changes in the range. */
@@ -315,7 +313,6 @@ final class TransactionLocks {
    * those ranges.
    */
   void lockCommit(List<KeyRange> changes) throws LockWaitException {
-    triedCommit = true;
     Set<Lock> distinct = new LinkedHashSet<>();
     for (KeyRange range : changes) {
       distinct.add(new Lock(LockMode.COMMIT, range));
@@ -448,10 +445,6 @@ final class TransactionLocks {
       left = true;
       if (profile != null) {
         context.policy.learn(profile, wrote, sites);
-        if (triedCommit || hadConflict) {
-          // After a rollback, a retry with the same rows would look like contention.
-          context.policy.learnRewritten(profile, client, rewritten.rows());
-        }
         context.policy.ended(profile);
       }
     }
