@@ -34,6 +34,7 @@ import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -83,7 +84,8 @@ public final class ReadOnlyTransactions {
   }
 
   public void begin(long number, TransactionParameters options) {
-    begin(number, options, database.clockMillis(), database.nextSeed());
+    long clockMillis = options.clockMillis() != 0 ? options.clockMillis() : database.clockMillis();
+    begin(number, options, clockMillis, database.nextSeed());
   }
 
   private void begin(long number, TransactionParameters options, long clockMillis, long seed) {
@@ -270,7 +272,7 @@ public final class ReadOnlyTransactions {
       Execute execute = StepRequests.executeOf(resume, step);
       if (request.isOver() || !replaysIdentically(execute, step, reading.withOtherResults())) {
         reading.snapshot.end();
-        return Failures.transactionLost(StepRequests.CHANGED);
+        return ConflictReports.ofResumption(request, step.calls().get(0).sql(), List.of());
       }
     }
     return database.done();

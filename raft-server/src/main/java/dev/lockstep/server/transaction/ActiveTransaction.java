@@ -87,7 +87,7 @@ public final class ActiveTransaction {
     SchemaDependencies schema =
         new SchemaDependencies(context.writer, context.analyzer.schemaVersion());
     this.steps = new ExecutedSteps(limits, schema, bytes -> host.reserveMemory(id, bytes));
-    this.locks = new TransactionLocks(context, id, start.mode());
+    this.locks = new TransactionLocks(context, id, start);
     this.longWork = new LongWork(context, start.session(), state, locks, budgetMillis);
     this.snapshot = new SnapshotWorkspace(context, start, state, steps, locks);
     this.session = new WriterSession(context, start, state, steps, locks, longWork);
@@ -115,7 +115,6 @@ public final class ActiveTransaction {
   /** Names the connection's previous transaction, of which this one may be a retry. */
   public void follow(ActiveTransaction previous) {
     statements.follow(previous.statements);
-    locks.follow(previous.locks);
   }
 
   // ---- requests
@@ -311,6 +310,20 @@ public final class ActiveTransaction {
    */
   public long seenIndex() {
     return Math.max(context.replica.appliedIndex(), steps.validAt());
+  }
+
+  public TransactionStart start() {
+    return start;
+  }
+
+  /** Whether the transaction has a step other than a savepoint. Call between requests. */
+  public boolean hasTouchedData() {
+    return steps.dataSteps() > 0;
+  }
+
+  /** Whether the transaction was committed, rolled back or lost. Thread-safe. */
+  public boolean isOver() {
+    return state.isOver();
   }
 
   /** Whether the transaction has run a DDL statement. */
@@ -514,6 +527,7 @@ public final class ActiveTransaction {
         wait == null ? null : wait.blockerId(),
         wait == null ? null : wait.resource(),
         waitType,
-        session.progress.view());
+        session.progress.view(),
+        start.isolation());
   }
 }

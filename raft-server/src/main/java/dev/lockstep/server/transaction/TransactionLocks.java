@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockEscalation;
 import dev.lockstep.server.lock.LockManager;
@@ -8,7 +9,6 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.policy.Profile;
-import dev.lockstep.server.policy.RewrittenRows;
 import dev.lockstep.server.policy.Site;
 import dev.lockstep.server.policy.TransactionPolicy.Admission;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Acquires locks for the key ranges that a transaction reads and changes. Confined to the thread
@@ -47,18 +48,16 @@ final class TransactionLocks {
   private final LockManager manager;
   private final LockOwner owner;
   private final boolean optimistic;
+  private final boolean readCommitted;
   private final LockEscalation escalation = new LockEscalation();
 
   /** The ranges that the transaction has read and not yet tried to change. */
   private final List<Read> reads = new ArrayList<>();
 
-  private final RewrittenRows rewritten = new RewrittenRows();
-
   private final Map<Site, Boolean> sites = new ConcurrentHashMap<>();
   private volatile Profile profile;
   private volatile boolean wrote;
   private volatile boolean hadConflict;
-  private volatile boolean triedCommit;
   private boolean left;
 
   /** The admission that the transaction has not been granted yet, or null. */
@@ -66,8 +65,8 @@ final class TransactionLocks {
 
   private boolean resuming;
 
-  /** Identifies the connection, whose transactions never overlap. */
-  private volatile Object client = new Object();
+  /** The number of {@link LockMode#WRITTEN} locks taken so far. */
+  private int guardedRows;
 
   /**
    * Whether the current request has already waited for its turn on the write connection. After the
@@ -79,16 +78,12 @@ final class TransactionLocks {
   /** The changes that FOR UPDATE treats as locked. Any thread may clear them in {@link #close}. */
   private final Set<KeyRange> pinned = ConcurrentHashMap.newKeySet();
 
-  TransactionLocks(TransactionContext context, long id, TransactionMode mode) {
+  TransactionLocks(TransactionContext context, long id, TransactionStart start) {
     this.context = context;
     this.manager = context.locks;
     this.owner = new LockOwner(id);
-    this.optimistic = mode == TransactionMode.OPTIMISTIC;
-  }
-
-  /** Names the locks of the connection's previous transaction. */
-  void follow(TransactionLocks previous) {
-    client = previous.client;
+    this.optimistic = start.mode() == TransactionMode.OPTIMISTIC;
+    this.readCommitted = start.isolation() == Isolation.READ_COMMITTED;
   }
 
   /** Returns the transaction's identity in the lock manager. Thread-safe. */
@@ -183,11 +178,9 @@ final class TransactionLocks {
       Read read = each.next();
       if (context.policy.isRewritten(profile, read.site, read.range, changed, lost)) {
         sites.put(read.site, true);
-        rewritten.addRead(read.range);
         each.remove();
       }
     }
-    rewritten.addChanges(changes);
   }
 
   /**
@@ -223,7 +216,11 @@ final class TransactionLocks {
     }
     changes.forEach(range -> locks.add(new Lock(LockMode.CHANGE, range)));
     observed.forEach(range -> locks.add(new Lock(LockMode.UPDATE, range)));
-    acquire(locks);
+    acquire(
+        readCommitted
+            ? WrittenRows.wantedBy(read, changesNoRow ? step.coarseChanges() : changes)
+            : List.of(),
+        locks);
   }
 
   /**
@@ -243,6 +240,23 @@ final class TransactionLocks {
       }
     }
     manager.acquireAtOnce(owner, locks);
+    // The pins have the keys of a large batch, but no new rows.
+    guard(Stream.concat(changes.stream(), locks.stream().map(Lock::range)));
+  }
+
+  /** At READ COMMITTED, keeps the writers of that level away from single rows. Never waits. */
+  private void guard(Stream<KeyRange> ranges) {
+    if (readCommitted) {
+      List<Lock> locks =
+          ranges
+              .filter(KeyRange::isOneRow)
+              .distinct()
+              .limit(CHANGED_ROWS_MAX - guardedRows)
+              .map(row -> new Lock(LockMode.WRITTEN, row))
+              .toList();
+      guardedRows += locks.size();
+      manager.acquireAtOnce(owner, locks);
+    }
   }
 
   /**
@@ -266,6 +280,7 @@ final class TransactionLocks {
       throw new RowLockedException(waits);
     }
     escalation.granted(locks);
+    guard(rows.stream().map(Lock::range));
   }
 
   /** Waits until no other transaction has uncommitted changes in the range. */
@@ -298,7 +313,6 @@ final class TransactionLocks {
    * those ranges.
    */
   void lockCommit(List<KeyRange> changes) throws LockWaitException {
-    triedCommit = true;
     Set<Lock> distinct = new LinkedHashSet<>();
     for (KeyRange range : changes) {
       distinct.add(new Lock(LockMode.COMMIT, range));
@@ -326,6 +340,16 @@ final class TransactionLocks {
   }
 
   private void acquire(List<Lock> wanted) throws LockWaitException {
+    acquire(List.of(), wanted);
+  }
+
+  /**
+   * Takes locks, after waiting for single rows.
+   *
+   * @param rows requests that never escalate. They stand first, so that the transaction which has
+   *     written such a row does not lose its other locks to this request
+   */
+  private void acquire(List<Lock> rows, List<Lock> wanted) throws LockWaitException {
     if (optimistic || wanted.isEmpty()) {
       return;
     }
@@ -333,7 +357,10 @@ final class TransactionLocks {
     if (resuming) {
       manager.acquireAtOnce(owner, locks);
     } else {
-      await(manager.acquire(owner, locks));
+      await(
+          manager.acquire(
+              owner,
+              rows.isEmpty() ? locks : Stream.concat(rows.stream(), locks.stream()).toList()));
     }
     escalation.granted(locks);
   }
@@ -418,10 +445,6 @@ final class TransactionLocks {
       left = true;
       if (profile != null) {
         context.policy.learn(profile, wrote, sites);
-        if (triedCommit || hadConflict) {
-          // After a rollback, a retry with the same rows would look like contention.
-          context.policy.learnRewritten(profile, client, rewritten.rows());
-        }
         context.policy.ended(profile);
       }
     }

@@ -75,6 +75,12 @@ final class WriterSession {
   private ScriptContext script;
   private boolean isLong;
 
+  /** Whether the step in progress is a {@linkplain BulkInserts#isSimple simple insert}. */
+  private boolean runsSimpleInsert;
+
+  /** The steps of the largest replay so far. */
+  private int replayStepsMax;
+
   /** The SQLite operations of the largest replay so far. */
   private long replayOperationsMax;
 
@@ -107,7 +113,9 @@ final class WriterSession {
   void becomeLong(LongReason reason) {
     if (!isLong) {
       isLong = true;
+      longWork.setQuick(false);
       longWork.noteLong();
+      longWork.budget().allowReplayOfInserts(steps.simpleInserts());
       context.counters.countLong(reason);
     }
   }
@@ -121,9 +129,28 @@ final class WriterSession {
   void becomeLongIfCostly() {
     if (!isLong
         && context.policy.isCostly(
-            steps.count(), steps.processorNanos(), replayOperationsMax, changedRowsMax)) {
+            Math.max(steps.costlySteps(), replayStepsMax),
+            steps.costlyNanos(),
+            replayOperationsMax,
+            changedRowsMax)) {
       becomeLong(LongReason.COSTLY);
     }
+  }
+
+  void setRunsSimpleInsert(boolean runs) {
+    runsSimpleInsert = runs;
+  }
+
+  /**
+   * Whether the step in progress is a simple insert that leaves the validation to a later step or
+   * the commit, because it could make the transaction long. New statistics count as DDL.
+   */
+  boolean defersValidation() {
+    return runsSimpleInsert && !isLong && (steps.hasBulkInserts() || steps.schema.isOutdated());
+  }
+
+  boolean runsSimpleInsert() {
+    return runsSimpleInsert;
   }
 
   void noteChangedRows(long rows) {
@@ -147,7 +174,7 @@ final class WriterSession {
    * and nothing else.
    */
   boolean holdsAllSteps() {
-    return isOpen() && ran.cardinality() == steps.count();
+    return isOpen() && ran.nextClearBit(0) == steps.count();
   }
 
   private boolean isOpen() {
@@ -194,6 +221,7 @@ final class WriterSession {
       throws TransactionLostException, LockWaitException, Interrupted {
     locks.lockWriter(isLong);
     longWork.begin(statements);
+    longWork.setQuick(runsSimpleInsert && !isLong);
     try {
       boolean triedHold = false;
       while (true) {
@@ -235,7 +263,7 @@ final class WriterSession {
   private <T> T runLocked(Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
     try {
-      if (steps.count() > 0 && !isLong) {
+      if (steps.count() > 0 && !isLong && !defersValidation()) {
         // Called only to fill a cache. Validating the transaction will need to know which rows
         // recent writes changed. Finding that out can block, so do it before locking the write
         // connection.
@@ -308,7 +336,7 @@ final class WriterSession {
         // client's statements are returned as results, not thrown. The schema has changed since
         // that query was built, so report a conflict.
         access.rollback();
-        throw state.lose(locks.conflict());
+        throw conflictOfRequest(List.of());
       }
       throw e;
     } finally {
@@ -331,13 +359,14 @@ final class WriterSession {
 
   /**
    * Checks that each earlier request of the transaction still gives the same result on the latest
-   * committed state.
+   * committed state, unless that is {@linkplain #defersValidation deferred}.
    *
    * @throws TransactionLostException with 40001 if a result differs
    */
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
-    if (steps.schema.isOutdated()) {
+    boolean defers = defersValidation();
+    if (steps.schema.isOutdated() && !defers) {
       // After a schema change, the key ranges that tell which statements depend on each other may
       // be wrong. Classify the transaction as long, so that all its statements are replayed.
       becomeLong(LongReason.SCHEMA_CHANGED);
@@ -346,19 +375,20 @@ final class WriterSession {
       restart();
     }
     if (steps.schema.hasModeChanged()) {
-      throw state.lose(locks.conflict());
+      throw conflictOfRequest(List.of());
     }
-    if (isLong) {
+    if (defers) {
+      return;
+    }
+    if (!isLong && steps.count() > 0 && steps.validAt() < latest) {
+      renew(
+          steps.conflictsAmong(
+              context.applied.between(steps.validAt(), latest, context::knownRangesOf)));
+    }
+    if (isLong && !holdsAllSteps()) {
       long began = System.nanoTime();
       if (replay(allSteps()) && !isCheap()) {
         longWork.replayed(System.nanoTime() - began);
-      }
-    } else if (steps.count() > 0 && steps.validAt() < latest) {
-      List<KeyRange> changes =
-          steps.conflictsAmong(
-              context.applied.between(steps.validAt(), latest, context::knownRangesOf));
-      if (!changes.isEmpty()) {
-        renew(changes);
       }
     }
     steps.setValidAt(latest);
@@ -384,11 +414,18 @@ final class WriterSession {
    */
   private void renew(List<KeyRange> changes)
       throws SQLException, Interrupted, TransactionLostException {
-    context.counters.count(Event.REPLAY);
+    if (changes.isEmpty()) {
+      return;
+    }
     if (!ran.isEmpty()) {
       restart();
     }
-
+    if (steps.hasBulkInserts()) {
+      // There are too many to run them again after each such change.
+      becomeLong(LongReason.COSTLY);
+      return;
+    }
+    context.counters.count(Event.REPLAY);
     for (int i = 0; i < steps.count(); i++) {
       ExecutedStep step = steps.list().get(i);
       boolean hit = RangeIndex.anyMayOverlap(step.reads, changes);
@@ -396,7 +433,8 @@ final class WriterSession {
         continue;
       }
       renew(i, step);
-      step.needs.or(steps.neededBy(step.reads, i, Set.of()));
+      steps.noteRanges(i);
+      step.addNeeds(steps.neededBy(step.reads, i, Set.of()));
     }
   }
 
@@ -454,6 +492,7 @@ final class WriterSession {
       runAgain(i, step);
       operations += step.operations;
     }
+    replayStepsMax = Math.max(replayStepsMax, missing.cardinality());
     replayOperationsMax = Math.max(replayOperationsMax, operations);
     return true;
   }
@@ -468,7 +507,7 @@ final class WriterSession {
     }
     if (!steps.translate(step, writer.connection(), access.schema().version())) {
       access.rollback();
-      throw state.lose(locks.conflict());
+      throw conflictOf(step);
     }
     script.setStatementsRun(step.firstStatement);
     script.fuel().fill(Fuel.afterRun(step.fuel));
@@ -499,14 +538,19 @@ final class WriterSession {
       writer.limitOperations(Long.MAX_VALUE);
     }
     access.rollback();
-    throw conflict();
-  }
-
-  private TransactionLostException conflict() {
     if (steps.validAt() == context.replica.appliedIndex()) {
       missedDependency();
     }
-    return state.lose(locks.conflict());
+    throw conflictOf(step);
+  }
+
+  private TransactionLostException conflictOf(ExecutedStep step) {
+    return state.lose(locks.conflict().because(steps.conflictOf(step)));
+  }
+
+  /** Ends the transaction, because the request in progress was planned for another schema. */
+  TransactionLostException conflictOfRequest(List<KeyRange> reads) {
+    return state.lose(locks.conflict().because(steps.conflictOfRequest(reads)));
   }
 
   /** Records that a step's result has changed although none of its key ranges did. */

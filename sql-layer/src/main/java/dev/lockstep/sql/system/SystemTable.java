@@ -27,16 +27,17 @@ public enum SystemTable {
       "session_id TEXT, mode TEXT, state TEXT, began TIMESTAMP, age_millis BIGINT,"
           + " idle_millis BIGINT, steps INTEGER, writes BOOLEAN, transaction_id BIGINT,"
           + " waits_for BIGINT, waits_on TEXT, wait_type TEXT, connection_id TEXT,"
-          + " runs INTEGER, work_millis BIGINT, commit_percent INTEGER",
-      16),
+          + " runs INTEGER, work_millis BIGINT, commit_percent INTEGER, isolation TEXT",
+      17),
   CONNECTIONS(
       "connection_id TEXT, node_id TEXT, application TEXT, username TEXT, client TEXT,"
           + " connected TIMESTAMP, session_id TEXT, state TEXT, text TEXT, state_millis BIGINT",
       10),
   STATEMENTS(
       "text TEXT, calls BIGINT, errors BIGINT, rows BIGINT, total_millis DOUBLE,"
-          + " max_millis DOUBLE, last_used TIMESTAMP",
-      7),
+          + " max_millis DOUBLE, last_used TIMESTAMP, conflicts BIGINT, lock_waits BIGINT,"
+          + " lock_wait_millis DOUBLE",
+      10),
   USERS("name TEXT, superuser BOOLEAN, has_password BOOLEAN, roles TEXT", 4),
   GRANTS("grantee TEXT, object TEXT, privileges TEXT", 3),
   SLOW_STATEMENTS(
