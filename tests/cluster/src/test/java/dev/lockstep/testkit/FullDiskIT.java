@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.log.SnapshotRules;
+import dev.lockstep.server.log.jraft.snapshot.SnapshotFiles;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.NodeStatus;
@@ -20,6 +22,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -265,7 +268,7 @@ final class FullDiskIT {
       insert(connection, 1_000);
       // More than is kept free, and less than one write needs beside the log's open segment.
       disk.fill(6 * MIB);
-      CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(this::insertMuch);
+      CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(() -> tryInsert(12 * MIB));
       await().atMost(PATIENCE).until(() -> cluster.leader().isEmpty() || write.isDone());
       assertThat(cluster.leader()).as("the engine had no room").isEmpty();
       assertThat(cluster.status("n1").healthy()).isTrue();
@@ -280,9 +283,9 @@ final class FullDiskIT {
   }
 
   /** Whether it was applied; not if it was refused for lack of room. */
-  private boolean insertMuch() {
+  private boolean tryInsert(int bytes) {
     try (Connection connection = connect("?failoverTimeout=60s")) {
-      insert(connection, 12 * MIB);
+      insert(connection, bytes);
       return true;
     } catch (SQLException e) {
       if (e.getSQLState().equals("53100")) {
@@ -347,24 +350,27 @@ final class FullDiskIT {
       }
       assertThat(cluster.leader()).contains(leader);
 
-      // The first write is in the log before the leader learns that the followers cannot store it.
+      // Writes wait in the log until the leader learns that the followers cannot store them.
       disks.get(leader).empty();
       await().atMost(PATIENCE).until(() -> full(cluster.status(leader)).isEmpty());
-      CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(this::insertMuch);
+      List<CompletableFuture<Boolean>> writes = new ArrayList<>();
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
+          .pollInterval(Duration.ofSeconds(2))
+          .until(
               () -> {
-                try (Connection other = connect("?failoverTimeout=1s")) {
-                  assertDiskFull(() -> execute(other, "DELETE FROM t WHERE 0"), "no majority");
-                }
+                writes.add(
+                    CompletableFuture.supplyAsync(
+                        () -> tryInsert(1_000), task -> new Thread(task).start()));
+                return writes.stream().anyMatch(CompletableFuture::isDone);
               });
+      assertDiskFull(() -> insert(connection, 1_000), "no majority can store the write");
       assertThat(count(connection)).isEqualTo(1);
 
       for (SmallDisk disk : disks.values()) {
         disk.empty();
       }
-      int rows = waiting.get() ? 2 : 1;
+      int rows = 1 + (int) writes.stream().filter(CompletableFuture::join).count();
       await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> insert(connection, 1_000));
       assertThat(count(connection)).isEqualTo(rows + 1);
     }
@@ -405,6 +411,102 @@ final class FullDiskIT {
       execute(first, "ALTER DATABASE big SET NODES (n2)");
       awaitPlacement(first, "ready n2");
       assertThat(count(connection)).isEqualTo(12);
+    }
+  }
+
+  @Test
+  void snapshotIsNotDownloadedBeforeThereIsRoomForItAndTheState() throws Exception {
+    SmallDisk disk = mount("n1", "n1", 200);
+    startWithFrequentSnapshots();
+    leaveBehindUntilItNeedsASnapshot();
+    // Enough for the snapshot, but not for the state as well.
+    disk.fill(20 * MIB);
+    start("n1");
+
+    await().atMost(PATIENCE).until(() -> value("snapshot.receiveFailure").contains("(53100)"));
+    assertThat(full(cluster.status("n1"))).isEmpty();
+    assertThatItCatchesUpWithRoom(disk);
+  }
+
+  @Test
+  void snapshotIsNotInstalledBeforeTheDiskOfTheStateHasRoom() throws Exception {
+    startWithFrequentSnapshots();
+    SmallDisk disk = moveToDisk("state", 64);
+    leaveBehindUntilItNeedsASnapshot();
+    disk.fill(6 * MIB);
+    start("n1");
+
+    await().atMost(PATIENCE).until(() -> value("disk.full").contains("the state from a snapshot"));
+    assertThatItCatchesUpWithRoom(disk);
+  }
+
+  private void startWithFrequentSnapshots() throws Exception {
+    SnapshotRules rules = new SnapshotRules(10, 0, SnapshotRules.DEFAULT_BYTES_PER_SECOND);
+    cluster = LocalCluster.start(directory, 3, config -> config.withSnapshots(rules));
+    try (Connection connection = connect("")) {
+      createTable(connection);
+    }
+  }
+
+  /** Stops n1, and writes 8 MiB. The log is kept back to the snapshot before the last. */
+  private void leaveBehindUntilItNeedsASnapshot() throws SQLException {
+    cluster.stop("n1");
+    try (Connection connection = connect("")) {
+      insert(connection, 8 * MIB);
+      for (int round = 0; round < 3; round++) {
+        long applied = cluster.status(cluster.awaitLeader(PATIENCE)).appliedIndex();
+        await()
+            .atMost(PATIENCE)
+            .pollInterval(Duration.ofMillis(10))
+            .until(
+                () -> {
+                  insert(connection, 1);
+                  return lastSnapshot("n2") > applied && lastSnapshot("n3") > applied;
+                });
+      }
+    }
+  }
+
+  private long lastSnapshot(String id) throws IOException {
+    return SnapshotFiles.lastIndexIn(cluster.databaseDirectory(id).resolve("log/snapshots"));
+  }
+
+  private void assertThatItCatchesUpWithRoom(SmallDisk disk) throws IOException {
+    long committed = cluster.status(cluster.awaitLeader(PATIENCE)).appliedIndex();
+    disk.empty();
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> cluster.status("n1").appliedIndex() >= committed && value("disk.full").isEmpty());
+    assertThat(cluster.status("n1").healthy()).isTrue();
+  }
+
+  private String value(String key) {
+    return cluster.status("n1").values().getOrDefault(key, "");
+  }
+
+  @Test
+  void restoreInPlaceIsRefusedIfAFollowerHasNoRoom(@TempDir Path elsewhere) throws Exception {
+    for (String id : List.of("n1", "n2", "n3")) {
+      mount(id, id, 200);
+    }
+    cluster = LocalCluster.start(directory, 3);
+    try (Connection connection = connect("")) {
+      createTable(connection);
+      insert(connection, 2 * MIB);
+      String leader = cluster.awaitLeader(PATIENCE);
+      String follower = leader.equals("n1") ? "n2" : "n1";
+      String node = cluster.jdbcUrl(leader).replaceFirst("jdbc:lockstep://([^/]+).*", "$1");
+      String file = elsewhere.resolve("backup.db").toString();
+      assertThat(Program.CURRENT.run(elsewhere, List.of("backup", node, file)).exitCode()).isZero();
+      insert(connection, 1_000);
+      disks.get(follower).fill(15 * MIB);
+
+      String into = node + "/" + NodeConfig.DEFAULT_DATABASE;
+      List<String> restore = List.of("restore", file, "--into", into, "--set-back");
+      assertThat(Program.CURRENT.run(elsewhere, restore).output())
+          .contains("node " + follower + " has no room for the restore");
+      assertThat(count(connection)).isEqualTo(2);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.lockstep.server.node.placement;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.log.jraft.storage.EngineStorage;
 import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.runtime.Database;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
 import dev.lockstep.server.placement.Footprint;
@@ -12,6 +13,7 @@ import dev.lockstep.server.placement.Survey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,9 +78,15 @@ final class LocalRoom {
 
   private static Footprint footprintOf(HostedDatabase copy) {
     Path directory = copy.config().dataDirectory();
+    // A closed copy is counted whole, for lack of a better figure.
+    long held = DiskSpace.bytesIn(directory);
+    Optional<Database> open = copy.current();
+    if (open.isEmpty()) {
+      return new Footprint(held, held);
+    }
     return Footprint.of(
-        DiskSpace.bytesIn(directory),
-        copy.current().map(open -> open.replica().storedBytes()).orElse(0L),
+        held,
+        open.get().replica().storedBytes(),
         DiskSpace.bytesIn(EngineStorage.logIn(DataDirectory.logOf(directory, copy.name()))));
   }
 }

@@ -121,6 +121,10 @@ public final class PartialSnapshot {
     return bytesExpected;
   }
 
+  DownloadRoom room() {
+    return new DownloadRoom(directory, bytesExpected);
+  }
+
   /** Opens a file for appending. The previous file must have been closed. */
   Part open(String name) throws IOException {
     Path file = directory.resolve(name).normalize();

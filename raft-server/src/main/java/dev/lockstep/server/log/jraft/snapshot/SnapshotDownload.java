@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import com.alipay.sofa.jraft.storage.SnapshotThrottle;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import dev.lockstep.server.disk.DiskFullException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -79,9 +80,7 @@ final class SnapshotDownload extends SnapshotCopier {
   private void run() {
     try {
       PartialSnapshot partial = target.partial(manifest().getData());
-      for (String name : partial.names()) {
-        receive(name, partial);
-      }
+      receiveAll(partial);
       target.install(partial);
       failures.succeeded();
     } catch (Exception | Error e) {
@@ -99,7 +98,9 @@ final class SnapshotDownload extends SnapshotCopier {
     if (failure instanceof RemoteSnapshot.Refused) {
       return "the sender refuses: " + failure.getMessage();
     }
-    return failure.getClass() == IOException.class ? failure.getMessage() : failure.toString();
+    return failure.getClass() == IOException.class || failure instanceof DiskFullException
+        ? failure.getMessage()
+        : failure.toString();
   }
 
   /** Delays the answer to the leader, which offers its snapshot again as soon as it has one. */
@@ -122,7 +123,26 @@ final class SnapshotDownload extends SnapshotCopier {
     }
   }
 
-  private void receive(String name, PartialSnapshot partial)
+  /** Gives its disk space back if the snapshot does not fit, since others may need it more. */
+  private void receiveAll(PartialSnapshot partial) throws IOException, RemoteSnapshot.Refused {
+    DownloadRoom room = partial.room();
+    try {
+      for (String name : partial.names()) {
+        receive(name, partial, room);
+      }
+    } catch (IOException e) {
+      // Java does not say why a write has failed, so ask the disk.
+      try {
+        room.require(partial.bytes());
+      } catch (DiskFullException full) {
+        target.discardPartial();
+        throw full;
+      }
+      throw e;
+    }
+  }
+
+  private void receive(String name, PartialSnapshot partial, DownloadRoom room)
       throws IOException, RemoteSnapshot.Refused {
     try (PartialSnapshot.Part part = partial.open(name)) {
       Deque<CompletableFuture<GetFileResponse>> asked = new ArrayDeque<>();
@@ -137,6 +157,7 @@ final class SnapshotDownload extends SnapshotCopier {
         }
         GetFileResponse piece = await(asked.remove());
         if (piece != null) {
+          room.require(partial.bytes());
           part.append(piece.getData());
           movedNanos = System.nanoTime();
           if (piece.getEof()) {

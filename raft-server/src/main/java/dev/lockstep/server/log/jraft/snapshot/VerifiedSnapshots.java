@@ -195,6 +195,11 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     return partial;
   }
 
+  void discardPartial() throws IOException {
+    partial = null;
+    PartialSnapshot.remove(receiving);
+  }
+
   /**
    * Verifies a complete download and makes it the current snapshot.
    *
