@@ -108,6 +108,17 @@ final class RestoreApplierTest {
   }
 
   @Test
+  void settingOfTheClusterOutlivesARestore() throws Exception {
+    node.applyOne(new RecordHistory(DATABASE, History.founded("a", 7), true));
+    assertThat(node.replica.settings().replaceCopiesAfter()).contains(Duration.ofMinutes(10));
+
+    node.apply(firstPart(TOKEN), secondPart(), restore(true));
+
+    assertThat(node.query("SELECT v FROM t")).containsExactly("restored");
+    assertThat(node.replica.settings().replaceCopiesAfter()).contains(Duration.ofMinutes(10));
+  }
+
+  @Test
   void partsOfTwoUploadsAreNotMixed() throws Exception {
     node.apply(firstPart(TOKEN), firstPart(TOKEN + 1), secondPart());
 

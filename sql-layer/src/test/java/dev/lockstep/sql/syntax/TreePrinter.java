@@ -636,7 +636,11 @@ final class TreePrinter {
                 when(n.upload() != null, "UPLOAD " + textOrNull(n.upload()))));
     add(
         DatabaseCommand.Move.class,
-        n -> join("ALTER DATABASE", name(n.name()), names("SET NODES (%s)", n.nodes())));
+        n ->
+            join(
+                "ALTER DATABASE",
+                name(n.name()),
+                n.nodes().isEmpty() ? "SET NODES DEFAULT" : names("SET NODES (%s)", n.nodes())));
     add(
         DatabaseCommand.Drop.class,
         n ->

@@ -8,8 +8,10 @@ import static dev.lockstep.testkit.placement.Sql.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.History;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.OtherVersion;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +114,7 @@ final class PlacementIT {
   }
 
   @Test
+  @Tag("slow")
   void copyOnDeadNodeIsReplacedUnlessItsNodesWereNamed() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 4)) {
       String first = in(cluster.jdbcUrl(), "shop");
@@ -119,8 +123,7 @@ final class PlacementIT {
       assertThat(listed(first, "billing", "nodes")).isEqualTo("n1 n2 n3");
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> cluster.status("n1").values().get("setting.replaceCopiesAfter").equals("600s"));
+          .until(() -> statusOfN1(cluster, "setting.replaceCopiesAfter").equals("600s"));
       String sooner = "ALTER DATABASE SET replace_copies_after = '3s'";
       Sql.assertFails("55000", () -> run(in(first, "billing"), sooner));
       Sql.assertFails("22023", () -> run(first, "ALTER DATABASE SET replace_copies_after = 0"));
@@ -139,6 +142,33 @@ final class PlacementIT {
         billing.verify();
       }
     }
+  }
+
+  @Test
+  void upgradedClusterReplacesNoCopiesUntilItOptsIn() throws Exception {
+    AtomicInteger format = new AtomicInteger(4);
+    try (LocalCluster cluster =
+        LocalCluster.start(directory, 1, config -> OtherVersion.reading(config, format.get()))) {
+      String first = in(cluster.jdbcUrl(), "shop");
+      run(first, "CREATE TABLE t (v)");
+      cluster.stop("n1");
+      // Version 0.3.0 wrote no history into the node's identity.
+      Path identity = directory.resolve("n1/node.properties");
+      Files.writeString(identity, Files.readString(identity).replaceAll("(?m)^history=.*$", ""));
+      format.set(5);
+      cluster.start("n1");
+      await()
+          .atMost(PATIENCE)
+          .until(() -> History.parse(statusOfN1(cluster, "cluster.history")).beganMillis() > 0);
+
+      assertThat(statusOfN1(cluster, "setting.replaceCopiesAfter")).isEqualTo("off");
+      run(first, "ALTER DATABASE SET replace_copies_after = '2h'");
+      assertThat(statusOfN1(cluster, "setting.replaceCopiesAfter")).isEqualTo("7200s");
+    }
+  }
+
+  private static String statusOfN1(LocalCluster cluster, String key) {
+    return cluster.status("n1").values().get(key);
   }
 
   private Path copyOf(String first, String database, String node) throws SQLException {
