@@ -45,6 +45,7 @@ public final class StateDirectory {
    * subdirectory, and deletes older and unfinished ones.
    *
    * @param first writes the initial database file if there is none yet
+   * @throws StateDamagedException if the latest subdirectory has lost its file
    */
   public static StateDirectory open(Path directory, FileOperations disk, Content first)
       throws IOException {
@@ -55,6 +56,8 @@ public final class StateDirectory {
     state.removeRubbish(state.generation);
     if (state.generation == 0) {
       state.install(first);
+    } else if (Files.notExists(state.file()) || Files.size(state.file()) == 0) {
+      throw new StateDamagedException(state.file() + " is missing or empty", null);
     }
     return state;
   }

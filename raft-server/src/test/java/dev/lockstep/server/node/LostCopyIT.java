@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.command.Command;
@@ -102,6 +106,13 @@ final class LostCopyIT {
 
     delete(folder(FURTHER).getParent());
     awaitReplaced(FURTHER, further);
+
+    // A start finds a missing database file, too.
+    Path file = copy(3, FIRST).latest().replica().currentFile();
+    nodes.remove(3).stop();
+    Files.delete(file);
+    start(3);
+    awaitValue(FIRST);
   }
 
   @Test
@@ -121,6 +132,45 @@ final class LostCopyIT {
     assertThat(aside())
         .extracting(copy -> copy.note().database() + " " + copy.note().retention())
         .containsExactlyInAnyOrder("shop EXPENDABLE", "billing KEEP");
+  }
+
+  @Test
+  void removedNodeNeitherReturnsByItselfNorTakesCopies() throws Exception {
+    startCluster();
+    String first = incarnation(FIRST);
+    Path vote = folder(FIRST).resolve("log/meta/vote");
+    Path furtherCopy = folder(FURTHER).getParent();
+    nodes.remove(3).stop();
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(
+            () -> {
+              if (copy(1, FIRST).members().others().size() == 1) {
+                return true;
+              }
+              ClusterMember removed = new ClusterMember("n3", "", 0, 0, Role.VOTER, "");
+              copy(awaitLeader(FIRST), FIRST)
+                  .latest()
+                  .served()
+                  .membership()
+                  .change(new ChangeMember("", Change.REMOVE, removed, false));
+              return false;
+            });
+    Files.delete(vote);
+    new FileOperations().deleteTree(furtherCopy);
+
+    start(3);
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(report().waits().values())
+                    .anyMatch(why -> why.contains("was removed from cluster"))
+                    .anyMatch(why -> why.contains("may no longer be a member")));
+    assertThat(incarnation(FIRST)).isEqualTo(first);
+    assertThat(furtherCopy).doesNotExist();
   }
 
   @Test

@@ -23,6 +23,7 @@ import dev.lockstep.server.placement.NodeReport;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,6 +75,12 @@ final class LocalCopies {
     problems.keySet().removeIf(catalog::isDropped);
     Map<String, Long> progress = new HashMap<>();
     further().forEach(copy -> progress.put(copy.id(), progressOf(copy)));
+    stalls.keepFailuresOf(
+        catalog.live().stream()
+            .filter(entry -> entry.nodes().contains(first.config().node()))
+            .map(DatabaseEntry::id)
+            .filter(id -> !progress.containsKey(id))
+            .collect(Collectors.toSet()));
     Set<String> stalled = stalls.among(progress, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     return new NodePlan(catalog, report(catalog), Set.copyOf(founded), stalled);
   }
@@ -100,7 +107,7 @@ final class LocalCopies {
       }
     }
     Map<String, CopyTrouble> troubles = new TreeMap<>();
-    Map<String, String> waits = new TreeMap<>();
+    Map<String, String> waits = new TreeMap<>(stalls.failures());
     databases
         .unreadable()
         .forEach((id, why) -> troubles.put(id, new CopyTrouble(CopyTrouble.State.DAMAGED, why)));
@@ -234,13 +241,12 @@ final class LocalCopies {
   }
 
   private void join(Action.Join join) throws IOException {
-    boolean failed = true;
     try {
       checkStillANode();
       databases.join(join.leader().name(), join.id(), membersOf(join.leader()));
-      failed = false;
-    } finally {
-      stalls.stepEnded(join.id(), failed);
+    } catch (IOException e) {
+      stalls.failed(join.id(), String.valueOf(e.getMessage()));
+      throw e;
     }
   }
 

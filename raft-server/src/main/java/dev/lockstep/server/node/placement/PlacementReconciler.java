@@ -35,7 +35,8 @@ final class PlacementReconciler implements AutoCloseable {
   private static final long BRISK_MILLIS = 80;
   private static final long BUSY_MILLIS = 400;
   private static final long IDLE_MILLIS = 3_000;
-  private static final long RETRY_MILLIS = 500;
+  private static final long RETRY_MILLIS_MIN = 500;
+  private static final long RETRY_MILLIS_MAX = 8_000;
   private static final String CATALOG = "the catalog";
 
   private final HostedDatabase first;
@@ -47,8 +48,11 @@ final class PlacementReconciler implements AutoCloseable {
   /** The ids of the databases for which an action runs, and {@link #CATALOG}. */
   private final Set<String> running = ConcurrentHashMap.newKeySet();
 
-  /** The last failure for each of those, so that it is logged once. */
-  private final Map<String, String> failures = new ConcurrentHashMap<>();
+  /** A failed step. While the same failure repeats, it is not logged, and the pause doubles. */
+  private record Failure(String why, long pauseMillis) {}
+
+  /** The last failure for each of those. */
+  private final Map<String, Failure> failures = new ConcurrentHashMap<>();
 
   /** Null unless this node leads. Confined to the planning thread. */
   private Coordinator coordinator;
@@ -177,13 +181,18 @@ final class PlacementReconciler implements AutoCloseable {
     } catch (IOException | RefusedException | RuntimeException e) {
       String why =
           e instanceof RefusedException refused ? refused.failure().message() : e.toString();
-      if (!why.equals(failures.put(subject, why)) && !backoff.isClosed()) {
+      Failure before = failures.get(subject);
+      boolean repeats = before != null && before.why().equals(why);
+      long pauseMillis =
+          repeats ? Math.min(RETRY_MILLIS_MAX, 2 * before.pauseMillis()) : RETRY_MILLIS_MIN;
+      failures.put(subject, new Failure(why, pauseMillis));
+      if (!repeats && !backoff.isClosed()) {
         LOG.info(
             "a step for {} has failed: {}",
             catalog.local().withId(subject).map(DatabaseEntry::name).orElse(subject),
             why);
       }
-      backoff.pause(RETRY_MILLIS);
+      backoff.pause(pauseMillis);
     } finally {
       running.remove(subject);
     }

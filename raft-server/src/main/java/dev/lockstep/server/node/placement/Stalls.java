@@ -13,15 +13,20 @@ final class Stalls {
   private record Reached(long amount, long millis) {}
 
   private final Map<String, Reached> reached = new HashMap<>();
-  private final Set<String> failing = new HashSet<>();
+  private final Map<String, String> failures = new HashMap<>();
 
-  /** Records whether the last step towards a copy of this database has failed. */
-  synchronized void stepEnded(String id, boolean failed) {
-    if (failed) {
-      failing.add(id);
-    } else {
-      failing.remove(id);
-    }
+  /** Records why the node could not make a copy of this database. */
+  synchronized void failed(String id, String why) {
+    failures.put(id, why);
+  }
+
+  /** Forgets the failures of all databases but these, of which the node still lacks a copy. */
+  synchronized void keepFailuresOf(Set<String> lacking) {
+    failures.keySet().retainAll(lacking);
+  }
+
+  synchronized Map<String, String> failures() {
+    return Map.copyOf(failures);
   }
 
   /**
@@ -31,7 +36,7 @@ final class Stalls {
    */
   synchronized Set<String> among(Map<String, Long> progress, long nowMillis) {
     reached.keySet().retainAll(progress.keySet());
-    Set<String> stalled = new HashSet<>(failing);
+    Set<String> stalled = new HashSet<>(failures.keySet());
     progress.forEach(
         (id, amount) -> {
           Reached most =

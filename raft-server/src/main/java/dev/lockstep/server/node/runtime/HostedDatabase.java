@@ -1,5 +1,6 @@
 package dev.lockstep.server.node.runtime;
 
+import com.google.common.base.Throwables;
 import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.history.ClusterHistory;
@@ -300,7 +301,9 @@ public final class HostedDatabase {
         if (members.isAlone() || EngineStorage.lossIn(e.getMessage()).isEmpty()) {
           throw e;
         }
-        loss = (e.getCause() == null ? e : e.getCause()).getMessage();
+        // The innermost of these messages has the fewest introductions.
+        Throwables.getCausalChain(e)
+            .forEach(cause -> loss = EngineStorage.lossIn(cause.getMessage()).orElse(loss));
       }
     }
     Database database = openOrSetAside();

@@ -11,7 +11,9 @@ import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.SetAside.Retention;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -70,6 +72,7 @@ final class LostCopy {
     boolean begins = mark.read() == null;
     if (begins) {
       group.checkReplaceable();
+      checkOneDisk();
     }
     directory.recreate();
     long neededBytes = FILES_OF_A_COPY * group.stateBytes();
@@ -84,6 +87,18 @@ final class LostCopy {
     }
     group.askForRemoval();
     return Optional.empty();
+  }
+
+  /** A rename would take a mounted disk along, and the new copy would do without it. */
+  private void checkOneDisk() throws IOException {
+    for (Path part :
+        List.of(directory.logOf(config.database()), directory.stateOf(config.database()))) {
+      if (Files.exists(part)
+          && !Files.getFileStore(part).equals(Files.getFileStore(config.dataDirectory()))) {
+        throw new IOException(
+            part + " is on a disk of its own; let the node join again with empty directories");
+      }
+    }
   }
 
   /** Sets the closed copy aside, and leaves an empty one with a new incarnation in its place. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.jraft.snapshot.SnapshotFiles;
+import dev.lockstep.server.log.jraft.storage.EngineStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +67,14 @@ final class RefusedStartIT {
     threads.awaitEnd();
     Files.move(aside, file);
     assertStartsAndWrites();
+  }
+
+  @Test
+  void unreadableSnapshotCountsAsALostLog() throws IOException {
+    Files.write(snapshotMeta(), new byte[] {0, 0, 0, 9, 1});
+
+    assertThatThrownBy(() -> cluster.start("n0"))
+        .hasMessageContainingAll(snapshotMeta().toString(), EngineStorage.WHAT_TO_DO);
   }
 
   @Test
