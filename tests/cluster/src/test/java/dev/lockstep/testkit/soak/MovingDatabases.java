@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Two further databases in the standard mode that swap their nodes. The {@link SoakCluster#SURVIVOR}
- * always has one of them, so its resources stay level unless a move leaks.
+ * Two further databases in the standard mode that swap their nodes. The {@link
+ * SoakCluster#SURVIVOR} always has one of them, so its resources stay level unless a move leaks.
  */
 final class MovingDatabases {
   static final List<String> NAMES = List.of("billing", "stock");
@@ -57,7 +57,7 @@ final class MovingDatabases {
 
   /**
    * Repeats a statement while the cluster refuses it because a node is slow to answer (55000), or
-   * because the catalog has just changed.
+   * has last reported a full disk (53100), or because the catalog has just changed.
    */
   private void place(String sql) {
     Soak.await(
@@ -67,7 +67,8 @@ final class MovingDatabases {
             execute(firstUrl, sql);
             return true;
           } catch (SQLException e) {
-            if (!"55000".equals(e.getSQLState()) && !e.getMessage().contains("changed meanwhile")) {
+            if (!String.valueOf(e.getSQLState()).matches("55000|53100")
+                && !e.getMessage().contains("changed meanwhile")) {
               throw e;
             }
             report.count("Errors other than conflicts", "SQLSTATE " + e.getSQLState());
