@@ -12,6 +12,7 @@ import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.NodeStatus;
 import dev.lockstep.server.placement.NodeReport;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -434,9 +435,15 @@ final class FullDiskIT {
     SmallDisk disk = moveToDisk("state", 64);
     leaveBehindUntilItNeedsASnapshot();
     disk.fill(6 * MIB);
-    start("n1");
+    // The node deletes unknown files among its states, but an open one keeps its room.
+    try (InputStream ballast = disk.openBallast()) {
+      assertThat(ballast.read()).isZero();
+      start("n1");
+      await()
+          .atMost(PATIENCE)
+          .until(() -> value("disk.full").contains("the state from a snapshot"));
+    }
 
-    await().atMost(PATIENCE).until(() -> value("disk.full").contains("the state from a snapshot"));
     assertThatItCatchesUpWithRoom(disk);
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.testkit;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,6 +51,11 @@ final class SmallDisk implements AutoCloseable {
       }
       // Others may have been faster; full is full.
     }
+  }
+
+  /** Opens what {@link #fill} has written. */
+  InputStream openBallast() throws IOException {
+    return Files.newInputStream(directory.resolve(BALLAST));
   }
 
   /** Removes what {@link #fill} has written. */
