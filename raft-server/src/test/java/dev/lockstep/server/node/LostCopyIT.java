@@ -8,7 +8,9 @@ import dev.lockstep.protocol.ClientMessage.ChangeMember;
 import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
+import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.disk.FileOperations;
@@ -19,6 +21,7 @@ import dev.lockstep.server.placement.CopyTrouble;
 import dev.lockstep.server.placement.NodeReport;
 import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.SetAside.Retention;
+import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +93,7 @@ final class LostCopyIT {
   }
 
   @Test
-  void filesThatGoWhileTheNodeRunsCostOnlyTheirOwnCopy() throws Exception {
+  void eachLossCostsOnlyItsOwnCopy() throws Exception {
     startCluster();
     String first = incarnation(FIRST);
     String further = incarnation(FURTHER);
@@ -106,6 +109,17 @@ final class LostCopyIT {
 
     delete(folder(FURTHER).getParent());
     awaitReplaced(FURTHER, further);
+
+    // An old segment is verified only after the start.
+    String second = incarnation(FIRST);
+    execute(FIRST, "CREATE TABLE filler AS SELECT '" + "x".repeat(200_000) + "' AS v");
+    awaitValue(FIRST);
+    Path segment = folder(FIRST).resolve("log/entries/000000000001.segment");
+    nodes.remove(3).stop();
+    flipValueIn(segment);
+    start(3);
+    awaitReplaced(FIRST, second);
+    assertThat(status(3, FIRST).get("rebuild.last")).contains("a background task failed");
 
     // A start finds a missing database file, too.
     Path file = copy(3, FIRST).latest().replica().currentFile();
@@ -189,7 +203,16 @@ final class LostCopyIT {
     for (int node = 1; node <= 3; node++) {
       start(node);
     }
-    execute(FIRST, "CREATE DATABASE " + FURTHER);
+    // On a slow machine the statement may give up waiting, while the creation goes on.
+    assertThat(answer(FIRST, "CREATE DATABASE " + FURTHER))
+        .matches(said -> !(said instanceof Failure failure) || failure.sqlState().equals("40003"));
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                nodes.keySet().stream()
+                    .map(node -> copy(node, FIRST).latest().replica().databases().named(FURTHER))
+                    .allMatch(entry -> entry.filter(DatabaseEntry::admitsClients).isPresent()));
     for (String database : List.of(FIRST, FURTHER)) {
       execute(database, "CREATE TABLE t (v TEXT)");
       execute(database, "INSERT INTO t VALUES ('" + VALUE + "')");
@@ -198,7 +221,7 @@ final class LostCopyIT {
   }
 
   private void start(int node) throws NodeStartException {
-    nodes.put(node, LockstepNode.start(configs.get(node - 1)));
+    nodes.put(node, LockstepNode.start(configs.get(node - 1).withElectionTimeoutMillis(2_000)));
   }
 
   private HostedDatabase copy(int node, String database) {
@@ -226,10 +249,14 @@ final class LostCopyIT {
   }
 
   private void execute(String database, String sql) throws IOException {
+    assertThat(answer(database, sql)).isInstanceOf(Executed.class);
+  }
+
+  private ServerMessage answer(String database, String sql) throws IOException {
     int port = nodes.get(awaitLeader(database)).clientPort();
     try (ProtocolClient client = ProtocolClient.connect(port, database)) {
       client.openSession();
-      assertThat(client.execute(sql)).isInstanceOf(Executed.class);
+      return client.execute(sql);
     }
   }
 

@@ -298,8 +298,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   }
 
   private static IOException damaged(Path snapshot, String reason) {
-    return new IOException(
-        snapshot + " is damaged: " + reason + "; see \"A node has lost its log\" in OPERATIONS.md");
+    return new IOException(snapshot + " is damaged: " + reason + "; " + EngineStorage.WHAT_TO_DO);
   }
 
   /** Whether the log has all entries in the range, and all are internal to Raft. */
