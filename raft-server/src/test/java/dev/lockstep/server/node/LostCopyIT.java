@@ -63,6 +63,10 @@ final class LostCopyIT {
     flipValueIn(segment);
     byte[] damaged = Files.readAllBytes(segment);
     new FileOperations().deleteTree(furtherFolder);
+    // The copy's own list is outdated: of the members that it knows, none is left.
+    Path known = furtherFolder.resolveSibling(FURTHER + ".members");
+    Files.writeString(
+        known, Files.readString(known).replaceAll("(?m)^n([12]) 127.0.0.1 ", "gone$1 127.0.0.1 "));
 
     start(3);
 

@@ -3,14 +3,20 @@ package dev.lockstep.server.node.membership;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.request.PeerStatus;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The {@link Admission} of a running node whose copy of one database has lost its log. The copy's
@@ -18,19 +24,25 @@ import java.util.Optional;
  * group, taken from its leader.
  */
 public final class Readmission {
+  private static final int ANSWER_MILLIS = 5_000;
+
   private final Members members;
   private final Admission admission;
   private final ServerMessage.Members known;
-  private final Map<String, PeerStatus> statuses;
+  private final Map<String, PeerStatus> statuses = new HashMap<>();
 
-  private Readmission(NodeConfig config, Members members) throws IOException, NodeStartException {
+  private Readmission(NodeConfig config, Members members, List<Topology.Member> nodes)
+      throws IOException, NodeStartException {
     this.members = members;
+    // The copy's own list is as old as its loss, and all its members may have left since.
+    Stream<InetSocketAddress> others =
+        Stream.concat(members.forClients().stream(), nodes.stream())
+            .filter(node -> !node.nodeId().equals(config.node()))
+            .map(node -> LeaderCall.address(node.host(), node.port()));
     this.admission =
         new Admission(
             config.login(),
-            members.others().stream()
-                .map(member -> LeaderCall.address(member.host(), member.clientPort()))
-                .toList(),
+            Stream.concat(others, config.origin().nodes().stream()).distinct().toList(),
             config.self(),
             false,
             false);
@@ -49,17 +61,31 @@ public final class Readmission {
     if (known.version() < members.list().version()) {
       throw new IOException(known.leader() + " has an older list of members than this node");
     }
-    this.statuses = new PeerStatuses(members, config).ask();
+    known.members().stream()
+        .filter(member -> !member.id().equals(config.node()))
+        .forEach(member -> statuses.put(member.id(), statusOf(member, config.login())));
+  }
+
+  private static PeerStatus statusOf(ClusterMember member, PeerLogin login) {
+    try (AdminClient client =
+        AdminClient.open(login, member.host(), member.clientPort(), "", ANSWER_MILLIS).client()) {
+      return PeerStatus.parse(client.status());
+    } catch (IOException e) {
+      // The caller names the members that do not answer.
+      return PeerStatus.UNKNOWN;
+    }
   }
 
   /**
    * Asks the other members.
    *
+   * @param nodes the cluster's nodes, any of which may have become a member
    * @throws IOException with the reason to wait, unless the copy's history has a leader
    */
-  public static Readmission ask(NodeConfig config, Members members) throws IOException {
+  public static Readmission ask(NodeConfig config, Members members, List<Topology.Member> nodes)
+      throws IOException {
     try {
-      return new Readmission(config, members);
+      return new Readmission(config, members, nodes);
     } catch (NodeStartException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -105,6 +131,12 @@ public final class Readmission {
             .isPresent();
     if (!listed && (members.isKnown() || !isRemoved())) {
       throw new IOException(members.removalAdvice());
+    }
+    if (listed
+        && !MemberPlan.address(formerSelf().orElseThrow())
+            .equals(MemberPlan.address(members.own(Role.VOTER)))) {
+      // This may be a copy of a directory whose node still runs.
+      throw new IOException("the member has another address than this node; start it there");
     }
     List<String> voters = List.of(ofLeader("members.voters").split(","));
     List<String> lacking = voters.stream().filter(voter -> !isHealthy(voter)).toList();

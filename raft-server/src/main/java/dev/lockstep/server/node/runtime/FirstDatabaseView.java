@@ -1,9 +1,11 @@
 package dev.lockstep.server.node.runtime;
 
+import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.access.LoginDelays;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.request.ClusterDatabases;
 import dev.lockstep.server.request.FirstDatabase;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -51,6 +53,12 @@ final class FirstDatabaseView implements FirstDatabase {
           .thenRun(
               () -> timer.schedule(() -> learnUsers(timer), RETRY_MILLIS, TimeUnit.MILLISECONDS));
     }
+  }
+
+  /** Returns the cluster's nodes, as far as this node knows them. */
+  List<Topology.Member> nodes() {
+    Database database = latest;
+    return database == null ? List.of() : database.served().membership().members();
   }
 
   void belongTo(ClusterDatabases all) {

@@ -337,7 +337,7 @@ public final class HostedDatabase {
       }
     }
     for (int polls = 0; polls < REMOVAL_POLLS && !stopping; polls++) {
-      Optional<LostCopy.Removal> removal = lost.leave(loss);
+      Optional<LostCopy.Removal> removal = lost.leave(loss, node.first.nodes());
       if (removal.isPresent()) {
         return removal.get();
       }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.directory.DataDirectory;
@@ -64,11 +65,12 @@ final class LostCopy {
   /**
    * Asks for the removal of the former self. The log must be closed.
    *
+   * @param nodes the cluster's nodes
    * @return empty until the removal is committed
    * @throws IOException with the reason to wait
    */
-  Optional<Removal> leave(String reason) throws IOException {
-    Readmission group = Readmission.ask(config, members);
+  Optional<Removal> leave(String reason, List<Topology.Member> nodes) throws IOException {
+    Readmission group = Readmission.ask(config, members, nodes);
     boolean begins = mark.read() == null;
     if (begins) {
       group.checkReplaceable();
