@@ -80,6 +80,8 @@ final class FlippedBitIT {
 
   @Test
   void everyFormOfWriteIsConfirmedUntilTheSettingIsOff() throws Exception {
+    run("ALTER DATABASE SET auto_analyze = off");
+    run("ALTER DATABASE SET sql_mode = standard");
     List<Write> writes =
         List.of(
             () -> run("INSERT INTO payment VALUES (1)"),
