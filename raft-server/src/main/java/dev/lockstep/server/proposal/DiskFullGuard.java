@@ -61,6 +61,9 @@ public final class DiskFullGuard {
   /** What the other voters have said about their disks. Unknown unless writes are in trouble. */
   private volatile VoterRoom voters = VoterRoom.UNKNOWN;
 
+  /** Whether the answers before the latest had a successor too. Confined to {@link #sweep}. */
+  private boolean hadSuccessor;
+
   /** The question to the other voters that is under way, or null. Confined to {@link #sweep}. */
   private CompletableFuture<Map<String, PeerStatus>> asking;
 
@@ -208,6 +211,7 @@ public final class DiskFullGuard {
   private void askVoters(long nanoTime) {
     if (asking != null && asking.isDone()) {
       Map<String, PeerStatus> answers = asking.exceptionally(failure -> Map.of()).join();
+      hadSuccessor = voters.successor().isPresent();
       voters = VoterRoom.of(node, replica.members(), answers, log.silentVoters());
       asking = null;
     }
@@ -222,7 +226,8 @@ public final class DiskFullGuard {
   /** Returns the member that should lead instead, "" for any, or empty if this node stays. */
   private Optional<String> successor() {
     if (!database.fullDisk().isEmpty()) {
-      return voters.successor();
+      // Disks often fill together, and an election fails on a full one. So ask twice.
+      return hadSuccessor ? voters.successor() : Optional.empty();
     }
     return voters.full().isEmpty() ? Optional.of("") : voters.fittest();
   }

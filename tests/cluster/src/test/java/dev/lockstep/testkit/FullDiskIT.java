@@ -337,12 +337,13 @@ final class FullDiskIT {
     try (Connection connection = connect("")) {
       createTable(connection);
       insert(connection, 1_000);
-      for (SmallDisk disk : disks.values()) {
-        disk.fill(0);
-      }
+      // The leader comes last, because it would hand over while the others have room.
       for (String id : disks.keySet()) {
-        await().atMost(PATIENCE).until(() -> !full(cluster.status(id)).isEmpty());
+        if (!id.equals(leader)) {
+          fillCompletely(id);
+        }
       }
+      fillCompletely(leader);
 
       assertDiskFull(() -> insert(connection, 1_000), "disk of node " + leader + " is full");
       try (Connection fresh = connect("")) {
@@ -375,6 +376,11 @@ final class FullDiskIT {
       await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> insert(connection, 1_000));
       assertThat(count(connection)).isEqualTo(rows + 1);
     }
+  }
+
+  private void fillCompletely(String id) throws IOException {
+    disks.get(id).fill(0);
+    await().atMost(PATIENCE).until(() -> !full(cluster.status(id)).isEmpty());
   }
 
   @Test
