@@ -44,7 +44,7 @@ public final class CatchUp {
                     < LEADERLESS_MILLIS_MAX)
         .filter(
             quorum ->
-                quorum.waitsFor(node)
+                quorum.lacks(node)
                     || (quorum.voters().contains(node) && !hasApplied.test(quorum.database())))
         .map(Quorum::database)
         .toList();

@@ -39,9 +39,4 @@ public record Quorum(
   boolean lacks(String node) {
     return wanted.contains(node) && !voters.contains(node) && voters.size() < wanted.size();
   }
-
-  /** Whether the database would survive more failures once the node has caught up. */
-  public boolean waitsFor(String node) {
-    return lacks(node) || (voters.contains(node) && !current.contains(node));
-  }
 }

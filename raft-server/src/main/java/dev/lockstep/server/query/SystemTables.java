@@ -130,9 +130,8 @@ public final class SystemTables implements SystemContent {
     try (Statement statement = connection.createStatement();
         ResultSet state =
             statement.executeQuery(
-                "SELECT name, applied_index, applied_term, page_count * page_size, schema_version"
-                    + " FROM main.sqlite_lockstep_state, pragma_page_count('main'),"
-                    + " pragma_page_size('main'), pragma_schema_version")) {
+                "SELECT name, applied_index, applied_term, schema_version"
+                    + " FROM main.sqlite_lockstep_state, pragma_schema_version")) {
       while (state.next()) {
         rows.add(
             state.getString(1),
@@ -140,8 +139,8 @@ public final class SystemTables implements SystemContent {
             log.term(),
             state.getLong(2),
             state.getLong(3),
-            state.getLong(4),
-            state.getLong(5));
+            database.replica().storedBytes(),
+            state.getLong(4));
       }
     }
   }
