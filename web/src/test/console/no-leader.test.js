@@ -13,7 +13,6 @@ test("login and the cluster page work without a leader", async (context) => {
   await see(page, "Takes no writes");
   await see(card(page, "Problems"), "Only 1 of 3 nodes serve");
   await see(card(page, "Problems"), "n2 does not answer");
-  await page.screenshot({ path: "/tmp/problems-console.png" });
   await page.getByRole("img", { name: "n1: no answer, n2: no answer" }).waitFor();
   assert.deepEqual(faults, []);
 });
