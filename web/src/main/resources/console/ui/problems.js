@@ -15,7 +15,7 @@ export function problemCard(problems) {
       ["Database", ({ database }) => database ?? ""],
       [
         "Cause and next step",
-        ({ cause, nextStep }) => h("div.problem", h("p", cause), h("p.hint", nextStep)),
+        ({ cause, nextStep }) => h("div", h("p", cause), h("p.hint", nextStep)),
         "wide",
       ],
     ]),
