@@ -62,7 +62,11 @@ public record ExecutionRequest(
 
   /** Builds the message that continues an early read, whatever has become of its transaction. */
   Execute restOfEarlyRead(
-      ClientState state, Transaction reader, int timeoutMillisLeft, ClientOptions options, RowsSeen seen) {
+      ClientState state,
+      Transaction reader,
+      int timeoutMillisLeft,
+      ClientOptions options,
+      RowsSeen seen) {
     return message(
         state, 0, reader.number(), reader.parameters(), timeoutMillisLeft, options, seen, false);
   }

@@ -1,9 +1,9 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.protocol.Isolation;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowsSeen;
 
 /**
@@ -19,7 +19,12 @@ final class ResumedQuery extends Operation {
   /** The transaction whose clock the query has as an early read, or null. */
   private final Transaction earlyIn;
 
-  ResumedQuery(ClientState state, ExecutionRequest request, ClientOptions options, RowsSeen seen, Transaction earlyIn) {
+  ResumedQuery(
+      ClientState state,
+      ExecutionRequest request,
+      ClientOptions options,
+      RowsSeen seen,
+      Transaction earlyIn) {
     this.earlyIn = earlyIn;
     this.state = state;
     this.request = request.forReading();

@@ -1,6 +1,5 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
@@ -26,6 +25,7 @@ import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.write.Outcomes;
+import dev.lockstep.sql.error.SqlState;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
@@ -124,7 +124,8 @@ public final class ConnectionTransactions {
       ServerMessage rest = earlyReads.read(request, execute, clockOf(begin), database.nextSeed());
       return rest != null
           ? rest
-          : Failures.statement(SqlState.SERIALIZATION_FAILURE, "the query of the result locks rows now");
+          : Failures.statement(
+              SqlState.SERIALIZATION_FAILURE, "the query of the result locks rows now");
     }
     if (isWriting(execute.transaction())) {
       // The transaction has begun here with a savepoint, a number of a sequence, or a refusal.
