@@ -51,7 +51,7 @@ final class MainTest {
         wrong("could take part as a node", start("n1=192.0.2.1:7101:7001", "--bind", "127.0.0.1")),
         wrong("--checkpoint-commands of 0", start(MEMBER, "--checkpoint-commands", "0")),
         wrong("--checkpoint-millis of -1", start(MEMBER, "--checkpoint-millis=-1")),
-        wrong("--transaction-steps-max of 0", start(MEMBER, "--transaction-steps-max", "0")),
+        wrong("--transaction-steps-max of -1", start(MEMBER, "--transaction-steps-max=-1")),
         wrong("--transaction-turn-millis", start(MEMBER, "--transaction-turn-millis", "1s")),
         wrong("--data", "rebuild"),
         wrong("'127.0.0.1' is not of the form HOST:PORT", "verify", "127.0.0.1"),

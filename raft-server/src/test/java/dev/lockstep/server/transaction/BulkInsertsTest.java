@@ -1,0 +1,168 @@
+package dev.lockstep.server.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.server.apply.TestReplica;
+import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.keys.KeyedStep;
+import dev.lockstep.sql.rows.KeyedInsert;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A transaction of many single inserts with drawn keys, beside other writers. */
+final class BulkInsertsTest extends TransactionFixture {
+  private static final int ROWS = 400;
+  private static final String PARENT = "INSERT INTO parent (mail) VALUES (?) RETURNING id";
+  private static final String CHILD = "INSERT INTO child (parent) VALUES (?) RETURNING id";
+
+  @BeforeEach
+  void createTables() {
+    given(
+        "CREATE TABLE parent (id INTEGER PRIMARY KEY AUTOINCREMENT, mail TEXT UNIQUE)",
+        "CREATE TABLE child (id INTEGER PRIMARY KEY, parent INTEGER REFERENCES parent)",
+        "CREATE TABLE visit (note)");
+  }
+
+  private CommandResult insert(TestTransaction transaction, String sql, Object value)
+      throws Exception {
+    KeyedInsert insert =
+        cluster.leader.parts.analyzer.rowAccess(cluster.analyze(sql)).keyedInsert();
+    KeyedStep step = new KeyedStep(TestReplica.statement(sql, new Object[] {value}), insert, 0);
+    transaction.send(() -> transaction.provisional.statements().step(step).result());
+    assertThat(transaction.waits()).isFalse();
+    return transaction.answer();
+  }
+
+  private TestTransaction withManyParents() throws Exception {
+    TestTransaction job = begin(alice);
+    for (int i = 1; i <= ROWS; i++) {
+      assertThat(rowsOf(insert(job, PARENT, "mail " + i))).containsExactly(String.valueOf(i));
+    }
+    return job;
+  }
+
+  private void visit() {
+    given("INSERT INTO visit VALUES (1)");
+  }
+
+  private void assertStayedShort() {
+    assertThat(cluster.counter("long")).isZero();
+  }
+
+  @Test
+  void othersWritesCostNoReplays() throws Exception {
+    TestTransaction job = withManyParents();
+    for (int i = 0; i < 20; i++) {
+      visit();
+      assertThat(insert(job, PARENT, "later " + i)).isInstanceOf(Executed.class);
+    }
+    commit(job);
+
+    assertStayedShort();
+    assertThat(cluster.counter("replayedSteps")).isZero();
+    assertThat(stored("SELECT count(*) FROM parent")).containsExactly(String.valueOf(ROWS + 20));
+  }
+
+  @Test
+  void nullsInUniqueAndForeignKeysNeedNoEarlierRow() throws Exception {
+    TestTransaction job = begin(alice);
+    for (int i = 0; i < ROWS; i++) {
+      assertThat(insert(job, PARENT, null)).isInstanceOf(Executed.class);
+      assertThat(insert(job, CHILD, null)).isInstanceOf(Executed.class);
+    }
+    visit();
+    insert(job, PARENT, null);
+    commit(job);
+
+    assertStayedShort();
+    assertThat(cluster.counter("replayedSteps")).isZero();
+  }
+
+  @Test
+  void anInsertReplaysOnlyTheRowThatItNeeds() throws Exception {
+    TestTransaction job = withManyParents();
+    visit();
+    assertThat(insert(job, CHILD, 300L)).isInstanceOf(Executed.class);
+    visit();
+    assertThat(insert(job, PARENT, "mail 200")).isInstanceOf(Failed.class);
+    commit(job);
+
+    assertStayedShort();
+    assertThat(cluster.counter("replayedSteps")).isEqualTo(2);
+  }
+
+  @Test
+  void aQuerySeesAllRows() throws Exception {
+    TestTransaction job = withManyParents();
+    visit();
+    insert(job, PARENT, "last");
+
+    assertThat(rowsOf(job.step("SELECT id FROM parent WHERE mail = 'mail 300'")))
+        .containsExactly("300");
+    assertThat(rowsOf(job.step("SELECT count(*) FROM parent")))
+        .containsExactly(String.valueOf(ROWS + 1));
+    commit(job);
+  }
+
+  @Test
+  void anotherTransactionInsertsIntoTheSameTableWithoutWaiting() throws Exception {
+    TestTransaction job = withManyParents();
+    for (int i = 0; i < 1_000; i++) {
+      if (i % 250 == 0) {
+        TestTransaction small = begin(bob);
+        assertThat(insert(small, PARENT, "small " + i)).isInstanceOf(Executed.class);
+        commit(small);
+      }
+      insert(job, PARENT, "later " + i);
+    }
+    commit(job);
+
+    assertStayedShort();
+    assertThat(stored("SELECT count(*) FROM parent")).containsExactly(String.valueOf(ROWS + 1_004));
+  }
+
+  @Test
+  void ddlOfOthersCostsOneReplayAtTheCommit() throws Exception {
+    TestTransaction job = withManyParents();
+    for (int i = 0; i < 3; i++) {
+      given("CREATE TABLE other" + i + " (a)");
+      insert(job, PARENT, "later " + i);
+    }
+    assertStayedShort();
+    commit(job);
+
+    assertThat(cluster.counter("replayedSteps")).isEqualTo(ROWS + 3);
+  }
+
+  @Test
+  void certificationRefusesARowWhoseUniqueKeyWasTakenMeanwhile() throws Exception {
+    TestTransaction job = withManyParents();
+    given("INSERT INTO parent VALUES (9000, 'mail 300')");
+    insert(job, PARENT, "last");
+
+    assertThat(job.commit()).isTrue();
+    cluster.deliverAll();
+
+    assertThat(job.committed())
+        .isInstanceOfSatisfying(
+            Failed.class,
+            failed -> {
+              assertThat(failed.sqlState()).isEqualTo("40001");
+              assertThat(failed.statement()).isEqualTo(299);
+            });
+    assertThat(stored("SELECT id FROM parent")).containsExactly("9000");
+    cluster.assertEqual();
+  }
+
+  @Test
+  void anotherKindOfStepValidatesTheInserts() throws Exception {
+    TestTransaction job = withManyParents();
+    given("INSERT INTO parent VALUES (9000, 'mail 300')");
+    insert(job, PARENT, "last");
+
+    assertLost("40001", () -> job.step("SELECT * FROM parent WHERE id = 9000"));
+  }
+}
