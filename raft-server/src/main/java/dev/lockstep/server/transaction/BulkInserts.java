@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
+import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
 import java.util.BitSet;
@@ -41,8 +42,11 @@ final class BulkInserts {
    * Whether an INSERT with a drawn key adds one row, and reads single rows at most. It is then
    * quick on any data.
    */
-  static boolean isSimple(StepRanges insert) {
-    return insert.canCapture()
+  static boolean isSimple(NewStep step) {
+    StepRanges insert = step.ranges();
+    return step.cost().loops() != Loops.RECURSIVE
+        && !step.cost().mayHang()
+        && insert.canCapture()
         && insert.parameterRows().size() == 1
         && insert.appendedTables().isEmpty()
         && Iterables.all(insert.reads(), read -> read.isOneRow() || read.isCounter());

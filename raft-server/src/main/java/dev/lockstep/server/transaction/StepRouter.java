@@ -204,7 +204,7 @@ public final class StepRouter {
         false,
         step -> {
           StepRanges withoutKeys = rangesOf(insert.withoutKeys());
-          session.setRunsSimpleInsert(BulkInserts.isSimple(step.ranges()));
+          session.setRunsSimpleInsert(BulkInserts.isSimple(step));
           try {
             return withRoutineLocks(
                 step, (workspace, same) -> workspace.runKeyed(same, insert, withoutKeys));
