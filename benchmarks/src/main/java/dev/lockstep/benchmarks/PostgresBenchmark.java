@@ -47,6 +47,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
           "query:1:1000",
           "web:16",
           "web:16:1000",
+          "forum:16",
           "transfer:32",
           "transfer:32:1000",
           "transfer:1",
@@ -57,9 +58,10 @@ public final class PostgresBenchmark implements Callable<Integer> {
 
   @Option(
       names = "--isolation",
+      split = ",",
       paramLabel = "LEVEL",
-      description = "The isolation level of both databases: ${COMPLETION-CANDIDATES}.")
-  private Isolation isolation = Isolation.SERIALIZABLE;
+      description = "The isolation levels of both databases, each with a table of its own.")
+  private List<Isolation> levels = List.of(Isolation.values());
 
   @Option(names = "--seconds", paramLabel = "N", description = "How long to measure each.")
   private double seconds = 6;
@@ -67,8 +69,8 @@ public final class PostgresBenchmark implements Callable<Integer> {
   @Option(
       names = "--warmup-seconds",
       paramLabel = "N",
-      description = "How long the nodes run each workload before any is measured.")
-  private double warmUpSeconds = 20;
+      description = "How long the nodes run each workload at each level beforehand.")
+  private double warmUpSeconds = 10;
 
   @Option(
       names = "--settle-seconds",
@@ -148,30 +150,36 @@ public final class PostgresBenchmark implements Callable<Integer> {
       }
       for (Workload workload : workloads) {
         System.out.println("Warming up: " + workload.label());
-        // Warm up with few clients, to leave CPU time for the JIT compilers.
-        run(new Cell(workload, 4, 0), scale, cluster.url(), warmUpSeconds);
+        for (Isolation level : levels) {
+          // Warm up with few clients, to leave CPU time for the JIT compilers.
+          run(new Cell(workload, 4, 0), level, scale, cluster.url(), warmUpSeconds);
+        }
       }
       System.out.printf(
-          Locale.ROOT,
-          "%,.0f fdatasync a second; isolation level %s%n%n",
-          DiskRate.measure(data).perSecond(),
-          isolation);
-      System.out.print(HEADER);
-      for (Cell cell : wanted) {
-        int leader = cluster.leader();
-        LoadResult ours = measure(cell, scale, cluster.url(leader));
-        if (cluster.leader() != leader) {
-          // The driver reaches a new leader directly, without the delay.
-          System.out.println("The leader has changed: discard the next line");
+          Locale.ROOT, "%,.0f fdatasync a second%n", DiskRate.measure(data).perSecond());
+      for (Isolation level : levels) {
+        System.out.printf("%nIsolation level %s%n%n%s", level, HEADER);
+        for (Cell cell : wanted) {
+          compare(cluster, cell, level, scale);
         }
-        LoadResult theirs = measure(cell, scale, postgresUrl);
-        System.out.print(line(cell, ours, theirs));
       }
       for (Workload workload : reusing) {
         onAll(urls, workload::checkAndDropTables);
       }
     }
     return 0;
+  }
+
+  private void compare(BenchmarkCluster cluster, Cell cell, Isolation level, Scale scale)
+      throws Exception {
+    int leader = cluster.leader();
+    LoadResult ours = measure(cell, level, scale, cluster.url(leader));
+    if (cluster.leader() != leader) {
+      // The driver reaches a new leader directly, without the delay.
+      System.out.println("The leader has changed: discard the next line");
+    }
+    LoadResult theirs = measure(cell, level, scale, postgresUrl);
+    System.out.print(line(cell, ours, theirs));
   }
 
   private static String line(Cell cell, LoadResult ours, LoadResult theirs) {
@@ -216,20 +224,21 @@ public final class PostgresBenchmark implements Callable<Integer> {
   }
 
   /** Runs a cell at its distance from the one server that the URL names. */
-  private LoadResult measure(Cell cell, Scale scale, String url) throws Exception {
+  private LoadResult measure(Cell cell, Isolation level, Scale scale, String url) throws Exception {
     if (cell.roundTripMicros() == 0) {
-      return run(cell, scale, url, settleSeconds);
+      return run(cell, level, scale, url, settleSeconds);
     }
     Duration delay = Duration.ofNanos(cell.roundTripMicros() * 1_000);
     try (DelayingProxy proxy = new DelayingProxy(url, delay)) {
-      return run(cell, scale, proxy.url(), settleSeconds);
+      return run(cell, level, scale, proxy.url(), settleSeconds);
     }
   }
 
-  private LoadResult run(Cell cell, Scale scale, String url, double warmUp) throws Exception {
+  private LoadResult run(Cell cell, Isolation level, Scale scale, String url, double warmUp)
+      throws Exception {
     LoadRun run =
         new LoadRun(
-            () -> isolation.open(url),
+            () -> level.open(url),
             cell.workload(),
             cell.clients(),
             scale,
