@@ -45,7 +45,13 @@ final class ThroughputChartTest {
         </g>
       """;
 
-  private record Measurement(String label, String lockstep, String postgres, double ratio) {}
+  private static final String HEADING =
+      """
+        <text x="16" y="%d" text-anchor="start" font-weight="bold">Both at %s</text>
+      """;
+
+  private record Measurement(
+      String level, String label, String lockstep, String postgres, double ratio) {}
 
   @Test
   void chartShowsEveryComparisonWithoutAddedDelay() throws IOException {
@@ -61,24 +67,28 @@ final class ThroughputChartTest {
   private static List<Measurement> measurements() throws IOException {
     List<Measurement> measurements = new ArrayList<>();
     List<String> header = List.of();
+    String level = "";
     for (String line : Files.readAllLines(PAGE)) {
       List<String> cells = Stream.of(line.split("\\|")).map(String::strip).toList();
-      if (line.isBlank() || cells.contains("PostgreSQL/s")) {
+      if (line.startsWith("### ")) {
+        level = line.substring("### ".length());
+      } else if (line.isBlank() || cells.contains("PostgreSQL/s")) {
         header = cells;
       } else if (header.contains("PostgreSQL/s") && line.startsWith("| ")) {
         int delay = header.indexOf("round trip µs");
         if (delay < 0 || cells.get(delay).equals("0")) {
-          measurements.add(measurement(header, cells));
+          measurements.add(measurement(level, header, cells));
         }
       }
     }
     return measurements;
   }
 
-  private static Measurement measurement(List<String> header, List<String> cells) {
+  private static Measurement measurement(String level, List<String> header, List<String> cells) {
     String workload = cells.get(header.indexOf("workload"));
     String clients = cells.get(header.indexOf("clients"));
     return new Measurement(
+        level,
         workload + ", " + clients + (clients.equals("1") ? " client" : " clients"),
         cells.get(header.indexOf("Lockstep/s")),
         cells.get(header.indexOf("PostgreSQL/s")),
@@ -90,7 +100,13 @@ final class ThroughputChartTest {
     double scale = BAR_WIDTH_MAX / ratioMax;
     StringBuilder bars = new StringBuilder();
     int y = BARS_TOP;
+    String level = "";
     for (Measurement row : measurements) {
+      if (!row.level().equals(level)) {
+        level = row.level();
+        bars.append(String.format(Locale.ROOT, HEADING, y + 14, level));
+        y += ROW_HEIGHT;
+      }
       long width = Math.round(row.ratio() * scale);
       bars.append(
           String.format(
