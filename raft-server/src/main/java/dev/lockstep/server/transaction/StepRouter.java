@@ -204,10 +204,13 @@ public final class StepRouter {
         false,
         step -> {
           StepRanges withoutKeys = rangesOf(insert.withoutKeys());
-          session.setRunsSimpleInsert(BulkInserts.isSimple(step));
+          WriterStep work = (workspace, same) -> workspace.runKeyed(same, insert, withoutKeys);
+          boolean isSimple = BulkInserts.isSimple(step);
+          session.setRunsSimpleInsert(isSimple);
           try {
-            return withRoutineLocks(
-                step, (workspace, same) -> workspace.runKeyed(same, insert, withoutKeys));
+            StepOutcome outcome = withRoutineLocks(step, work);
+            boolean wasDiscarded = isSimple && !session.runsSimpleInsert();
+            return wasDiscarded ? withRoutineLocks(step, work) : outcome;
           } finally {
             session.setRunsSimpleInsert(false);
           }

@@ -149,6 +149,16 @@ final class WriterSession {
     return runsSimpleInsert && !isLong && (steps.hasBulkInserts() || steps.schema.isOutdated());
   }
 
+  /**
+   * Whether a result must be discarded, because it is an error that may stem from a state which the
+   * earlier steps have not seen. The step then ceases to be a simple insert.
+   */
+  boolean discardsUnvalidated(CommandResult result) {
+    boolean discards = result instanceof CommandResult.Failed && defersValidation();
+    runsSimpleInsert &= !discards;
+    return discards;
+  }
+
   boolean runsSimpleInsert() {
     return runsSimpleInsert;
   }

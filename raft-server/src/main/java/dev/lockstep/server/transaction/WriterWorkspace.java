@@ -293,7 +293,7 @@ abstract class WriterWorkspace implements Workspace {
       boolean refused = script.takeRefusal();
       boolean isVoid = numbers.lacked(runner) || refused;
       if (isVoid || !step.large().turnsOutLarge(statements, result)) {
-        if (isVoid || !step.counts(result, steps.limits)) {
+        if (isVoid || !step.counts(result, steps.limits) || session.discardsUnvalidated(result)) {
           return new Run(result, null, 0, 0);
         }
         Step digested = new Step(statements, runner.digestOf(result));

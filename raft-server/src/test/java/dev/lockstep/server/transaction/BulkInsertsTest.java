@@ -158,6 +158,36 @@ final class BulkInsertsTest extends TransactionFixture {
   }
 
   @Test
+  void keyThatWasReadAsFreeIsAConflictAndNoDuplicate() throws Exception {
+    TestTransaction job = begin(alice);
+    assertThat(rowsOf(job.step("SELECT id FROM parent WHERE mail = 'new'"))).isEmpty();
+    given("INSERT INTO parent VALUES (9000, 'new')", "CREATE TABLE other (a)");
+
+    assertLost("40001", () -> insert(job, PARENT, "new"));
+  }
+
+  @Test
+  void failedInsertValidatesTheEarlierOnes() throws Exception {
+    TestTransaction job = withManyParents();
+    given("INSERT INTO parent VALUES (9000, 'mail 300')");
+
+    assertLost("40001", () -> insert(job, PARENT, "mail 300"));
+  }
+
+  @Test
+  void duplicateOfAnUnreadKeyLeavesTheTransactionOpen() throws Exception {
+    TestTransaction job = withManyParents();
+    given("INSERT INTO parent VALUES (9000, 'new')");
+
+    assertThat(insert(job, PARENT, "new"))
+        .isInstanceOfSatisfying(
+            Failed.class, failed -> assertThat(failed.sqlState()).isEqualTo("23505"));
+    commit(job);
+    assertThat(stored("SELECT count(*) FROM parent")).containsExactly(String.valueOf(ROWS + 1));
+    cluster.assertEqual();
+  }
+
+  @Test
   void anotherKindOfStepValidatesTheInserts() throws Exception {
     TestTransaction job = withManyParents();
     given("INSERT INTO parent VALUES (9000, 'mail 300')");
