@@ -129,19 +129,19 @@ public final class ConnectionTransactions {
     }
     if (isWriting(execute.transaction())) {
       // The transaction has begun here with a savepoint, a number of a sequence, or a refusal.
-      TransactionStart start = latest.active().start();
-      // An ended transaction drops its steps, so look at them first.
-      boolean isEarly =
-          start.isolation() == Isolation.READ_COMMITTED
-              && !latest.active().hasTouchedData()
-              && !latest.active().isOver();
-      if (!isEarly) {
+      ActiveTransaction active = latest.active();
+      if (!active.beginEarlyRead()) {
         return null;
       }
-      latest.active().used();
-      return earlyReads.read(request, execute, start.clockMillis(), start.seed());
+      try {
+        TransactionStart start = active.start();
+        return earlyReads.read(request, execute, start.clockMillis(), start.seed());
+      } finally {
+        active.endEarlyRead();
+      }
     }
-    if (!asksForIt) {
+    // The commit puts the clock of an early read into the log, so it must be a leader's.
+    if (!asksForIt || !(execute.readOnly() || database.leads())) {
       return null;
     }
     if (!isPast(execute.transaction())) {
@@ -385,8 +385,14 @@ public final class ConnectionTransactions {
   public void used() {
     readOnly.used();
     OpenTransaction transaction = latest;
-    if (transaction != null && !transaction.results().isEmpty()) {
-      transaction.active().used();
+    if (transaction == null) {
+      return;
+    }
+    // The transaction does not know the results of its early reads.
+    ActiveTransaction active = transaction.active();
+    if (!transaction.results().isEmpty()
+        || active.start().isolation() == Isolation.READ_COMMITTED) {
+      active.used();
     }
   }
 

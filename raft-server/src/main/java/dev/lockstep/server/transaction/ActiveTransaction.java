@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
@@ -316,14 +317,24 @@ public final class ActiveTransaction {
     return start;
   }
 
-  /** Whether the transaction has a step other than a savepoint. Call between requests. */
-  public boolean hasTouchedData() {
-    return steps.dataSteps() > 0;
+  /**
+   * Stops the idle timer until {@link #endEarlyRead}, if the next query can be an early read: the
+   * transaction is open, at READ COMMITTED, and has no step but savepoints. Call between requests.
+   */
+  public boolean beginEarlyRead() {
+    if (start.isolation() != Isolation.READ_COMMITTED || steps.dataSteps() > 0) {
+      return false;
+    }
+    try {
+      state.beginRequest();
+      return true;
+    } catch (TransactionLostException over) {
+      return false;
+    }
   }
 
-  /** Whether the transaction was committed, rolled back or lost. Thread-safe. */
-  public boolean isOver() {
-    return state.isOver();
+  public void endEarlyRead() {
+    state.endRequest();
   }
 
   /** Whether the transaction has run a DDL statement. */

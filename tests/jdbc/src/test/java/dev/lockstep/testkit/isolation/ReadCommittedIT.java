@@ -230,6 +230,8 @@ final class ReadCommittedIT {
           SELECT n FROM item WHERE id = 2 FOR UPDATE         | false
           SELECT n FROM item WHERE id = 2 FOR SHARE          | false
           LOCK TABLE item                                    | false
+          PRAGMA defer_foreign_keys = ON                     | false
+          SELECT 1; SELECT n FROM item FOR KEY SHARE         | false
           DO $$ BEGIN LOCK TABLE item; END $$                | false
           SELECT noted()                                     | false
           SELECT shared()                                    | false
@@ -313,6 +315,49 @@ final class ReadCommittedIT {
 
     assertThat(outcome(connection, LOG)).isEqualTo(state);
     assertThat(outcome(connection, LOG)).isEqualTo("25P02");
+  }
+
+  @Test
+  void earlyReadsAndTheirFetchesAreNoIdleTime() throws Exception {
+    String idle = "SELECT idle_millis FROM lockstep.transactions";
+    Connection connection = begin(READ_COMMITTED);
+    connection.setSavepoint();
+    Statement statement = connection.createStatement();
+    statement.setFetchSize(1);
+    ResultSet rows = statement.executeQuery("SELECT id FROM item");
+    Thread.sleep(200);
+
+    long before = System.nanoTime();
+    assertThat(rows.next() && rows.next()).isTrue();
+    assertThat(Long.parseLong(run(other, idle)))
+        .isLessThanOrEqualTo(Duration.ofNanos(System.nanoTime() - before).toMillis());
+
+    String endless =
+        "WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n FROM r) SELECT count(*) FROM r";
+    String running = "SELECT count(*) FROM lockstep.connections WHERE text LIKE 'WITH%'";
+    Future<Boolean> query = threads.submit(() -> statement.execute(endless));
+    try {
+      await().atMost(PATIENCE).until(() -> run(other, running).equals("1"));
+      await().atMost(PATIENCE).until(() -> run(other, idle).equals("0"));
+    } finally {
+      statement.cancel();
+    }
+    assertThatThrownBy(query::get).cause().hasFieldOrPropertyWithValue("SQLState", "57014");
+  }
+
+  @Test
+  void transactionThatMayWriteLeavesADeposedLeader() throws Exception {
+    Connection connection = begin(READ_COMMITTED + "&readConsistency=local");
+    assertThat(run(connection, READ)).isEqualTo("10");
+
+    String leader = cluster.awaitLeader(PATIENCE);
+    cluster.partition(leader);
+    try {
+      run(other, RAISE);
+      await().atMost(PATIENCE).until(() -> run(connection, READ).equals("11"));
+    } finally {
+      cluster.heal(leader);
+    }
   }
 
   @Test
