@@ -3,9 +3,11 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.jdbc.client.StreamedReads.Read;
 import dev.lockstep.jdbc.client.StreamedReads.Shown;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowsDigest;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -76,7 +78,7 @@ final class TransactionUpgrade {
           throw lose(
               "could not serialize access: what the transaction has read has changed; run the"
                   + " transaction again, or connect with isolation=readCommitted\n  Statement: "
-                  + read.request().calls().get(0).abbreviated());
+                  + withoutLiterals(read.request().calls().get(0).sql()));
         }
       }
     } catch (SQLException | RuntimeException e) {
@@ -236,5 +238,18 @@ final class TransactionUpgrade {
 
   private long millisUsed() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+  }
+
+  /** Returns the beginning of a statement without its values and comments, which may be secret. */
+  static String withoutLiterals(String sql) {
+    StringBuilder text = new StringBuilder();
+    int end = 0;
+    for (DriverSqlToken token : DriverSqlToken.of(sql)) {
+      boolean isLiteral = token.kind() == DriverSqlToken.Kind.LITERAL;
+      text.append(end > 0 && token.start() > end ? " " : "")
+          .append(isLiteral ? "?" : sql.substring(token.start(), token.end()));
+      end = token.end();
+    }
+    return new StatementCall(text.toString()).abbreviated();
   }
 }
