@@ -1,0 +1,111 @@
+package dev.lockstep.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.ServerMessage.Executed;
+import dev.lockstep.protocol.ServerMessage.Stepped;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The bytes of READ COMMITTED and of shared texts, and what an older node gets instead. */
+final class VersionFiveTest {
+  private static final String NO_SESSION = "00".repeat(16);
+  private static final StatementCall A = new StatementCall("a");
+  private static final StatementCall B = new StatementCall("b");
+
+  /** Returns the message's bytes after the frame's header. */
+  private static String hex(Message message, int version) {
+    WireWriter out = new WireWriter(64, 1024);
+    Frame.encode(out, 1, message, version);
+    byte[] content = Arrays.copyOfRange(out.buffer(), Frame.LENGTH_BYTES, out.size());
+    if (version == Frame.VERSION) {
+      Frame read =
+          message instanceof ClientMessage
+              ? Frame.decodeFromClient(content)
+              : Frame.decodeFromServer(content);
+      assertThat(read.message()).isEqualTo(message);
+    }
+    return HexFormat.of().formatHex(content, Frame.HEADER_BYTES, content.length);
+  }
+
+  private static Execute execute(long transaction, TransactionParameters begin, boolean waits) {
+    return new Execute(
+        SessionId.NONE,
+        0,
+        transaction,
+        begin,
+        false,
+        Expectation.ANY,
+        GeneratedKeys.NONE,
+        0,
+        0,
+        0,
+        Consistency.LINEARIZABLE,
+        0,
+        0,
+        RowsSeen.NONE,
+        List.of(A),
+        false,
+        waits);
+  }
+
+  @Test
+  void levelIsAFlagOfTheModeAndTheClockFollowsTheLimits() {
+    Execute step = execute(3, TransactionParameters.DEFAULT.readCommitted(9, 0), false);
+
+    assertThat(hex(step, 5)).startsWith(NO_SESSION + "000301" + "10" + "000000000000" + "09");
+    assertThat(hex(step, 4)).isEqualTo(hex(execute(3, TransactionParameters.DEFAULT, false), 5));
+  }
+
+  @Test
+  void waitForRowsSharesTheByteOfReadOnly() {
+    Execute write = execute(0, null, true);
+
+    assertThat(hex(write, 5)).startsWith(NO_SESSION + "0000" + "02");
+    assertThat(hex(write, 4)).isEqualTo(hex(execute(0, null, false), 5));
+  }
+
+  @Test
+  void earlyReadIsAFlagBeforeTheLogIndex() {
+    Receipt receipt = new Receipt(1, 2, new Fingerprint(3, 4));
+    Executed executed = new Executed(7, false, List.of(), "w");
+
+    assertThat(hex(new Stepped(receipt, executed, null, false, true), 5)).endsWith("100700000177");
+  }
+
+  @Test
+  void scriptRefersToTextsThatRecur() {
+    ScriptStep step =
+        new ScriptStep(
+            GeneratedKeys.NONE,
+            0,
+            0,
+            List.of(A, B, B, A),
+            new Fingerprint(3, 4),
+            List.of(),
+            List.of(),
+            List.of());
+    Resume resume =
+        new Resume(
+            SessionId.NONE,
+            3,
+            false,
+            TransactionParameters.DEFAULT,
+            1,
+            2,
+            0,
+            Consistency.LINEARIZABLE,
+            0,
+            0,
+            List.of(step, step));
+
+    assertThat(hex(resume, 5))
+        .contains("04" + "01610001" + "01620001" + "8280400001" + "8180400001")
+        .contains("04" + "8180400001" + "8280400001" + "8280400001" + "8180400001");
+    assertThat(hex(resume, 4)).doesNotContain("8040");
+  }
+}
