@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -39,14 +40,16 @@ final class NewOrderIT {
   private static final int ITEMS = 1_000;
 
   /**
-   * Each loss halves the admission limit, so three take it from eight to one. A transaction that
-   * was admitted before can be a fourth.
+   * Each loss halves the admission limit, so three take it from eight to one. The limit binds only
+   * transactions that begin later, so it bounds the rounds with a loss, and not the losses. Every
+   * thousand transactions earn one tolerated loss, and may lift the limit.
    */
-  private static final int FIRST_LOSSES_MAX = 4;
+  private static final int LOSING_ROUNDS_MAX = 3 + (1 + 3) * (CLIENTS * ORDERS / 1_000);
 
   @TempDir private Path directory;
   private ProcessCluster cluster;
   private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
+  private final List<NewOrder> clients = new ArrayList<>();
   private final AtomicInteger lost = new AtomicInteger();
 
   @BeforeEach
@@ -94,10 +97,16 @@ final class NewOrderIT {
   }
 
   @AfterEach
-  void stop() throws InterruptedException {
+  void stop() throws InterruptedException, SQLException {
     threads.shutdownNow();
-    assertThat(threads.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
-    cluster.close();
+    try {
+      assertThat(threads.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
+      for (NewOrder client : clients) {
+        client.close();
+      }
+    } finally {
+      cluster.close();
+    }
   }
 
   private Connection connect() throws SQLException {
@@ -105,19 +114,26 @@ final class NewOrderIT {
   }
 
   @Test
-  void afterTheFirstDeadlocksOneInAThousandIsLost() throws Exception {
-    List<Future<Integer>> clients = new ArrayList<>();
+  void lossesEndOnceAdmissionControlHasLearnt() throws Exception {
+    List<Callable<Boolean>> round = new ArrayList<>();
     for (int client = 0; client < CLIENTS; client++) {
+      NewOrder newOrder = new NewOrder(connect());
+      clients.add(newOrder);
       Random random = new Random(client);
-      clients.add(threads.submit(() -> placeOrders(random)));
+      round.add(() -> placeOrder(newOrder, random));
     }
     int placed = 0;
-    for (Future<Integer> client : clients) {
-      placed += client.get(10, TimeUnit.MINUTES);
+    int losingRounds = 0;
+    for (int i = 0; i < ORDERS; i++) {
+      int lostBefore = lost.get();
+      for (Future<Boolean> order : threads.invokeAll(round, 10, TimeUnit.MINUTES)) {
+        placed += order.get() ? 1 : 0;
+      }
+      losingRounds += lost.get() > lostBefore ? 1 : 0;
     }
 
     System.out.printf("%d orders placed, %d lost with 40001%n", placed, lost.get());
-    assertThat(lost.get()).isLessThanOrEqualTo(FIRST_LOSSES_MAX + CLIENTS * ORDERS / 1_000);
+    assertThat(losingRounds).isLessThanOrEqualTo(LOSING_ROUNDS_MAX);
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       assertThat(number(statement, "SELECT count(*) FROM orders")).isEqualTo(placed);
@@ -137,37 +153,27 @@ final class NewOrderIT {
     }
   }
 
-  /** Gives how many it has placed: not those with an unknown item, and not those that are lost. */
-  private int placeOrders(Random random) throws SQLException {
-    int placed = 0;
-    try (Connection connection = connect();
-        NewOrder newOrder = new NewOrder(connection)) {
-      connection.setAutoCommit(false);
-      for (int i = 0; i < ORDERS; i++) {
-        int items = 5 + random.nextInt(11);
-        int[] order = random.ints(items, 1, ITEMS + 1).distinct().toArray();
-        if (random.nextInt(100) == 0) {
-          order[order.length - 1] = ITEMS + 1;
-        }
-        try {
-          if (newOrder.place(1 + random.nextInt(DISTRICTS), 1 + random.nextInt(CUSTOMERS), order)) {
-            placed++;
-          }
-        } catch (SQLException e) {
-          if (!"40001".equals(e.getSQLState())) {
-            throw e;
-          }
-          lost.incrementAndGet();
-        }
-      }
+  /** Returns false for an order with an unknown item, and for one that is lost. */
+  private boolean placeOrder(NewOrder client, Random random) throws SQLException {
+    int items = 5 + random.nextInt(11);
+    int[] order = random.ints(items, 1, ITEMS + 1).distinct().toArray();
+    if (random.nextInt(100) == 0) {
+      order[order.length - 1] = ITEMS + 1;
     }
-    return placed;
+    try {
+      return client.place(1 + random.nextInt(DISTRICTS), 1 + random.nextInt(CUSTOMERS), order);
+    } catch (SQLException e) {
+      if (!"40001".equals(e.getSQLState())) {
+        throw e;
+      }
+      lost.incrementAndGet();
+      return false;
+    }
   }
 
   /** The transaction, a statement for each step of the clause. */
   private static final class NewOrder implements AutoCloseable {
     private final Connection connection;
-    private final List<PreparedStatement> prepared = new ArrayList<>();
     private final PreparedStatement warehouse;
     private final PreparedStatement district;
     private final PreparedStatement nextId;
@@ -181,6 +187,7 @@ final class NewOrderIT {
 
     NewOrder(Connection connection) throws SQLException {
       this.connection = connection;
+      connection.setAutoCommit(false);
       warehouse = prepare("SELECT w_tax FROM warehouse WHERE w_id = 1");
       district = prepare("SELECT d_tax, d_next_o_id FROM district WHERE d_id = ?");
       nextId = prepare("UPDATE district SET d_next_o_id = ? WHERE d_id = ?");
@@ -197,9 +204,7 @@ final class NewOrderIT {
     }
 
     private PreparedStatement prepare(String sql) throws SQLException {
-      PreparedStatement statement = connection.prepareStatement(sql);
-      prepared.add(statement);
-      return statement;
+      return connection.prepareStatement(sql);
     }
 
     boolean place(int districtId, int customerId, int[] items) throws SQLException {
@@ -256,9 +261,7 @@ final class NewOrderIT {
 
     @Override
     public void close() throws SQLException {
-      for (PreparedStatement statement : prepared) {
-        statement.close();
-      }
+      connection.close();
     }
   }
 }
