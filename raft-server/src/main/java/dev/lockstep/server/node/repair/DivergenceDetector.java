@@ -211,10 +211,15 @@ public final class DivergenceDetector implements AutoCloseable {
   /** Compares one of this node's reports with those heard so far, and acts on the verdict. */
   private DivergenceVerdict judge(CheckpointReport own, List<Member> all) throws IOException {
     Map<String, String> values = valuesAt(own);
-    Set<String> voters = DivergenceVerdict.voters(replica.members().members(), this::isUncompared);
     DivergenceVerdict verdict =
-        DivergenceVerdict.votersFirst(
-            own.index(), config.node(), values, this::originOf, voters, all.size());
+        DivergenceVerdict.judge(
+            own.index(),
+            config.node(),
+            values,
+            this::originOf,
+            replica.members().members(),
+            member -> yields(member, own.index()),
+            all.size());
     List<Member> majority =
         all.stream().filter(member -> verdict.digests().equals(values.get(member.id()))).toList();
     switch (verdict.kind()) {
@@ -254,13 +259,16 @@ public final class DivergenceDetector implements AutoCloseable {
     return values;
   }
 
-  private boolean isUncompared(String member) {
-    return (member.equals(config.node()) || heard.containsKey(member))
-        && originOf(member).equals(StateOrigin.JOINED);
+  private boolean yields(String member, long index) {
+    return member.equals(config.node())
+        ? origin.equals(StateOrigin.JOINED)
+        : heard.containsKey(member) && heard.get(member).yieldsAt(index);
   }
 
   private String originOf(String member) {
-    return member.equals(config.node()) ? origin : heard.get(member).origin();
+    return member.equals(config.node())
+        ? StateOrigin.of(member, origin)
+        : heard.get(member).origin();
   }
 
   private void contentAlike(CheckpointReport slice, List<Member> majority, List<Member> all)
@@ -269,9 +277,10 @@ public final class DivergenceDetector implements AutoCloseable {
       search.contentAlike(compared.firstIndex());
       passNanos = System.nanoTime();
     }
+    String own = originOf(config.node());
     boolean confirms =
         majority.equals(all)
-            || majority.stream().anyMatch(member -> !originOf(member.id()).equals(origin));
+            || majority.stream().anyMatch(member -> !originOf(member.id()).equals(own));
     // One checkpoint covers the results of all entries that were answered before an upgrade.
     // After a fault, the stored origin may already be that of the next copy.
     if (!origin.equals(config.node())

@@ -31,6 +31,38 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
   }
 
   /**
+   * Compares this node's digests with the others'. A majority of all voters decides, however long
+   * they have been members. Without one, those that have just joined count like learners.
+   *
+   * @param listed the committed list of members
+   * @param yields whether a member has joined, was never compared, and need not be waited for
+   * @see #of
+   */
+  static DivergenceVerdict judge(
+      long index,
+      String self,
+      Map<String, String> heard,
+      UnaryOperator<String> originOf,
+      List<ClusterMember> listed,
+      Predicate<String> yields,
+      int members) {
+    Set<String> all =
+        listed.stream()
+            .filter(member -> member.role() != Role.LEARNER)
+            .map(ClusterMember::id)
+            .collect(Collectors.toSet());
+    DivergenceVerdict ofVoters =
+        among(index, heard.get(self), Maps.filterKeys(heard, all::contains), originOf, all.size());
+    return ofVoters.hasMajority()
+        ? ofVoters
+        : votersFirst(index, self, heard, originOf, voters(listed, yields), members);
+  }
+
+  private boolean hasMajority() {
+    return kind == Kind.ALIKE || kind == Kind.DIVERGED;
+  }
+
+  /**
    * Compares this node's digests with the others'. A majority of the voters decides. The other
    * members count only if all voters have reported and have none, so they can settle the voters'
    * dispute, but never overrule or stop them.
@@ -48,7 +80,7 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
     String own = heard.get(self);
     DivergenceVerdict ofVoters =
         among(index, own, Maps.filterKeys(heard, voters::contains), originOf, voters.size());
-    if (ofVoters.kind == Kind.ALIKE || ofVoters.kind == Kind.DIVERGED) {
+    if (ofVoters.hasMajority()) {
       return ofVoters;
     }
     DivergenceVerdict ofAll = of(index, self, heard, originOf, members);

@@ -10,9 +10,11 @@ import java.util.stream.Collectors;
  * What a member's status says about its recent checkpoints.
  *
  * @param origin see {@link StateOrigin}
+ * @param uncompared whether the member has joined, and has not been compared completely since
+ * @param stopped whether the member has a fault, and so reports no further checkpoint
  * @param values each checkpoint's {@link CheckpointReport#value}, by log index
  */
-record MemberReports(String origin, Map<Long, String> values) {
+record MemberReports(String origin, boolean uncompared, boolean stopped, Map<Long, String> values) {
   private static final String COMPLETE = "checkpoint.reports";
 
   /** Reports without content have their own key, or older versions would see a difference. */
@@ -41,6 +43,15 @@ record MemberReports(String origin, Map<Long, String> values) {
         }
       }
     }
-    return new MemberReports(StateOrigin.of(member, status), values);
+    return new MemberReports(
+        StateOrigin.of(member, status),
+        StateOrigin.JOINED.equals(status.get(StateOrigin.STATUS_KEY)),
+        !status.getOrDefault("fault", "").isEmpty(),
+        values);
+  }
+
+  /** Whether older voters may decide without it. A report yet to come could still outvote them. */
+  boolean yieldsAt(long index) {
+    return uncompared && (stopped || values.containsKey(index));
   }
 }

@@ -17,14 +17,19 @@ import java.util.Map;
 public record StateOrigin(Path file, String node) {
   static final String STATUS_KEY = "checkpoint.origin";
 
-  /** The origin of a member that has joined, and has not been compared completely since. */
+  /** Marks the independent state of a member that has joined, until it is completely compared. */
   static final String JOINED = "(joined)";
 
   private static final String UPGRADE = "SQLite ";
 
   /** Returns the origin that a member's status names. Older versions name none. */
   static String of(String member, Map<String, String> status) {
-    return status.getOrDefault(STATUS_KEY, member);
+    return of(member, status.getOrDefault(STATUS_KEY, member));
+  }
+
+  /** Returns the origin that a member's stored value stands for. */
+  static String of(String member, String stored) {
+    return stored.equals(JOINED) ? member : stored;
   }
 
   String read() throws IOException {
@@ -46,7 +51,7 @@ public record StateOrigin(Path file, String node) {
     if (sqlite.equals(former)) {
       return;
     }
-    if (former != null && (read().equals(node) || isUpgrade(read()))) {
+    if (former != null && (of(node, read()).equals(node) || isUpgrade(read()))) {
       copiedFrom(UPGRADE + sqlite);
     }
     AtomicFile.write(stored, stored.resolveSibling("sqlite-version.new"), sqlite + "\n");
@@ -58,9 +63,6 @@ public record StateOrigin(Path file, String node) {
 
   /** Explains why a member does not count on its own. */
   static String describe(String member, String origin) {
-    if (origin.equals(JOINED)) {
-      return member + " has not been compared since it joined";
-    }
     return isUpgrade(origin)
         ? member + " has not been compared since its change to " + origin
         : member + " has an unconfirmed copy of the state of " + origin;

@@ -8,6 +8,7 @@ import dev.lockstep.server.node.repair.DivergenceVerdict.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,65 @@ final class DivergenceVerdictTest {
     assertThat(voters(old, joined, learner)).containsExactly("n1");
     assertThat(voters(old.withRole(Role.LEAVING), joined, learner)).containsExactly("n1");
     assertThat(voters(joined, learner)).containsExactly("n2");
+  }
+
+  @Test
+  void joinedVotersThatAgreeOverruleTheFounder() {
+    Map<String, String> heard = Map.of("n1", "a", "n2", "b", "n3", "b");
+    assertThat(afterTwoJoined("n1", heard, "")).isEqualTo(Kind.DIVERGED);
+    assertThat(afterTwoJoined("n2", heard, "")).isEqualTo(Kind.ALIKE);
+  }
+
+  @Test
+  void joinedVotersThatDisagreeYieldToTheFounder() {
+    Map<String, String> heard = Map.of("n1", "a", "n2", "b", "n3", "c");
+    assertThat(afterTwoJoined("n1", heard, "")).isEqualTo(Kind.ALIKE);
+    assertThat(afterTwoJoined("n2", heard, "")).isEqualTo(Kind.DIVERGED);
+  }
+
+  @Test
+  void joinedVoterIsWaitedForUnlessItHasStopped() {
+    Map<String, String> heard = Map.of("n1", "a", "n2", "b");
+    assertThat(afterTwoJoined("n2", heard, "")).isEqualTo(Kind.OPEN);
+    assertThat(afterTwoJoined("n2", heard, "it is condemned")).isEqualTo(Kind.DIVERGED);
+  }
+
+  @Test
+  void joinedMemberSharesTheVoteOfItsNewSqlite(@TempDir Path directory) throws IOException {
+    StateOrigin origin = new StateOrigin(directory.resolve("origin"), "n2");
+    origin.runsWith("3.54.1");
+    origin.copiedFrom(StateOrigin.JOINED);
+
+    origin.runsWith("3.55.0");
+
+    assertThat(origin.read()).isEqualTo("SQLite 3.55.0");
+  }
+
+  /** Judges among the founder n1, and the voters n2 and n3 that were never compared. */
+  private static Kind afterTwoJoined(String self, Map<String, String> heard, String faultOfN3) {
+    Map<String, MemberReports> reports = new HashMap<>();
+    List<ClusterMember> listed = new ArrayList<>();
+    for (String id : List.of("n1", "n2", "n3")) {
+      Map<String, String> status =
+          Map.of(
+              StateOrigin.STATUS_KEY,
+              id.equals("n1") ? id : StateOrigin.JOINED,
+              "checkpoint.reports",
+              heard.containsKey(id) ? "7=" + heard.get(id) : "",
+              "fault",
+              id.equals("n3") ? faultOfN3 : "");
+      reports.put(id, MemberReports.of(id, status));
+      listed.add(new ClusterMember(id, id, 1, 2, Role.VOTER, ""));
+    }
+    return DivergenceVerdict.judge(
+            7,
+            self,
+            heard,
+            id -> reports.get(id).origin(),
+            listed,
+            id -> reports.get(id).yieldsAt(7),
+            3)
+        .kind();
   }
 
   private static Set<String> voters(ClusterMember... members) {
