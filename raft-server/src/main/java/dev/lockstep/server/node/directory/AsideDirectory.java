@@ -45,6 +45,11 @@ public final class AsideDirectory {
     return aside.list();
   }
 
+  /** Whether an existing file is on the same file system, so that it can be moved here. */
+  public boolean isOnDiskOf(Path file) throws IOException {
+    return Files.getFileStore(file).equals(Files.getFileStore(data));
+  }
+
   /** Takes the closed data directory of an additional database. */
   public void takeCopy(Path directory, String database, String history, String reason)
       throws IOException {

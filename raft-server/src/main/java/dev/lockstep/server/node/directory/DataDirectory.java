@@ -51,11 +51,13 @@ public final class DataDirectory implements AutoCloseable {
           "lost+found");
 
   private final Path path;
+  private final Object device;
   private volatile FileChannel lockChannel;
   private volatile Identity identity;
 
   private DataDirectory(Path path, FileChannel lockChannel, Identity identity) {
     this.path = path;
+    this.device = deviceOf(path);
     this.lockChannel = lockChannel;
     this.identity = identity;
   }
@@ -220,12 +222,26 @@ public final class DataDirectory implements AutoCloseable {
    * them.
    */
   public synchronized void allowDatabases() throws IOException {
+    if (Files.notExists(path.resolve(IDENTITY_FILE))) {
+      throw new IOException(path.resolve(IDENTITY_FILE) + " is missing");
+    }
     PrivateFiles.createDirectories(path.resolve(NodeConfig.DATABASES_DIRECTORY));
     writeIdentity(path, identity);
   }
 
-  /** Makes the directory, its lock and its identity again, if they were deleted while in use. */
-  public synchronized void recreate() throws IOException {
+  /**
+   * Makes the directory, its lock, the spare member list and the identity again, if they were
+   * deleted while in use. The identity comes last: without the list it would pass for a first
+   * start, and the member would vote with an empty log.
+   *
+   * @throws IOException if the path now leads to another disk, as when a volume is not mounted
+   */
+  public synchronized void recreate(String database, MembersFile.Content members)
+      throws IOException {
+    if (!deviceOf(path).equals(device)) {
+      throw new IOException(
+          path + " is no longer on the same disk; mount its volume, and restart the node");
+    }
     if (Files.notExists(path.resolve(LOCK_FILE))) {
       try {
         createDirectories(path);
@@ -236,9 +252,24 @@ public final class DataDirectory implements AutoCloseable {
         throw new IOException(e.getMessage(), e);
       }
     }
+    new MembersFile(membersOf(database)).restoreSpare(members);
     if (Files.notExists(path.resolve(IDENTITY_FILE))) {
       writeIdentity(path, identity);
     }
+  }
+
+  /**
+   * Names the device on which a path lies or would be made; the same for all if that is unknown.
+   */
+  private static Object deviceOf(Path path) {
+    for (Path part = path.toAbsolutePath(); part != null; part = part.getParent()) {
+      try {
+        return Files.getAttribute(part, "unix:dev");
+      } catch (IOException | UnsupportedOperationException e) {
+        // The parent decides where a missing directory would be made.
+      }
+    }
+    return "unknown";
   }
 
   public Identity identity() {

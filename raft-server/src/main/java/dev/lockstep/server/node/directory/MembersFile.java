@@ -105,6 +105,13 @@ public final class MembersFile {
     }
   }
 
+  /** Stores a committed list beside the folder, unless one is there. */
+  void restoreSpare(Content content) throws IOException {
+    if (content.list().version() > 0 && Files.notExists(spare)) {
+      write(spare, content);
+    }
+  }
+
   private static void write(Path file, Content content) throws IOException {
     MemberList list = content.list();
     StringBuilder text = new StringBuilder();

@@ -387,6 +387,11 @@ public final class Members implements ReplicaListener {
     }
   }
 
+  /** Writes again who this member is, if its data directory was deleted while in use. */
+  public synchronized void restoreFiles() throws IOException {
+    directory.recreate(config.database(), new MembersFile.Content(list, seen));
+  }
+
   /**
    * Makes this node a newcomer with a new incarnation, which asks the given members to add it in
    * its former role. The copy must be closed, and its folder set aside.

@@ -74,9 +74,11 @@ final class LostCopy {
     boolean begins = mark.read() == null;
     if (begins) {
       group.checkReplaceable();
+    }
+    members.restoreFiles();
+    if (begins) {
       checkOneDisk();
     }
-    directory.recreate();
     long neededBytes = FILES_OF_A_COPY * group.stateBytes();
     SetAside.Copy own = describe(reason, Long.MAX_VALUE);
     boolean expendable = own.note().retention() == Retention.EXPENDABLE;
@@ -91,12 +93,11 @@ final class LostCopy {
     return Optional.empty();
   }
 
-  /** A rename would take a mounted disk along, and the new copy would do without it. */
+  /** A rename cannot cross disks, and would take along one that is mounted in the folder. */
   private void checkOneDisk() throws IOException {
     for (Path part :
         List.of(directory.logOf(config.database()), directory.stateOf(config.database()))) {
-      if (Files.exists(part)
-          && !Files.getFileStore(part).equals(Files.getFileStore(config.dataDirectory()))) {
+      if (Files.exists(part) && !aside.isOnDiskOf(part)) {
         throw new IOException(
             part + " is on a disk of its own; let the node join again with empty directories");
       }
