@@ -69,9 +69,10 @@ public final class Rebuild implements AutoCloseable {
     /**
      * Has the copy removed from its group, sets it aside, and opens an empty one that joins.
      *
+     * @param whenClosed to be run between the closing of the old copy and the opening of the new
      * @throws IOException with the reason to wait
      */
-    void rejoin() throws IOException;
+    void rejoin(Runnable whenClosed) throws IOException;
   }
 
   /**
@@ -193,8 +194,7 @@ public final class Rebuild implements AutoCloseable {
       try {
         Optional<String> loss = installation.loss();
         if (loss.isPresent()) {
-          expectNone();
-          installation.rejoin();
+          installation.rejoin(this::expectNone);
         }
         if (loss.isPresent() || replaceState(reason)) {
           last = loss.orElse(reason);

@@ -132,8 +132,8 @@ public final class HostedDatabase {
     }
 
     @Override
-    public void rejoin() throws IOException {
-      replaceCopy(awaitRemoval());
+    public void rejoin(Runnable whenClosed) throws IOException {
+      replaceCopy(awaitRemoval(), whenClosed);
     }
   }
 
@@ -346,11 +346,13 @@ public final class HostedDatabase {
     throw new IOException("the other members have not removed this copy yet");
   }
 
-  private synchronized void replaceCopy(LostCopy.Removal removal) throws IOException {
+  private synchronized void replaceCopy(LostCopy.Removal removal, Runnable whenClosed)
+      throws IOException {
     if (stopping) {
       throw new IOException("the node stops");
     }
     closeParts(Database::stop);
+    whenClosed.run();
     try {
       lost.beginAnew(loss, removal);
       formerLoss = loss;

@@ -94,8 +94,9 @@ final class RebuildTest {
     }
 
     @Override
-    public void rejoin() throws IOException {
+    public void rejoin(Runnable whenClosed) throws IOException {
       nextStep().run();
+      whenClosed.run();
       events.add("rejoined");
       loss = null;
     }
@@ -125,6 +126,17 @@ final class RebuildTest {
     assertThat(events).containsExactly("received for: the state is wrong", "rejoined", "discarded");
     assertThat(rebuild.last()).isEqualTo("the log is missing");
     assertThat(rebuild.obstacle()).isEmpty();
+  }
+
+  @Test
+  void aLateComplaintAboutTheLostCopyDoesNotCondemnTheNewOne() {
+    loss = "the log is missing";
+    installations.add(() -> rebuild.begin(loss));
+    installations.add(() -> {});
+    rebuild.begin("the state is missing");
+    awaitEnd();
+
+    assertThat(events).containsExactly("rejoined", "discarded");
   }
 
   private void awaitEnd() {
