@@ -18,16 +18,12 @@ import dev.lockstep.server.node.repair.Rebuild;
 import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.node.repair.StateReceiver;
 import dev.lockstep.server.placement.CopyTrouble;
-import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.SetAside;
-import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
-import java.net.BindException;
 import java.nio.file.Files;
-import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +54,7 @@ public final class HostedDatabase {
   private final Measurements measurements;
   private final RebuildMark mark;
   private final StateQuarantine quarantine;
+  private final DatabaseOpener opener;
   private final LostCopy lost;
   private final Rebuild rebuild;
   private final ClusterHistory history = new ClusterHistory();
@@ -101,6 +98,7 @@ public final class HostedDatabase {
             config.database(),
             () -> members.history().name(),
             new FileOperations());
+    this.opener = new DatabaseOpener(config, directory, members, node, quarantine);
     this.lost = new LostCopy(config, directory, members, quarantine, node.aside);
     this.rebuild =
         new Rebuild(
@@ -288,15 +286,15 @@ public final class HostedDatabase {
     try {
       loss = loss != null ? loss : lost.givenUp();
     } catch (IOException e) {
-      throw failed(e.getMessage(), e);
+      throw opener.failed(e.getMessage(), e);
     }
     if (loss == null) {
       if (latest == null) {
         members.checkNotRemoved();
       }
       try {
-        checkLogExists();
-        return openOrSetAside();
+        opener.checkLogExists();
+        return opener.open(context());
       } catch (NodeStartException e) {
         if (members.isAlone() || EngineStorage.lossIn(e.getMessage()).isEmpty()) {
           throw e;
@@ -306,17 +304,9 @@ public final class HostedDatabase {
             .forEach(cause -> loss = EngineStorage.lossIn(cause.getMessage()).orElse(loss));
       }
     }
-    Database database = openOrSetAside();
+    Database database = opener.open(context());
     database.replica().suspend(loss);
     return database;
-  }
-
-  /** An empty folder looks like a first start, but a member that knows a list has had a log. */
-  private void checkLogExists() throws NodeStartException {
-    Optional<String> missing = EngineStorage.missingIn(directory.logOf(name()), false);
-    if (missing.isPresent() && members.list().version() > 0) {
-      throw failed(missing.get(), new IOException(missing.get()));
-    }
   }
 
   /** Takes a copy out of its group that has lost its log while it was open. */
@@ -362,52 +352,8 @@ public final class HostedDatabase {
     }
   }
 
-  /**
-   * Opens the components. If the stored database is damaged or marked for replacement, the node
-   * opens with an empty database and fetches a copy from another node.
-   */
-  private Database openOrSetAside() throws NodeStartException {
-    try {
-      mark.removeUnfinished();
-      String condemned = mark.read();
-      if (condemned == null) {
-        try {
-          return openParts(null);
-        } catch (StateDamagedException e) {
-          if (members.isAlone()) {
-            throw failed(e.getMessage(), e);
-          }
-          LOG.error("the state is damaged, and is taken from another node", e);
-          condemned = e.getMessage();
-          mark.write(condemned);
-        }
-      }
-      if (members.isAlone()) {
-        throw failed(
-            "its state is to be replaced (" + condemned + "), but there is no other node", null);
-      }
-      // Move the untrusted database file aside and open without it. The Raft log is intact, so the
-      // node still votes and acknowledges entries, but it serves no clients.
-      quarantine.setAside(condemned);
-      return openParts(condemned);
-    } catch (IOException e) {
-      throw failed(e.getMessage(), e);
-    }
-  }
-
-  private NodeStartException failed(String why, Exception cause) {
-    return new NodeStartException(
-        cause instanceof NewerFormatException
-            ? NodeStartException.Reason.NEWER_FORMAT
-            : NodeStartException.Reason.FAILED,
-        "node "
-            + config.node()
-            + (isFirst() ? " cannot start: " : " cannot open " + name() + ": ")
-            + why,
-        cause);
-  }
-
-  private Database openParts(String condemned) throws NodeStartException {
+  /** Returns what the next opening needs; its log is a stopped one if the real one is lost. */
+  private DatabaseContext context() {
     ReplicaListener listener =
         new ReplicaListener() {
           @Override
@@ -420,30 +366,19 @@ public final class HostedDatabase {
             measurements.applied(entries, nanos);
           }
         };
-    DatabaseContext context =
-        new DatabaseContext(
-            config,
-            directory,
-            members,
-            loss == null ? logs : (options, machine) -> new StoppedLog(loss),
-            quarantine,
-            listener,
-            (database, reason) ->
-                DaemonThreads.create("lockstep-rebuild-" + name(), () -> loseLog(database, reason))
-                    .start(),
-            this::values,
-            measurements,
-            history);
-    try {
-      return Database.open(context, node, condemned);
-    } catch (BindException e) {
-      throw new NodeStartException(
-          NodeStartException.Reason.ADDRESS_NOT_AVAILABLE, e.getMessage(), e);
-    } catch (StateDamagedException e) {
-      throw e;
-    } catch (IOException | SQLException | RuntimeException e) {
-      throw failed(e.getMessage(), e);
-    }
+    return new DatabaseContext(
+        config,
+        directory,
+        members,
+        loss == null ? logs : (options, machine) -> new StoppedLog(loss),
+        quarantine,
+        listener,
+        (database, reason) ->
+            DaemonThreads.create("lockstep-rebuild-" + name(), () -> loseLog(database, reason))
+                .start(),
+        this::values,
+        measurements,
+        history);
   }
 
   /**
