@@ -985,7 +985,8 @@ public sealed interface ClientMessage extends Message {
    *
    * @param clusterId the id of the expected cluster, or empty to accept any
    * @param member the member to change, with its new address if there is one
-   * @param force whether to proceed even if other members do not respond
+   * @param force whether to proceed even if other members do not respond. With {@code REPLACE},
+   *     whether the member's own running process asks, which keeps its other databases
    */
   record ChangeMember(String clusterId, Change change, ClusterMember member, boolean force)
       implements ClientMessage {

@@ -25,7 +25,7 @@ final class MonitorFlags {
       defaultValue = "0",
       paramLabel = "PORT",
       description =
-          "Port for /metrics (Prometheus), /health/live and /health/ready; 0 for none."
+          "Port for /metrics (Prometheus) and the checks below /health; 0 for none."
               + " Default: ${DEFAULT-VALUE}.")
   private int port;
 
