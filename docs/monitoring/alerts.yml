@@ -1,5 +1,6 @@
 # Alerts for the nodes of a Lockstep cluster. docs/MONITORING.md says what each metric means.
 # Each node reports the problems of the whole cluster, so the rules merge their samples.
+# After "or on" follow a node's own metrics. They work without that list, which version 0.3.0 lacks.
 groups:
   - name: lockstep
     rules:
@@ -15,7 +16,7 @@ groups:
         expr: |
           (max by (cluster) (lockstep_problem{kind=~"no-leader|no-majority", database=""})
             unless max by (cluster) (lockstep_leader) == 1)
-          or max by (cluster) (up{job="lockstep"}) == 0
+          or on (cluster) (max by (cluster) (lockstep_leader) or max by (cluster) (up{job="lockstep"})) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -23,22 +24,27 @@ groups:
           action: "A majority of the nodes must run and reach each other at their ports for nodes."
       - alert: LockstepDatabaseHasNoLeader
         expr: |
-          max by (cluster, database) (lockstep_problem{kind=~"no-leader|no-majority", database!=""})
-            unless max by (cluster, database) (lockstep_database_leader) == 1
+          (max by (cluster, database) (lockstep_problem{kind=~"no-leader|no-majority", database!=""})
+            unless max by (cluster, database) (lockstep_database_leader) == 1)
+          or on (cluster, database) max by (cluster, database) (lockstep_database_leader{database!=""}) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "No node leads the database {{ $labels.database }}: nothing can be written to it."
           action: "A majority of its nodes must run; lockstep status names them."
       - alert: LockstepDatabaseClosed
-        expr: max by (cluster, node, database) (lockstep_problem{kind=~"copy-closed|copy-damaged"})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind=~"copy-closed|copy-damaged"})
+            or on (cluster, database) lockstep_database_up{database!=""} == 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The copy of {{ or $labels.database \"the first database\" }} on {{ $labels.node }} is closed or damaged."
+          summary: "The copy of {{ or $labels.database \"the first database\" }} on {{ or $labels.node $labels.instance }} is closed or damaged."
           action: "lockstep status says why."
       - alert: LockstepDatabaseTimeStandsStill
-        expr: max by (cluster, node, database) (lockstep_problem{kind="time-ahead", database!=""})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="time-ahead", database!=""})
+            or on (cluster, database) min by (cluster, database) (lockstep_database_clock_ahead_seconds{database!=""}) > 300
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -52,18 +58,22 @@ groups:
           summary: "Prometheus knows no node of Lockstep."
           action: "See that there are nodes, and that Prometheus finds them under the job lockstep."
       - alert: LockstepOutOfService
-        expr: max by (cluster, node, database) (lockstep_problem{kind=~"copy-out-of-service|copies-differ"})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind=~"copy-out-of-service|copies-differ"})
+            or on (cluster, database) (lockstep_fault == 1 and lockstep_rebuilding == 0)
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} does not serve the database."
+          summary: "{{ or $labels.node $labels.instance }} does not serve the database."
           action: "lockstep status says why; docs/OPERATIONS.md what to do."
       - alert: LockstepRebuilding
-        expr: max by (cluster, node, database) (lockstep_problem{kind="copy-repairing"})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="copy-repairing"})
+            or on (cluster, database) lockstep_rebuilding == 1
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} has been taking its state from another node for an hour."
+          summary: "{{ or $labels.node $labels.instance }} has been taking its state from another node for an hour."
           action: "lockstep status says how far it is, or what it waits for."
       - alert: LockstepReplicasDiffer
         expr: |
@@ -74,16 +84,20 @@ groups:
           summary: "The state of {{ or $labels.node $labels.instance }} was found to differ, or its file to be damaged."
           action: "It heals by itself; look for the reason in the node's log, and test its disk and memory."
       - alert: LockstepLeaderDiverged
-        expr: max by (cluster, node, database) (lockstep_problem{kind="writes-at-risk"})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="writes-at-risk"})
+            or on (cluster, database) lockstep_divergence_leader == 1
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} has set aside a copy that may hold acknowledged writes which the others lack."
+          summary: "{{ or $labels.node $labels.instance }} has set aside a copy that may hold acknowledged writes which the others lack."
           action: "Compare that copy with the cluster, as docs/OPERATIONS.md says."
       - alert: LockstepDiskFull
-        expr: max by (cluster, node, database) (lockstep_problem{kind="disk-full"})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="disk-full"})
+            or on (cluster) lockstep_disk_full == 1
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} refuses writes, because its disk has no room."
+          summary: "{{ or $labels.node $labels.instance }} refuses writes, because its disk has no room."
           action: "Make room, or enlarge the disk. Nothing is lost, and it goes on by itself."
       - alert: LockstepDiskFillsUp
         expr: |
@@ -95,24 +109,30 @@ groups:
           summary: "The disk of {{ or $labels.node $labels.instance }} is low, or will be full within a day."
           action: "Make room, or enlarge the disk."
       - alert: LockstepLags
-        expr: max by (cluster, node, database) (lockstep_problem{kind="copy-lagging"})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="copy-lagging"})
+            or on (cluster, database) lockstep_log_committed_index - lockstep_log_applied_index > 10000
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} does not keep up with applying the log."
+          summary: "{{ or $labels.node $labels.instance }} does not keep up with applying the log."
           action: "Compare lockstep_apply_batch_seconds_max of the nodes: is this one's disk slower?"
       - alert: LockstepSnapshotsFail
-        expr: max by (cluster, node, database) (lockstep_problem{kind="snapshot-failing"})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="snapshot-failing"})
+            or on (cluster, database) (increase(lockstep_snapshots_failed_total[6h]) > 0 unless on (instance) lockstep_problems)
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} cannot take or receive snapshots."
+          summary: "{{ or $labels.node $labels.instance }} cannot take or receive snapshots."
           action: "lockstep status says why; most often there is no room."
       - alert: LockstepDoesNotArchive
-        expr: max by (cluster, node, database) (lockstep_problem{kind=~"archive-failing|archive-late"})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind=~"archive-failing|archive-late"})
+            or on (cluster, database) (lockstep_archive_failing == 1 or lockstep_archive_lag_seconds > 60)
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} does not archive: later moments cannot be restored from its archive."
+          summary: "{{ or $labels.node $labels.instance }} does not archive: later moments cannot be restored from its archive."
           action: "lockstep status says why; most often the archive's disk is full or gone."
       - alert: LockstepSlowCommits
         expr: histogram_quantile(0.99, sum by (le, cluster) (rate(lockstep_write_consensus_seconds_bucket[5m]))) > 0.25
@@ -136,14 +156,19 @@ groups:
           summary: "One transaction in ten ends with 40001."
           action: "Keep transactions short; docs/TRANSACTIONS.md says how to avoid conflicts."
       - alert: LockstepClocksDiffer
-        expr: max by (cluster) (lockstep_problem{kind="clocks-differ"})
+        expr: |
+          max by (cluster) (lockstep_problem{kind="clocks-differ"})
+            or on (cluster) max by (cluster) (lockstep_time_seconds - timestamp(lockstep_time_seconds))
+              - min by (cluster) (lockstep_time_seconds - timestamp(lockstep_time_seconds)) > 5
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "The clocks of the nodes of {{ $labels.cluster }} differ."
           action: "Every node needs NTP; lockstep status names the clock that is wrong."
       - alert: LockstepTimeStandsStill
-        expr: max by (cluster, node, database) (lockstep_problem{kind="time-ahead", database=""})
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="time-ahead", database=""})
+            or on (cluster) min by (cluster) (lockstep_clock_ahead_seconds) > 300
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -77,6 +77,7 @@ tests:
       - {series: 'lockstep_problem{cluster="demo", instance="b", kind="no-leader", severity="critical"}', values: '1x80'}
       - {series: 'lockstep_problem{cluster="demo", instance="a", kind="archive-failing", severity="critical", node="n1", database="billing"}', values: '1x80'}
       - {series: 'lockstep_problem{cluster="demo", instance="b", kind="archive-failing", severity="critical", node="n1", database="billing"}', values: '1x80'}
+      - {series: 'lockstep_archive_failing{cluster="demo", instance="a", database="billing"}', values: '1x80'}
       - {series: 'lockstep_problem{cluster="demo", instance="b", kind="copy-stuck", severity="critical", node="n2"}', values: '1x80'}
       - {series: 'lockstep_problem{cluster="demo", instance="b", kind="copy-set-aside", severity="notice", node="n2"}', values: '1x80'}
       - {series: 'lockstep_problem{cluster="demo", instance="b", kind="move-stalled", severity="warning", database="billing"}', values: '1x40 stale'}
@@ -86,3 +87,41 @@ tests:
         exp_samples:
           - {labels: '{alertname="LockstepDoesNotArchive", severity="critical", node="n1"}', value: 1}
           - {labels: '{alertname="LockstepProblem", severity="critical", node="n2"}', value: 1}
+
+  - name: nodes without a list of problems raise the alerts by their own metrics
+    interval: 15s
+    input_series:
+      - {series: 'up{job="lockstep", cluster="demo", instance="a"}', values: '1x300'}
+      - {series: 'lockstep_leader{cluster="demo", instance="a"}', values: '0x300'}
+      - {series: 'lockstep_database_leader{cluster="demo", instance="a", database="billing"}', values: '0x300'}
+      - {series: 'lockstep_database_up{cluster="demo", instance="a", database="billing"}', values: '0x300'}
+      - {series: 'lockstep_database_clock_ahead_seconds{cluster="demo", instance="a", database="billing"}', values: '400x300'}
+      - {series: 'lockstep_clock_ahead_seconds{cluster="demo", instance="a"}', values: '400x300'}
+      - {series: 'lockstep_fault{cluster="demo", instance="a"}', values: '1x300'}
+      - {series: 'lockstep_rebuilding{cluster="demo", instance="a"}', values: '0x300'}
+      - {series: 'lockstep_rebuilding{cluster="demo", instance="b"}', values: '1x300'}
+      - {series: 'lockstep_divergence_leader{cluster="demo", instance="a"}', values: '1x300'}
+      - {series: 'lockstep_disk_full{cluster="demo", instance="a"}', values: '1x300'}
+      - {series: 'lockstep_log_committed_index{cluster="demo", instance="a"}', values: '20000x300'}
+      - {series: 'lockstep_log_applied_index{cluster="demo", instance="a"}', values: '1x300'}
+      - {series: 'lockstep_snapshots_failed_total{cluster="demo", instance="a"}', values: '0+1x300'}
+      - {series: 'lockstep_archive_failing{cluster="demo", instance="a"}', values: '1x300'}
+      - {series: 'lockstep_time_seconds{cluster="demo", instance="a"}', values: '0+15x300'}
+      - {series: 'lockstep_time_seconds{cluster="demo", instance="b"}', values: '9+15x300'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 70m
+        exp_samples:
+          - {labels: '{alertname="LockstepNoLeader"}', value: 1}
+          - {labels: '{alertname="LockstepDatabaseHasNoLeader"}', value: 1}
+          - {labels: '{alertname="LockstepDatabaseClosed"}', value: 1}
+          - {labels: '{alertname="LockstepDatabaseTimeStandsStill"}', value: 1}
+          - {labels: '{alertname="LockstepOutOfService"}', value: 1}
+          - {labels: '{alertname="LockstepRebuilding"}', value: 1}
+          - {labels: '{alertname="LockstepLeaderDiverged"}', value: 1}
+          - {labels: '{alertname="LockstepDiskFull"}', value: 1}
+          - {labels: '{alertname="LockstepLags"}', value: 1}
+          - {labels: '{alertname="LockstepSnapshotsFail"}', value: 1}
+          - {labels: '{alertname="LockstepDoesNotArchive"}', value: 1}
+          - {labels: '{alertname="LockstepClocksDiffer"}', value: 1}
+          - {labels: '{alertname="LockstepTimeStandsStill"}', value: 1}
