@@ -332,7 +332,8 @@ final class FullDiskIT {
     for (String id : List.of("n1", "n2", "n3")) {
       mount(id, id, 200);
     }
-    cluster = LocalCluster.start(directory, 3);
+    // Disks without a free byte can elect nobody, so a busy machine must not unseat the leader.
+    cluster = LocalCluster.start(directory, 3, config -> config.withElectionTimeoutMillis(5_000));
     String leader = cluster.awaitLeader(PATIENCE);
     try (Connection connection = connect("")) {
       createTable(connection);
@@ -340,10 +341,14 @@ final class FullDiskIT {
       // The leader comes last, because it would hand over while the others have room.
       for (String id : disks.keySet()) {
         if (!id.equals(leader)) {
-          fillCompletely(id);
+          fillIntoReserve(id);
         }
       }
-      fillCompletely(leader);
+      fillIntoReserve(leader);
+      // Only now, because an entry that is under way as the last byte goes would stop its log.
+      for (SmallDisk disk : disks.values()) {
+        disk.fill(0);
+      }
 
       assertDiskFull(() -> insert(connection, 1_000), "disk of node " + leader + " is full");
       try (Connection fresh = connect("")) {
@@ -378,8 +383,8 @@ final class FullDiskIT {
     }
   }
 
-  private void fillCompletely(String id) throws IOException {
-    disks.get(id).fill(0);
+  private void fillIntoReserve(String id) throws IOException {
+    disks.get(id).fill(5 * MIB);
     await().atMost(PATIENCE).until(() -> !full(cluster.status(id)).isEmpty());
   }
 
