@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogMembers.Address;
+import dev.lockstep.server.request.PeerStatus;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +87,16 @@ sealed interface MemberPlan {
       next = next.withVoter(address);
     }
     return Optional.of(new Change(next));
+  }
+
+  /**
+   * Whether a member serves, has applied this index, and can store further entries. With a vote but
+   * a full disk, it could block all writes, even the one that removes it.
+   */
+  static boolean isFitToVote(PeerStatus status, long index) {
+    return status.fault().isEmpty()
+        && status.values().getOrDefault("disk.full", "").isEmpty()
+        && status.appliedIndex() >= index;
   }
 
   /** Whether the Raft configuration matches the replicated member list. */

@@ -384,12 +384,10 @@ public final class MembershipReconciler implements AutoCloseable {
       return true;
     }
     PeerStatus status = statusOf(member);
-    long applied = status.appliedIndex();
     boolean caughtUp =
         status.belongsTo(members.identity().clusterId())
-            && status.fault().isEmpty()
             && !Boolean.parseBoolean(status.values().get(NEWCOMER))
-            && applied >= Math.max(version, replica.appliedIndex() - LAG_MAX);
+            && MemberPlan.isFitToVote(status, Math.max(version, replica.appliedIndex() - LAG_MAX));
     if (!caughtUp && !status.equals(PeerStatus.UNKNOWN)) {
       waiting.put(
           member.id(), status.snapshotReceivedBytes() + "/" + status.snapshotExpectedBytes());

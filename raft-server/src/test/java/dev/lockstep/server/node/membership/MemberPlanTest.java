@@ -6,8 +6,10 @@ import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogMembers.Address;
+import dev.lockstep.server.request.PeerStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,6 +45,16 @@ final class MemberPlanTest {
 
     assertThat(next(present, agreed)).isEmpty();
     assertThat(MemberPlan.isSettled(List.of(agreed), present)).isTrue();
+  }
+
+  @Test
+  void memberWithAFullDiskGetsNoVote() {
+    PeerStatus withRoom = PeerStatus.parse(Map.of("applied.index", "7", "disk.full", ""));
+    PeerStatus full = PeerStatus.parse(Map.of("applied.index", "7", "disk.full", "1 MiB is free"));
+
+    assertThat(MemberPlan.isFitToVote(withRoom, 7)).isTrue();
+    assertThat(MemberPlan.isFitToVote(withRoom, 8)).isFalse();
+    assertThat(MemberPlan.isFitToVote(full, 7)).isFalse();
   }
 
   @Test
