@@ -91,6 +91,11 @@ public record ClusterReport(
     return main.members();
   }
 
+  /** Whether the nodes have told all. Others than administrators learn little more than roles. */
+  public boolean isDetailed() {
+    return main.answering().stream().allMatch(MemberStatus::isDetailed);
+  }
+
   /** Returns the databases other than the first. */
   public List<DatabaseSummary> otherDatabases() {
     return DatabaseSummary.ofStatuses(statuses());

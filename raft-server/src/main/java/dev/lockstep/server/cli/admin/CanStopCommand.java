@@ -103,7 +103,7 @@ public final class CanStopCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "there is no node " + node + ", only " + String.join(", ", ids));
     }
-    if (!report.main().answering().stream().allMatch(MemberStatus::isDetailed)) {
+    if (!report.isDetailed()) {
       throw new IOException("only an administrator sees the state of all databases");
     }
     PrintWriter out = spec.commandLine().getOut();

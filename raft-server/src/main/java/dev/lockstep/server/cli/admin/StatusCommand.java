@@ -124,6 +124,10 @@ public final class StatusCommand implements Callable<Integer> {
       out.println(ClusterReportText.json(report));
     } else {
       ClusterReportText.forPeople(report).forEach(out::println);
+      if (!report.isDetailed()) {
+        out.println();
+        out.println("Copies, disks and archives were not checked: that needs an administrator.");
+      }
     }
     out.flush();
     return report.problems().stream().anyMatch(Problem::isUnhealthy)

@@ -21,7 +21,7 @@ final class ClusterCheck {
               .formatted(report.main().answering().size(), report.members().size()));
     }
     List<Problem> problems = report.problems();
-    if (problems.stream().noneMatch(Problem::isUnhealthy)) {
+    if (report.isDetailed() && problems.stream().noneMatch(Problem::isUnhealthy)) {
       findings.good("cluster", "copies, disks, archives, clocks and versions are in order");
     }
     for (Problem problem : problems) {

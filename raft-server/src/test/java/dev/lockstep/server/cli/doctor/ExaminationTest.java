@@ -78,6 +78,13 @@ final class ExaminationTest {
   }
 
   @Test
+  void whatAnOrdinaryUserCannotSeeIsNotCalledInOrder() {
+    answers.add(new MemberStatus("n1", "", Map.of("role", "LEADER", "leader", "n1"), ""));
+
+    assertThat(examine()).contains("one leads").doesNotContain("in order");
+  }
+
+  @Test
   void eachFaultIsNamedWithWhatToDo() {
     node("n1", "role", "FOLLOWER", "clock.aheadOfAskerMillis", "60000");
     node("n2", "fault", "the disk fails", "rebuild", "");
