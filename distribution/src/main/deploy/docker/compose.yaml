@@ -34,7 +34,8 @@ x-node: &node
   # The heap gets 40 % of the memory.
   mem_limit: 2g
   read_only: true
-  tmpfs: [/tmp]
+  # Commands such as "restore" load SQLite's library from there, which Docker forbids by default.
+  tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   healthcheck:
