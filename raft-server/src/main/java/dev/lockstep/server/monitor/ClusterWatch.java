@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a node finds out about the whole cluster, for its metrics and for {@code /health/caught-up}.
  * It asks the others only when it is asked itself. Thread-safe.
  */
 public final class ClusterWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
   private static final int ANSWER_MILLIS = 5_000;
 
   /** The HTTP port has no password, so its requests must not be able to keep all nodes busy. */
@@ -37,6 +40,9 @@ public final class ClusterWatch {
 
   /** Stays true, so that later trouble of one database takes no node out of service. */
   private volatile boolean caughtUp;
+
+  /** The obstacles that were logged last. */
+  private volatile List<String> logged = List.of();
 
   public ClusterWatch(LockstepNode node) {
     this.node = node;
@@ -84,6 +90,11 @@ public final class ClusterWatch {
       return health(waitMillis);
     }
     List<String> reasons = obstacles.get(waitMillis);
+    if (!reasons.isEmpty() && !reasons.equals(logged)) {
+      // Kubernetes does not show the answer to a probe.
+      logged = reasons;
+      LOG.info("/health/caught-up waits: {}", String.join("; ", reasons));
+    }
     return new NodeHealth(true, reasons.isEmpty(), reasons);
   }
 
