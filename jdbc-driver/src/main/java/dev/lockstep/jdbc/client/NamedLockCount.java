@@ -36,18 +36,17 @@ final class NamedLockCount {
     return Math.max(1, values);
   }
 
+  /** Counts only in results of one column, because another column may be any expression. */
   private static long occurrences(long answer, Execution execution) {
     long found = 0;
     for (StatementResult result : execution.results()) {
       RowSet rows = result.rows();
-      if (rows == null) {
+      if (rows == null || rows.columns().size() != 1) {
         continue;
       }
-      RowReader reader = new RowReader(rows.batch(), rows.columns().size());
+      RowReader reader = new RowReader(rows.batch(), 1);
       while (reader.next()) {
-        for (int column = 0; column < rows.columns().size(); column++) {
-          found += reader.value(column) instanceof Long value && value == answer ? 1 : 0;
-        }
+        found += reader.value(0) instanceof Long value && value == answer ? 1 : 0;
       }
     }
     return found;

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The <i>bulk inserts</i> of a transaction: its {@linkplain #isSimple simple inserts} after the
@@ -21,6 +22,9 @@ import java.util.Set;
  */
 final class BulkInserts {
   static final int FIRST_POSITION = 128;
+
+  /** Finds a subquery of a table. A false match only costs time. */
+  private static final Pattern READS_TABLE = Pattern.compile("(?i)\\bFROM\\b\\s*+[^(]");
 
   private record Row(KeyRange range, int position) {}
 
@@ -39,14 +43,15 @@ final class BulkInserts {
   private final RangeIndex<Row> rows = new RangeIndex<>(List.of(), Row::range);
 
   /**
-   * Whether an INSERT with a drawn key adds one row, and reads single rows at most. It is then
-   * quick on any data.
+   * Whether an INSERT with a drawn key adds one row, and reads only the single rows that its
+   * constraints check. It is then quick on any data, and shows its client no stored value.
    */
   static boolean isSimple(NewStep step) {
     StepRanges insert = step.ranges();
     return step.cost().loops() != Loops.RECURSIVE
         && !step.cost().mayHang()
         && insert.canCapture()
+        && !READS_TABLE.matcher(insert.statements().get(0).call().sql()).find()
         && insert.parameterRows().size() == 1
         && insert.appendedTables().isEmpty()
         && Iterables.all(insert.reads(), read -> read.isOneRow() || read.isCounter());

@@ -167,6 +167,19 @@ final class BulkInsertsTest extends TransactionFixture {
   }
 
   @Test
+  void subqueryShowsNoNewerRowThanTheTransactionHasRead() throws Exception {
+    given("INSERT INTO parent VALUES (1, 'old')");
+    TestTransaction job = begin(alice);
+    assertThat(rowsOf(job.step("SELECT mail FROM parent WHERE id = 1"))).containsExactly("old");
+    given("UPDATE parent SET mail = 'new'", "CREATE TABLE other (a)");
+
+    String copy =
+        "INSERT INTO parent (mail) VALUES ((SELECT mail || '!' FROM parent WHERE id = ?))"
+            + " RETURNING id, mail";
+    assertLost("40001", () -> insert(job, copy, 1L));
+  }
+
+  @Test
   void failedInsertValidatesTheEarlierOnes() throws Exception {
     TestTransaction job = withManyParents();
     given("INSERT INTO parent VALUES (9000, 'mail 300')");

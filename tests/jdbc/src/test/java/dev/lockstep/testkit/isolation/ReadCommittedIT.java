@@ -365,6 +365,7 @@ final class ReadCommittedIT {
     Connection connection = connect(READ_COMMITTED);
     run(connection, "SELECT lockstep_lock('job', 0)");
     run(connection, "SELECT lockstep_unlock('another')");
+    run(connection, "SELECT lockstep_unlock('another'), 1");
     run(connection, "BEGIN");
     assertThat(outlivesAChange(connection)).isFalse();
 
