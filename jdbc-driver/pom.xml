@@ -31,8 +31,9 @@
     <shade.sources>false</shade.sources>
     <!-- Not the shaded jars of an earlier build. -->
     <maven.source.forceCreation>true</maven.source.forceCreation>
-    <!-- Keeps the driver's jar small: nothing reads these parameter names by reflection. -->
+    <!-- Keeps the driver's jar small: nothing needs the names of its parameters and local variables. -->
     <maven.compiler.parameters>false</maven.compiler.parameters>
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
   </properties>
 
   <build>

@@ -17,8 +17,9 @@
   <properties>
     <!-- The tests throw a million exceptions, whose time goes into the frames of JUnit. -->
     <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MaxJavaStackTraceDepth=20 -Djqwik.database=target/jqwik-database</test.jvm.arguments>
-    <!-- Keeps the driver's jar small: nothing reads these parameter names by reflection. -->
+    <!-- Keeps the driver's jar small: nothing needs the names of its parameters and local variables. -->
     <maven.compiler.parameters>false</maven.compiler.parameters>
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
   </properties>
 
   <build>

@@ -31,7 +31,7 @@ final class TransactionScriptTest {
     };
     for (Object value : values) {
       List<ExecutionRequest> requests =
-          List.of(request(1, value), request(3, value), request(1, value));
+          List.of(request("€", 1, value), request("€€", 3, value), request("€€€", 1, value));
       int size = sizeOf(requests);
       assertThat(script(size, requests).steps()).hasSize(3);
       assertThat(script(size - 1, requests).isKept()).isFalse();
@@ -40,9 +40,15 @@ final class TransactionScriptTest {
   }
 
   @Test
+  void textThatRecursCountsOnce() {
+    ExecutionRequest request = request("x".repeat(10_000), 1, 1L);
+    assertThat(script(20_000, Collections.nCopies(50, request)).steps()).hasSize(50);
+  }
+
+  @Test
   void copyCountsTheStepsThatWereNotMeasuredYet() {
-    ExecutionRequest small = request(1, 1L);
-    ExecutionRequest batch = request(100, 1L);
+    ExecutionRequest small = request("€", 1, 1L);
+    ExecutionRequest batch = request("€€", 100, 1L);
     TransactionScript original = script(sizeOf(List.of(small, batch)) - 1, List.of(small));
     TransactionScript copy = original.copy();
     copy.add(batch, RECEIPT, List.of());
@@ -62,9 +68,9 @@ final class TransactionScriptTest {
     return script;
   }
 
-  private static ExecutionRequest request(int rows, Object value) {
+  private static ExecutionRequest request(String sql, int rows, Object value) {
     Object[] row = Collections.nCopies(10, value).toArray();
-    StatementCall call = new StatementCall("€", Collections.nCopies(rows, row));
+    StatementCall call = new StatementCall(sql, Collections.nCopies(rows, row));
     return new ExecutionRequest(
         false,
         Expectation.ANY,
