@@ -87,7 +87,10 @@ final class ConnectionIsolation {
 
   /** Executes a request that sets or shows the level. Returns null for any other request. */
   Execution execute(ExecutionRequest request) throws SQLException {
-    IsolationStatement statement = isFixed ? null : IsolationStatement.of(request.calls());
+    IsolationStatement statement =
+        isFixed
+            ? IsolationStatement.ofShow(request.calls())
+            : IsolationStatement.of(request.calls());
     if (statement == null) {
       return null;
     }

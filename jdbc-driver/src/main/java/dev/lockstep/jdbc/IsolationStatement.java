@@ -36,9 +36,9 @@ record IsolationStatement(Kind kind, Isolation level, String label) {
           + LEVEL
           + "(?:(?: ,)? (?:read write|(?:not )?deferrable))*";
   private static final String SETTING = "(?<default>default_)?transaction_isolation";
+  private static final String START = "(?:begin(?: work| transaction)?|start transaction)";
 
-  private static final Pattern BEGIN =
-      Pattern.compile("(?:begin(?: work| transaction)?|start transaction)(?:" + MODES + ")?");
+  private static final Pattern BEGIN = Pattern.compile(START + "(?:" + MODES + ")?");
   private static final Pattern SET_MODES =
       Pattern.compile(
           "set (?:session |local )?(?<default>characteristics as )?transaction" + MODES);
@@ -52,13 +52,15 @@ record IsolationStatement(Kind kind, Isolation level, String label) {
   private static final Pattern CURRENT_SETTING =
       Pattern.compile("select (?:pg_catalog \\. )?current_setting \\( " + SETTING + " \\)");
 
-  /** Finds what a node would ignore with a mere warning, also in the body of a DO block. */
-  private static final Pattern IGNORED_BY_NODE =
+  /** Finds what a node would ignore or call a syntax error, also in the body of a DO block. */
+  private static final Pattern NOT_FOR_NODE =
       Pattern.compile(
           "(?s)(?:set|reset|do) .*(?:transaction\\s+isolation\\s+level|transaction_isolation)\\b.*"
               + "|select (?:pg_catalog \\. )?set_config \\( "
               + SETTING
-              + " .*");
+              + " .*|"
+              + START
+              + "(?: read (?:only|write)(?: ,)?)? isolation level .*");
 
   /**
    * Parses a request that is one such statement. Returns null for any other request.
@@ -73,13 +75,24 @@ record IsolationStatement(Kind kind, Isolation level, String label) {
       if (only != null) {
         return only;
       }
-      if (statements.stream().anyMatch(each -> IGNORED_BY_NODE.matcher(each).matches())) {
+      if (statements.stream().anyMatch(each -> NOT_FOR_NODE.matcher(each).matches())) {
         throw DriverSqlState.NOT_SUPPORTED.exception(
             "set the isolation level with a statement of its own, such as SET TRANSACTION"
-                + " ISOLATION LEVEL SERIALIZABLE, or with Connection.setTransactionIsolation");
+                + " ISOLATION LEVEL SERIALIZABLE, or with Connection.setTransactionIsolation;"
+                + " for READ ONLY, use Connection.setReadOnly");
       }
     }
     return null;
+  }
+
+  /** Parses a request that is one SHOW of the level. Returns null for any other request. */
+  static IsolationStatement ofShow(List<StatementCall> calls) {
+    DriverSqlToken first = calls.size() == 1 ? DriverSqlToken.next(calls.get(0).sql(), 0) : null;
+    if (first == null || !first.is("SHOW")) {
+      return null;
+    }
+    List<String> statements = statementsOf(calls.get(0).sql());
+    return statements.size() == 1 ? parse(statements.get(0)) : null;
   }
 
   /** A cheap check that spares ordinary statements the tokenizer. */

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.StatementCall;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,15 +51,26 @@ final class IsolationStatementTest {
     assertThat(parse(sql)).isNull();
   }
 
+  @Test
+  void fixedLevelIsShownButNotSet() {
+    assertThat(IsolationStatement.ofShow(List.of(new StatementCall("show transaction_isolation;"))))
+        .returns(IsolationStatement.Kind.SHOW_TRANSACTION, IsolationStatement::kind);
+    assertThat(List.of("", "SHOW search_path", "BEGIN", "SET transaction_isolation TO DEFAULT"))
+        .allMatch(sql -> IsolationStatement.ofShow(List.of(new StatementCall(sql))) == null);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
         "SELECT 1; SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE",
         "SET transaction_isolation = 'snapshot'",
         "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE, READ ONLY",
+        "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY",
+        "START TRANSACTION READ ONLY, ISOLATION LEVEL SERIALIZABLE",
+        "BEGIN ISOLATION LEVEL SERIALIZABLE; DELETE FROM note; COMMIT",
         "DO $$ BEGIN SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; END $$"
       })
-  void settingThatANodeWouldIgnoreIsRefused(String sql) {
+  void settingThatWouldHaveNoEffectIsRefused(String sql) {
     assertThatThrownBy(() -> parse(sql)).hasFieldOrPropertyWithValue("SQLState", "0AL01");
   }
 }
