@@ -156,14 +156,14 @@ abstract class ConstantMetaData implements DatabaseMetaData {
   @Override
   public final String getNumericFunctions() {
     return "ABS,ACOS,ASIN,ATAN,ATAN2,CEILING,COS,COT,DEGREES,EXP,FLOOR,LOG,LOG10,MOD,PI,POWER,RADIANS"
-        + ",ROUND,SIGN,SIN,SQRT,TAN,TRUNCATE";
+               + ",ROUND,SIGN,SIN,SQRT,TAN,TRUNCATE";
   }
 
   @Override
   public final String getStringFunctions() {
     return "ASCII,CHAR,CHARACTER_LENGTH,CHAR_LENGTH,CONCAT,DIFFERENCE,INSERT,LCASE,LEFT,LENGTH,LOCATE"
-        + ",LOWER,LTRIM,OCTET_LENGTH,POSITION,REPEAT,REPLACE,RIGHT,RTRIM,SPACE,SUBSTRING"
-        + ",TRIM,UCASE,UPPER";
+               + ",LOWER,LTRIM,OCTET_LENGTH,POSITION,REPEAT,REPLACE,RIGHT,RTRIM,SPACE,SUBSTRING"
+               + ",TRIM,UCASE,UPPER";
   }
 
   @Override
@@ -174,8 +174,8 @@ abstract class ConstantMetaData implements DatabaseMetaData {
   @Override
   public final String getTimeDateFunctions() {
     return "CURDATE,CURRENT_DATE,CURRENT_TIME,CURRENT_TIMESTAMP,CURTIME,DAYNAME,DAYOFMONTH,DAYOFWEEK"
-        + ",DAYOFYEAR,EXTRACT,HOUR,MINUTE,MONTH,MONTHNAME,NOW,QUARTER,SECOND,TIMESTAMPADD"
-        + ",TIMESTAMPDIFF,WEEK,YEAR";
+               + ",DAYOFYEAR,EXTRACT,HOUR,MINUTE,MONTH,MONTHNAME,NOW,QUARTER,SECOND,TIMESTAMPADD"
+               + ",TIMESTAMPDIFF,WEEK,YEAR";
   }
 
   // What SQLite's SQL can do.

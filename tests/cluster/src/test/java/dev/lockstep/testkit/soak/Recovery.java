@@ -81,10 +81,12 @@ record Recovery(ProcessCluster cluster, Path directory, SoakReport report) {
       throws IOException, SQLException {
     List<SetAside.Copy> copies = new ArrayList<>();
     for (String id : nodes) {
-      List<SetAside.Copy> own = new NodeFiles(directory.resolve(id)).setAside().stream()
-              // Repairs leave expendable copies.
-              .filter(copy -> copy.note().retention() != SetAside.Retention.EXPENDABLE)
-              .toList();
+      List<SetAside.Copy> own =
+          new NodeFiles(directory.resolve(id))
+              .setAside().stream()
+                  // Repairs leave expendable copies.
+                  .filter(copy -> copy.note().retention() != SetAside.Retention.EXPENDABLE)
+                  .toList();
       if (own.size() != 1 || own.get(0).note().retention() != SetAside.Retention.EXAMINE) {
         throw new IllegalStateException(id + " must keep one old copy to examine, but has " + own);
       }
