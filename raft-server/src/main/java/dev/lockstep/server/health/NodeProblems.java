@@ -28,7 +28,8 @@ final class NodeProblems {
             member.id(),
             "%s does not answer at %s: %s."
                 .formatted(member.id(), member.address(), member.failure()),
-            "Check whether its machine and its process run. It catches up automatically.");
+            "Check whether its machine and its process run. It catches up automatically when it is"
+                + " back. If it is lost for good, see \"Replace a dead node\" in OPERATIONS.md.");
       }
     }
   }
