@@ -77,6 +77,8 @@ final class SimulatedContainers implements AutoCloseable {
   private void create(ContainerSpec container, String address) throws IOException {
     List<String> script = new ArrayList<>();
     script.add("export POD_IP=" + address);
+    // On a busy machine, the default causes one election after another.
+    script.add("export LOCKSTEP_ELECTION_TIMEOUT_MILLIS=3000");
     script.add("export PATH=" + quoted(directory.resolve("bin").toString()) + ":$PATH");
     container
         .environment()

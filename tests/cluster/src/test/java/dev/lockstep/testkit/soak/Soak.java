@@ -28,7 +28,7 @@ import picocli.CommandLine.ParameterException;
  */
 public final class Soak {
   /** How long a recovery may take, even on an overloaded machine. */
-  static final Duration PATIENCE = Duration.ofMinutes(5);
+  static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private static final long STOP_MILLIS = 30_000;
 
@@ -225,7 +225,7 @@ public final class Soak {
         .dontCatchUncaughtExceptions()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(200))
+        .pollInterval(Duration.ofMillis(400))
         .atMost(PATIENCE);
   }
 }
