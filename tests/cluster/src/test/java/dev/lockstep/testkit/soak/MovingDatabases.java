@@ -122,10 +122,11 @@ final class MovingDatabases {
    * Sends a write that kills each node that applies it, to the database that the survivor lacks.
    */
   void writeFatalEntry() {
+    // The answer comes only after each of three nodes has started twice, at worst in turn.
+    String timeout = "failoverTimeout=" + 3 * Soak.PATIENCE.toSeconds() + "s";
+    String url = url(offSurvivor()).replaceFirst("failoverTimeout=\\w+", timeout);
     try {
-      execute(
-          url(offSurvivor()),
-          "INSERT INTO trap VALUES (lockstep_error('fatal_to_run " + swaps + "'))");
+      execute(url, "INSERT INTO trap VALUES (lockstep_error('fatal_to_run " + swaps + "'))");
       report.violation("the fatal entry", "was acknowledged");
     } catch (SQLException e) {
       if (!"58000".equals(e.getSQLState())) {
