@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Gives nodes a {@link SmallDisk} as their data directory, so that it can really be full. */
 final class NodeDisks implements AutoCloseable {
-  private static final int MEBIBYTES = 2_048;
+  private static final int MEBIBYTES = 4_096;
 
   private final Map<String, SmallDisk> disks = new TreeMap<>();
   private final Path directory;
