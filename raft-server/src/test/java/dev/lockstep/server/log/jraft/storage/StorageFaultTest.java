@@ -7,13 +7,19 @@ import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.entries.SimulatedDisk;
 import dev.lockstep.server.log.jraft.ListMachine;
 import dev.lockstep.server.log.jraft.LogCluster;
 import dev.lockstep.server.log.jraft.internals.EngineSettings;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +38,7 @@ final class StorageFaultTest {
   void everyFailureIsReportedAndEverythingIsReleased() throws Exception {
     EngineSettings.apply();
     LogOptions member = new LogCluster(root, 1).options("n0");
+    describeSnapshot(root.resolve("n0/snapshots/snapshot_1000"));
     int call = 0;
     SimulatedDisk disk;
     do {
@@ -47,6 +54,15 @@ final class StorageFaultTest {
     assertThat(call).isGreaterThan(80);
     assertThat(Thread.getAllStackTraces().keySet())
         .noneMatch(thread -> thread.getName().endsWith(GROUP));
+  }
+
+  /** A log whose first entries are gone opens only beside a snapshot. */
+  private static void describeSnapshot(Path directory) throws IOException {
+    LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
+    table.setMeta(
+        SnapshotMeta.newBuilder().setLastIncludedIndex(1_000).setLastIncludedTerm(7).build());
+    Path file = Files.createDirectories(directory).resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE);
+    assertThat(table.saveToFile(file.toString())).isTrue();
   }
 
   private void run(SimulatedDisk disk, EngineStorage owner) {
