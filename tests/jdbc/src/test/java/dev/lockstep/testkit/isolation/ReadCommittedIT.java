@@ -328,7 +328,8 @@ final class ReadCommittedIT {
     Thread.sleep(200);
 
     long before = System.nanoTime();
-    assertThat(rows.next() && rows.next()).isTrue();
+    assertThat(rows.next()).isTrue();
+    assertThat(rows.next()).isTrue();
     assertThat(Long.parseLong(run(other, idle)))
         .isLessThanOrEqualTo(Duration.ofNanos(System.nanoTime() - before).toMillis());
 
