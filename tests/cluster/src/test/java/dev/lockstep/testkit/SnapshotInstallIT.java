@@ -14,6 +14,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -124,21 +125,23 @@ final class SnapshotInstallIT {
   }
 
   @Test
-  void snapshotWithAChangedBitIsRefusedUntilItIsSentWhole() throws Exception {
+  void snapshotWithAChangedBitIsReplacedAndNeverInstalled() throws Exception {
     Path file = onlySnapshotOf(leader());
-    int position = new Random(seed).nextInt((int) Files.size(file));
-    flipBit(file, position);
+    flipBit(file, new Random(seed).nextInt((int) Files.size(file)));
+    byte[] damaged = Files.readAllBytes(file);
+    Path received = cluster.databaseDirectory(away).resolve("log/snapshots");
+    long committed = leaderIndex();
 
     cluster.start(away);
 
-    // Received to the end, and then begun anew.
-    for (int i = 0; i < 2; i++) {
-      awaitTransferred(size -> size == Files.size(file));
-      awaitTransferred(size -> size < Files.size(file));
+    await().atMost(PATIENCE).until(() -> cluster.status(away).appliedIndex() >= committed);
+    assertThat(snapshots(away)).isNotEmpty();
+    for (long index : snapshots(away)) {
+      assertThat(hasContent(received.resolve("snapshot_" + index + "/state/data.db"), damaged))
+          .as("the damaged snapshot was accepted")
+          .isFalse();
     }
-    assertThat(cluster.status(away).appliedIndex()).isLessThan(leaderIndex());
-    assertThat(cluster.databaseDirectory(away).resolve("state/2")).doesNotExist();
-    flipBit(file, position);
+    await().atMost(PATIENCE).until(() -> !hasContent(file, damaged));
     assertThatAllHaveTheSame();
   }
 
@@ -172,22 +175,12 @@ final class SnapshotInstallIT {
     }
   }
 
-  private interface SizeCondition {
-    boolean holds(long bytes) throws IOException;
-  }
-
-  private void awaitTransferred(SizeCondition condition) {
-    await()
-        .pollInterval(Duration.ofMillis(5))
-        .atMost(PATIENCE)
-        .until(
-            () -> {
-              try {
-                return condition.holds(Files.size(transferred()));
-              } catch (NoSuchFileException e) {
-                return condition.holds(0);
-              }
-            });
+  private static boolean hasContent(Path file, byte[] content) throws IOException {
+    try {
+      return Arrays.equals(Files.readAllBytes(file), content);
+    } catch (NoSuchFileException e) {
+      return false;
+    }
   }
 
   /** Waits until some part of the snapshot has come, a different one each time. */
