@@ -1,8 +1,10 @@
 package dev.lockstep.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.cli.Main;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.tls.NodeTls;
@@ -138,7 +140,7 @@ final class DoctorIT {
   @Tag("slow")
   void runningNodesShowTheirCertificatesAndWhomTheyReach() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3, this::secured)) {
-      cluster.awaitLeader(Duration.ofSeconds(60));
+      awaitRest(cluster);
       TlsFiles own = authority.node(directory, "asking");
       Object[] asking = {
         cluster.jdbcUrl().replaceFirst(".*//([^,/]+).*", "$1"),
@@ -157,12 +159,27 @@ final class DoctorIT {
           .contains("3 bad, 0 warnings");
 
       cluster.stop("n3");
-      cluster.awaitLeader(Duration.ofSeconds(60));
+      awaitRest(cluster);
       assertThat(doctor(asking))
           .contains("n3 does not answer")
           .contains("n1, n2 reach each other")
           .doesNotContain("not reach n3", "n3 is not reached")
           .contains("3 bad, 0 warnings");
     }
+  }
+
+  /** Waits until the doctor can find neither a node without a leader nor a format held back. */
+  private static void awaitRest(LocalCluster cluster) {
+    String format = String.valueOf(Command.FORMAT_VERSION);
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .untilAsserted(
+            () -> {
+              assertThat(cluster.leader()).isPresent();
+              for (String id : cluster.running()) {
+                assertThat(cluster.status(id).leader()).isNotEmpty();
+                assertThat(cluster.status(id).values()).containsEntry("format.agreed", format);
+              }
+            });
   }
 }
