@@ -56,9 +56,9 @@ final class ContainersPageIT {
   void podsFormASecureClusterAndOneReturnsFromAnEmptyVolume() throws Exception {
     List<String> blocks = blocksOf("Kubernetes");
     run(blocks.get(0));
-    containers.start(ContainerSpec.pods(containers.secrets(), containers.volumes()));
+    start(ContainerSpec.pods(containers.secrets(), containers.volumes()));
     setUp(blocks.subList(1, blocks.size()), "lockstep-0");
-    repeat("echo 'CREATE DATABASE orders' | admin sql\n", "");
+    repeat("echo 'CREATE DATABASE IF NOT EXISTS orders' | admin sql\n", "");
 
     Path volume = containers.volumes().resolve("data-lockstep-2");
     containers.kill("lockstep-2");
@@ -74,9 +74,20 @@ final class ContainersPageIT {
   void servicesOfComposeFormASecureCluster() throws Exception {
     List<String> blocks = blocksOf("Docker Compose");
     run(blocks.get(0));
-    containers.start(ContainerSpec.services(directory, containers.volumes()));
+    start(ContainerSpec.services(directory, containers.volumes()));
 
     setUp(blocks.subList(1, blocks.size()), "db1");
+  }
+
+  /** Returns when all containers wait for their cluster to be founded. */
+  private void start(List<ContainerSpec> specs) throws IOException {
+    containers.start(specs);
+    for (ContainerSpec spec : specs) {
+      Path log = containers.log(spec.name());
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(() -> assertThat(log).content().contains("has no data, and waits"));
+    }
   }
 
   /** Runs the blocks that found the cluster and create its users. */

@@ -83,7 +83,8 @@ final class DatabaseCommandsIT {
     assertThat(inBilling("verify", n1)).contains("the content is the same");
     assertThat(inBilling("member", "list", n1)).contains("n2", "n3").doesNotContain("n1");
     assertThat(inBilling("member", "transfer", n1)).containsPattern("n[23] leads");
-    assertThat(inBilling("doctor", n1)).contains("2 nodes");
+    // Like status, doctor fails until the former leader has heard from the new one.
+    eventually(() -> assertThat(inBilling("doctor", n1)).contains("2 nodes"));
     assertThat(inBilling("diagnostics", n1, directory + "/d.zip"))
         .contains("n2:")
         .doesNotContain("n1:");
