@@ -1,16 +1,10 @@
 package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
-import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.server.command.Command;
-import dev.lockstep.server.command.CommandResult.Cause;
-import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RangeIndex;
 import java.sql.Connection;
@@ -75,21 +69,6 @@ final class ExecutedSteps {
     this.schema = schema;
     this.limits = limits;
     this.size = new ScriptSize(limits, reserveMemory);
-  }
-
-  /**
-   * Returns the size that one request of a transaction takes in the commit's log entry.
-   *
-   * @throws dev.lockstep.protocol.ProtocolException if the request exceeds the maximum size of a
-   *     log entry
-   */
-  static int bytesOf(Step step) {
-    return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);
-  }
-
-  static StepOutcome tooLarge(String message) {
-    return new Unrecorded(
-        new Failed(Cause.STATEMENT, SqlState.PROGRAM_LIMIT_EXCEEDED.code(), message));
   }
 
   /**
@@ -192,7 +171,7 @@ final class ExecutedSteps {
       return false;
     }
     Step replaced = new Step(statements, step.step.seen());
-    if (!size.grow(bytesOf(replaced) - bytesOf(step.step))) {
+    if (!size.grow(ScriptSize.bytesOf(replaced) - ScriptSize.bytesOf(step.step))) {
       return false;
     }
     step.step = replaced;

@@ -66,7 +66,7 @@ final class LockingCall {
     }
     NewStep trial = rewritten(step, tried, Map.of(), new LargeResult(null));
     if (trial == null) {
-      return ExecutedSteps.tooLarge("too many rows are locked for SKIP LOCKED to pass them");
+      return ScriptSize.tooLarge("too many rows are locked for SKIP LOCKED to pass them");
     }
     Search search = new Search(all);
     workspace.prepare(step.ranges(), step.ranges().reads());
@@ -75,7 +75,7 @@ final class LockingCall {
       // Certification protects the rows without locks, but it cannot refuse or skip locked ones.
       return all.stream().allMatch(each -> each.lock.whenTaken() == RowLock.WhenTaken.WAIT)
           ? last.runIn(workspace, step)
-          : ExecutedSteps.tooLarge("a statement locks at most " + RowFinder.ROWS_MAX + " rows");
+          : ScriptSize.tooLarge("a statement locks at most " + RowFinder.ROWS_MAX + " rows");
     }
     try {
       lock(all);
@@ -84,7 +84,7 @@ final class LockingCall {
     }
     NewStep restricted = restricted(step, all.stream().filter(RoutineLock::skips).toList());
     return restricted == null
-        ? ExecutedSteps.tooLarge("SKIP LOCKED has found too many rows; give it a LIMIT")
+        ? ScriptSize.tooLarge("SKIP LOCKED has found too many rows; give it a LIMIT")
         : last.runIn(workspace, restricted);
   }
 

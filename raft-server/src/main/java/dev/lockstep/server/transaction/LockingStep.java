@@ -73,7 +73,7 @@ final class LockingStep {
             ? lock.withKeysAmong(choice.keysByTable())
             : lock.withKeys(skipped);
     if (!fits(keyQuery)) {
-      return ExecutedSteps.tooLarge("too many rows are locked for SKIP LOCKED to pass them");
+      return ScriptSize.tooLarge("too many rows are locked for SKIP LOCKED to pass them");
     }
     session.script().setStatementsRun(steps.nextStatement());
     CommandResult keys = session.runAside(withText(step, keyQuery).statements());
@@ -90,7 +90,7 @@ final class LockingStep {
             ? finder.rowsOf(executed.results().get(0).rows())
             : List.of();
     if (rows == null) {
-      return ExecutedSteps.tooLarge("a statement locks at most " + RowFinder.ROWS_MAX + " rows");
+      return ScriptSize.tooLarge("a statement locks at most " + RowFinder.ROWS_MAX + " rows");
     }
     List<KeyRange> rowRanges =
         rows.size() > ROW_RANGES_MAX ? reads : rows.stream().map(Lock::range).toList();

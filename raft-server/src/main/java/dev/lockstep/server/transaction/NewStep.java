@@ -43,7 +43,7 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
             ? new StepRanges(statements, ranges.ranges())
             : new StepRanges(
                 statements, Collections.nCopies(statements.size(), StatementRanges.OPAQUE));
-    int size = ExecutedSteps.bytesOf(new Step(statements, Digest.ZERO));
+    int size = ScriptSize.bytesOf(new Step(statements, Digest.ZERO));
     return new NewStep(known, size, ifFailing, large, cost);
   }
 

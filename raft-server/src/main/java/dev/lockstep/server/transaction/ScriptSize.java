@@ -1,10 +1,17 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandResult.Cause;
+import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.transaction.StepOutcome.NoRoom;
+import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
+import dev.lockstep.sql.error.SqlState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -62,18 +69,18 @@ final class ScriptSize {
    */
   Optional<StepOutcome> admit(int count, int stepBytes) {
     if (count >= limits.stepsMax()) {
-      return tooLarge(
+      return refusal(
           "a transaction has at most " + limits.stepsMax() + " requests: commit, or use batches");
     }
     if (!hasRoomFor(stepBytes)) {
-      return tooLarge(
+      return refusal(
           "the statements of a transaction take at most "
               + limits.scriptBytesMax()
               + " bytes: commit in smaller portions");
     }
     long stepsHeapBytes = (long) Math.max(0, count - FREE_STEPS) * STEP_HEAP_BYTES;
     if (stepsHeapBytes > HEAP_BYTES_MAX) {
-      return tooLarge(
+      return refusal(
           "the leader's heap holds at most "
               + count
               + " requests of a transaction: commit, use batches, or raise -Xmx");
@@ -88,8 +95,23 @@ final class ScriptSize {
     return Optional.empty();
   }
 
-  private static Optional<StepOutcome> tooLarge(String message) {
-    return Optional.of(ExecutedSteps.tooLarge(message));
+  /**
+   * Returns the size that one request of a transaction takes in the commit's log entry.
+   *
+   * @throws dev.lockstep.protocol.ProtocolException if the request exceeds the maximum size of a
+   *     log entry
+   */
+  static int bytesOf(Step step) {
+    return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);
+  }
+
+  static StepOutcome tooLarge(String message) {
+    return new Unrecorded(
+        new Failed(Cause.STATEMENT, SqlState.PROGRAM_LIMIT_EXCEEDED.code(), message));
+  }
+
+  private static Optional<StepOutcome> refusal(String message) {
+    return Optional.of(tooLarge(message));
   }
 
   private boolean hasRoomFor(int more) {

@@ -281,9 +281,9 @@ public final class StepRouter {
       throws TransactionLostException, LockWaitException {
     int bytes;
     try {
-      bytes = ExecutedSteps.bytesOf(new Step(statements, Digest.ZERO));
+      bytes = ScriptSize.bytesOf(new Step(statements, Digest.ZERO));
     } catch (ProtocolException e) {
-      return ExecutedSteps.tooLarge("the request is too large: " + e.getMessage());
+      return ScriptSize.tooLarge("the request is too large: " + e.getMessage());
     }
     Optional<StepOutcome> refusal = steps.admit(bytes);
     if (refusal.isPresent()) {
