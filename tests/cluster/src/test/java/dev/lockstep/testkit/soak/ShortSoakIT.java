@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -22,6 +24,7 @@ final class ShortSoakIT {
   Path directory;
 
   @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void everyAnswerIsTrueUnderFaultsOfNodesAndClients() throws IOException {
     long seed = Long.getLong("lockstep.soak.seed", 1);
 
