@@ -69,7 +69,8 @@ final class RoutineLocksIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 3);
+    // The nodes share a heap, and its collections pause them all while a call finds 100,000 rows.
+    cluster = LocalCluster.start(directory, 3, config -> config.withElectionTimeoutMillis(3_000));
     cluster.awaitLeader(Duration.ofMinutes(5));
     try (Connection connection =
         DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard")) {
