@@ -55,7 +55,9 @@ final class SeaweedServer implements AutoCloseable {
                 "-dir=" + Files.createDirectory(directory.resolve("weed")),
                 "-ip=127.0.0.1",
                 "-ip.bind=127.0.0.1",
-                "-volume.max=4",
+                // Each bucket takes seven volumes, and so does the log that the filer writes
+                // itself.
+                "-volume.max=32",
                 "-master.volumeSizeLimitMB=64",
                 "-master.telemetry=false",
                 "-filer",
