@@ -106,7 +106,7 @@ public final class Cursor {
     return transaction;
   }
 
-  void isEarlyReadOf(Transaction reader) {
+  void markAsEarlyReadOf(Transaction reader) {
     earlyIn = reader;
   }
 

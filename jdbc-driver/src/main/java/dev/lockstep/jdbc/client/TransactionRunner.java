@@ -141,7 +141,7 @@ final class TransactionRunner {
     if (answer.message() instanceof Stepped step && step.early()) {
       transaction.readEarly(step.receipt());
       Execution read = new Execution(request, sender.executed(answer), null, answer.link());
-      read.cursors().forEach(cursor -> cursor.isEarlyReadOf(transaction));
+      read.cursors().forEach(cursor -> cursor.markAsEarlyReadOf(transaction));
       return read;
     }
     Execution execution =
