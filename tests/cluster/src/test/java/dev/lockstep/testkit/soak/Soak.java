@@ -128,8 +128,11 @@ public final class Soak {
 
   private void sampleResources() throws IOException {
     String node = SoakCluster.SURVIVOR;
-    resources.sample(node, cluster.processes().process(node), options.directory.resolve(node));
-    resources.sample("application", ProcessHandle.current(), application.replicaDirectory());
+    String role = cluster.processes().awaitLeader(PATIENCE).equals(node) ? "leader" : "follower";
+    resources.sample(
+        node, role, cluster.processes().process(node), options.directory.resolve(node));
+    resources.sample(
+        "application", "client", ProcessHandle.current(), application.replicaDirectory());
   }
 
   private void runRound(Fault fault, Victim victim) throws Exception {

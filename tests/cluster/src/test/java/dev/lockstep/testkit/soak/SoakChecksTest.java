@@ -83,22 +83,24 @@ final class SoakChecksTest {
   }
 
   @Test
-  void leakFailsButWarmUpAndSpikeDoNot() throws IOException {
+  void leakFailsButWarmUpSpikeAndNewRoleDoNot() throws IOException {
     ResourceLevels levels = new ResourceLevels(directory.resolve("resources.csv"));
     for (int i = 0; i < 12; i++) {
-      levels.add("leak", 4, 40 + 3 * i);
-      levels.add("warm-up", 4, i < 3 ? 1 : 40);
-      levels.add("spike", 4, i == 11 ? 400 : 40);
+      levels.add("leak", "leader", 4, 40 + 3 * i);
+      levels.add("warm-up", "leader", 4, i < 3 ? 1 : 40);
+      levels.add("spike", "leader", 4, i == 11 ? 400 : 40);
+      levels.add("elected", i < 9 ? "follower" : "leader", 4, i < 9 ? 40 : 80);
     }
-    levels.add("short", 4, 7);
     levels.judge(report);
 
     assertThat(report.text())
         .contains(
-            "VIOLATION in leak: grew from 52 to 70",
-            "warm-up: 40 -> 40, level",
-            "spike: 40 -> 40, level",
-            "short: 7, too few rounds");
+            "VIOLATION in leak as leader: grew from 52 to 70",
+            "warm-up as leader: 40 -> 40, level",
+            "spike as leader: 40 -> 40, level",
+            "elected as follower: 40 -> 40, level",
+            "elected as leader: 80, too few rounds")
+        .containsOnlyOnce("VIOLATION");
   }
 
   @ParameterizedTest

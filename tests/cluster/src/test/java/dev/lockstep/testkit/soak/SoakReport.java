@@ -93,7 +93,7 @@ final class SoakReport {
           counts.forEach((what, count) -> lines.add("%9s  %s".formatted(count, what)));
         });
     if (!levels.isEmpty()) {
-      lines.add("Resources (medians of the second and the last quarter)");
+      lines.add("Resources (medians of the first and the last third after the warm-up)");
       levels.forEach(level -> lines.add("  " + level));
     }
     violations.forEach(
