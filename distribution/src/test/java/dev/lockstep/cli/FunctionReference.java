@@ -1,10 +1,10 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.function.SqlFunction;
+import dev.lockstep.sql.function.SqlFunction.Portability;
+import dev.lockstep.sql.function.SqlFunction.Volatility;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.translate.function.FunctionTable;
-import dev.lockstep.sql.translate.function.SqlFunction;
-import dev.lockstep.sql.translate.function.SqlFunction.Portability;
-import dev.lockstep.sql.translate.function.SqlFunction.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -111,7 +111,7 @@ final class LongTextPropertyTest {
   /** What a node reads of a statement to find types. */
   @Property(tries = TRIES)
   void otherReadersOfStatements(@ForAll("statements") RepeatedText text) throws Exception {
-    check(text, sql -> CLASSES.call("sql.types.NumberedText", "of", sql));
+    check(text, sql -> CLASSES.call("sql.metadata.NumberedText", "of", sql));
   }
 
   @Property(tries = TRIES)

@@ -1,9 +1,9 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.analytical.QueryTranslator;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.translate.query.QueryTranslator;
 import java.sql.SQLException;
 
 /** Translates standard SQL to SQLite's dialect, with rules that rewrite Apache Calcite's tree. */

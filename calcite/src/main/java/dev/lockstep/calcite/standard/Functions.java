@@ -1,11 +1,11 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.function.Argument;
+import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.function.Rule;
+import dev.lockstep.sql.function.SqlFunction;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.translate.function.Argument;
-import dev.lockstep.sql.translate.function.FunctionTable;
-import dev.lockstep.sql.translate.function.Rule;
-import dev.lockstep.sql.translate.function.SqlFunction;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;

@@ -1,6 +1,9 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.calcite.bridge.Bridge;
+import dev.lockstep.sql.analytical.AnalyticalForms;
+import dev.lockstep.sql.analytical.KeptLabels;
+import dev.lockstep.sql.analytical.QueryTranslator.Scope;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Definition;
@@ -19,9 +22,6 @@ import dev.lockstep.sql.syntax.StatementTree.Upsert;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
-import dev.lockstep.sql.translate.query.AnalyticalForms;
-import dev.lockstep.sql.translate.query.KeptLabels;
-import dev.lockstep.sql.translate.query.QueryTranslator.Scope;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.lockstep.calcite.types;
 
-import static dev.lockstep.sql.types.ValueType.ANY;
-import static dev.lockstep.sql.types.ValueType.BIGINT;
-import static dev.lockstep.sql.types.ValueType.BLOB;
-import static dev.lockstep.sql.types.ValueType.INTEGER;
-import static dev.lockstep.sql.types.ValueType.NULL;
-import static dev.lockstep.sql.types.ValueType.NUMERIC;
-import static dev.lockstep.sql.types.ValueType.REAL;
-import static dev.lockstep.sql.types.ValueType.TEXT;
+import static dev.lockstep.sql.metadata.ValueType.ANY;
+import static dev.lockstep.sql.metadata.ValueType.BIGINT;
+import static dev.lockstep.sql.metadata.ValueType.BLOB;
+import static dev.lockstep.sql.metadata.ValueType.INTEGER;
+import static dev.lockstep.sql.metadata.ValueType.NULL;
+import static dev.lockstep.sql.metadata.ValueType.NUMERIC;
+import static dev.lockstep.sql.metadata.ValueType.REAL;
+import static dev.lockstep.sql.metadata.ValueType.TEXT;
 
+import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.types.ValueType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

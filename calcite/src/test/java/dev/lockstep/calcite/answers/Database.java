@@ -2,6 +2,7 @@ package dev.lockstep.calcite.answers;
 
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.StatementRanges;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -12,7 +13,6 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.types.StatementTypes;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.analysis.SchemaDescriber;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.metadata.Nullability;
+import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
+import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.types.Nullability;
-import dev.lockstep.sql.types.StatementTypes.ResultColumn;
-import dev.lockstep.sql.types.ValueType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

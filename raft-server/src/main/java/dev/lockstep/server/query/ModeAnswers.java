@@ -8,11 +8,11 @@ import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.OneTimeWarning;
-import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.util.ArrayList;
 import java.util.List;
 

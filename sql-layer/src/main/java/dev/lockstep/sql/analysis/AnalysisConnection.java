@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.MigratedTables;
@@ -22,7 +23,6 @@ import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.statement.RequiredRights;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

@@ -1,11 +1,11 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.lower.RewrittenStatement;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.translate.rewrite.RewrittenStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -1,13 +1,13 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.metadata.Family;
+import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.metadata.StatementTypes.Parameter;
+import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
+import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.types.Family;
-import dev.lockstep.sql.types.StatementTypes;
-import dev.lockstep.sql.types.StatementTypes.Parameter;
-import dev.lockstep.sql.types.StatementTypes.ResultColumn;
-import dev.lockstep.sql.types.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 

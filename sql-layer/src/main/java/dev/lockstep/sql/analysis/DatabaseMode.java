@@ -1,18 +1,18 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.ddl.mode.ModeSwitch;
+import dev.lockstep.sql.ddl.mode.ModeWarnings;
+import dev.lockstep.sql.ddl.mode.TypedDefinitions;
+import dev.lockstep.sql.ddl.table.ColumnTyping;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.ddl.ColumnTyping;
-import dev.lockstep.sql.translate.mode.ModeSwitch;
-import dev.lockstep.sql.translate.mode.ModeWarnings;
-import dev.lockstep.sql.translate.mode.TypedDefinitions;
-import dev.lockstep.sql.translate.rewrite.StatementRewriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,5 +1,9 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.ddl.table.CompoundDefinition;
+import dev.lockstep.sql.ddl.table.DefinitionPlanner;
+import dev.lockstep.sql.ddl.table.IgnoredClauses;
+import dev.lockstep.sql.ddl.table.ParentKeys;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -9,10 +13,6 @@ import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.ddl.CompoundDefinition;
-import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
-import dev.lockstep.sql.translate.ddl.IgnoredClauses;
-import dev.lockstep.sql.translate.ddl.ParentKeys;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

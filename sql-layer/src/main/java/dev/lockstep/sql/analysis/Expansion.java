@@ -1,22 +1,22 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.analytical.QueryTranslation;
+import dev.lockstep.sql.ddl.table.NextValues;
+import dev.lockstep.sql.ddl.table.SequenceCalls;
+import dev.lockstep.sql.ddl.type.DeclaredTypes;
+import dev.lockstep.sql.ddl.type.UserTypeExpander;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.information.InformationSchema;
+import dev.lockstep.sql.routine.fold.Translator;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.ddl.NextValues;
-import dev.lockstep.sql.translate.ddl.SequenceCalls;
 import dev.lockstep.sql.translate.expand.BareFunctions;
 import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.StatementForms;
-import dev.lockstep.sql.translate.fold.Translator;
-import dev.lockstep.sql.translate.information.InformationSchema;
-import dev.lockstep.sql.translate.query.QueryTranslation;
-import dev.lockstep.sql.translate.type.DeclaredTypes;
-import dev.lockstep.sql.translate.type.UserTypeExpander;
 import java.sql.SQLException;
 
 /**

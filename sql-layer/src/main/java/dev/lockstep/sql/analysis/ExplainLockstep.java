@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.ddl.table.MigrationCost;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.Program;
@@ -12,7 +13,6 @@ import dev.lockstep.sql.statement.ProgramFacts;
 import dev.lockstep.sql.system.SystemTable;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.ddl.MigrationCost;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

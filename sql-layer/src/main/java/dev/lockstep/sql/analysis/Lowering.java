@@ -2,6 +2,8 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.RewrittenStatement;
+import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Dialect;
@@ -10,8 +12,6 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
-import dev.lockstep.sql.translate.rewrite.RewrittenStatement;
-import dev.lockstep.sql.translate.rewrite.StatementRewriter;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,11 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.ddl.written.Workspace;
+import dev.lockstep.sql.ddl.written.WrittenSchema;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -16,9 +19,6 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.fold.TriggerFolding;
-import dev.lockstep.sql.translate.written.Workspace;
-import dev.lockstep.sql.translate.written.WrittenSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

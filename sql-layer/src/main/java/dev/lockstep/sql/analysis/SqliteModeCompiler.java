@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.ddl.mode.ColumnDeclarations;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlState;
@@ -14,7 +15,6 @@ import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.translate.StandardSql;
-import dev.lockstep.sql.translate.mode.ColumnDeclarations;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

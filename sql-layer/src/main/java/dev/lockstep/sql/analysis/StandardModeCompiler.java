@@ -1,17 +1,17 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.ddl.table.CompoundDefinition;
+import dev.lockstep.sql.ddl.table.DefinitionPlanner;
+import dev.lockstep.sql.ddl.table.NextValues;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.routine.fold.FunctionFolding;
+import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.ddl.CompoundDefinition;
-import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
-import dev.lockstep.sql.translate.ddl.NextValues;
 import dev.lockstep.sql.translate.expand.FurtherSchemas;
-import dev.lockstep.sql.translate.fold.FunctionFolding;
-import dev.lockstep.sql.translate.fold.TriggerFolding;
 import java.sql.SQLException;
 import java.util.List;
 

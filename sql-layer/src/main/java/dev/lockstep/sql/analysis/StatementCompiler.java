@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rules.TextRules;
@@ -9,7 +10,6 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.WindowAggregates;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.mode.ModeWarnings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.metadata.TypeInference;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.types.StatementTypes;
-import dev.lockstep.sql.types.TypeInference;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.file;
 
+import dev.lockstep.sql.ddl.mode.ModeSwitch;
+import dev.lockstep.sql.ddl.written.ExportedTexts;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -8,8 +10,6 @@ import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.mode.ModeSwitch;
-import dev.lockstep.sql.translate.written.ExportedTexts;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.statement;
 
-import dev.lockstep.sql.types.StatementTypes;
+import dev.lockstep.sql.metadata.StatementTypes;
 import java.util.Objects;
 
 /**

@@ -1,6 +1,12 @@
 package dev.lockstep.sql.translate;
 
+import dev.lockstep.sql.analytical.QueryTranslation;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.ddl.table.ColumnTyping;
+import dev.lockstep.sql.ddl.table.DefinitionPlanner;
+import dev.lockstep.sql.ddl.table.ExpressionTranslator;
+import dev.lockstep.sql.ddl.table.NextValues;
+import dev.lockstep.sql.ddl.table.Truncation;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
@@ -10,12 +16,6 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.ddl.ColumnTyping;
-import dev.lockstep.sql.translate.ddl.DefinitionPlanner;
-import dev.lockstep.sql.translate.ddl.ExpressionTranslator;
-import dev.lockstep.sql.translate.ddl.NextValues;
-import dev.lockstep.sql.translate.ddl.Truncation;
-import dev.lockstep.sql.translate.query.QueryTranslation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.lockstep.sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.rows.Database.Call;
 import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.translate.rewrite.StatementRewriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -75,32 +75,32 @@ final class ArchitectureTest {
       "syntax",
       "syntax.routine",
       "catalog",
-      "types",
+      "metadata",
       "statement",
       // The stages of a translation.
-      "translate.hint",
-      "translate.type",
-      "translate.function",
+      "ddl.hint",
+      "ddl.type",
+      "function",
       "translate.expand",
-      "translate.variable",
-      "translate.query",
-      "translate.fold",
-      "translate.ddl",
-      "translate.rewrite",
-      "translate.information",
-      "translate.mode",
-      "translate.steps",
-      "translate.written",
-      "translate.temporary",
+      "routine.variable",
+      "analytical",
+      "routine.fold",
+      "ddl.table",
+      "lower",
+      "information",
+      "ddl.mode",
+      "ddl.steps",
+      "ddl.written",
+      "ddl.temporary",
       "translate",
       // The checks and facts of the translated text.
       "inlining",
       "rules",
       "rows",
       // Routines, whose statements each take all the stages.
-      "translate.after",
-      "translate.procedure",
-      "translate.block",
+      "routine.trigger",
+      "routine.procedure",
+      "routine.block",
       // What drives the stages.
       "analysis",
       "file"
@@ -128,7 +128,13 @@ final class ArchitectureTest {
                 "dev.lockstep.server.compare.."))
         .should()
         .transitivelyDependOnClassesThat(
-            resideInAnyPackage(SQL + "translate..", SQL + "analysis..", SQL + "catalog.."))
+            resideInAnyPackage(
+                SQL + "catalog..",
+                SQL + "function..",
+                SQL + "lower..",
+                SQL + "ddl..",
+                SQL + "routine..",
+                SQL + "analysis.."))
         .because("a translation may change in any release, but the result of a log entry may not")
         .check(CLASSES);
   }

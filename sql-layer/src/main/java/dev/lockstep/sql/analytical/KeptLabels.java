@@ -1,0 +1,26 @@
+package dev.lockstep.sql.analytical;
+
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.text.SqlNames;
+
+/**
+ * Keeps the labels of result columns, which SQLite takes from their text, when that text changes.
+ */
+public final class KeptLabels {
+  private KeptLabels() {}
+
+  /** Gives an edited result its original text as an alias, unless something else names it. */
+  public static void keep(Output output, EditedText text) {
+    Form form = output.expression().ungrouped().form();
+    if (output.alias() != null || form == Form.COLUMN || form == Form.STAR) {
+      return;
+    }
+    String original = text.original(output.span());
+    String edited = text.current(output.span());
+    if (!edited.equals(original)) {
+      text.replace(output.span(), edited + " AS " + SqlNames.quoted(original));
+    }
+  }
+}

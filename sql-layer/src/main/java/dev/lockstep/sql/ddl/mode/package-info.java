@@ -1,0 +1,2 @@
+/** Switches a database to the standard SQL mode, and rewrites table definitions for that mode. */
+package dev.lockstep.sql.ddl.mode;

@@ -1,0 +1,17 @@
+package dev.lockstep.sql.function;
+
+/**
+ * What the choice of a template needs to know about an argument.
+ *
+ * @param literal the value of a string literal; otherwise null
+ */
+public record Argument(boolean isVolatile, String literal, boolean isNeverNegative) {
+  boolean isOneCharacter() {
+    return literal != null && literal.codePointCount(0, literal.length()) == 1;
+  }
+
+  /** Whether this is a string that, as the start of a substring, would be a regular expression. */
+  public boolean isPattern() {
+    return literal != null && !literal.strip().matches("[+-]?\\d+");
+  }
+}

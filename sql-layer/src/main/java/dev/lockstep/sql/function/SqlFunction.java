@@ -1,0 +1,301 @@
+package dev.lockstep.sql.function;
+
+import dev.lockstep.sql.error.StatementException;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * One entry of the {@link FunctionTable}. Unless the entry says otherwise, the function is
+ * immutable, and every SQLite evaluates it as written. An entry is changed only while the table is
+ * built, so threads can share it.
+ *
+ * <p>A template is one self-contained SQL operand, in which {@code ?1}, {@code ?2} and so on stand
+ * for the arguments.
+ */
+public final class SqlFunction {
+  /** Which rows a function reads. */
+  public enum Kind {
+    SCALAR,
+    AGGREGATE,
+    WINDOW
+  }
+
+  /** What a result depends on besides the arguments. */
+  public enum Volatility {
+    IMMUTABLE,
+    /** The clock, the session or the node. */
+    STABLE,
+    /** Each evaluation draws a random value. */
+    RANDOM,
+    /** Each evaluation changes something, such as a sequence. */
+    SIDE_EFFECT
+  }
+
+  /** Whether other programs, such as sqlite3, can evaluate the stored form of a call. */
+  public enum Portability {
+    PORTABLE,
+    FOR_SOME_ARGUMENTS,
+    NODES_ONLY
+  }
+
+  /** Replaces a call in the standard mode, before any type is known. */
+  interface Expansion {
+    /** Returns one self-contained operand, or null if the call stays. */
+    String expand(Call call) throws StatementException;
+  }
+
+  private final List<String> names;
+  private final String parameters;
+  private final int argumentsMin;
+  private final int argumentsMax;
+  private final Kind kind;
+  private final ResultType result;
+  private final String description;
+  private final List<String> examples;
+  private Volatility volatility = Volatility.IMMUTABLE;
+  private Portability portability = Portability.PORTABLE;
+  private Rule rule = Rule.NATIVE;
+  private List<ResultType> parameterTypes = List.of();
+  private Expansion expansion;
+  private String placeholder;
+  private List<String> templates = List.of();
+  private Function<List<Argument>, String> singleUse = arguments -> null;
+  private boolean onlyMeasuresAndCuts;
+  private boolean takesWithinGroup;
+  private boolean isDeclaredDeterministic = true;
+
+  private SqlFunction(
+      Kind kind, String signature, ResultType result, String description, String... examples) {
+    int open = signature.indexOf('(');
+    this.names = List.of(signature.substring(0, open).split(" "));
+    this.parameters = signature.substring(open + 1, signature.length() - 1);
+    this.argumentsMin = count(parameters.replaceFirst("(\\[|, \\.\\.\\.).*", ""));
+    this.argumentsMax = parameters.contains("...") ? Integer.MAX_VALUE : count(parameters);
+    this.kind = kind;
+    this.result = result;
+    this.description = description;
+    this.examples = List.of(examples);
+  }
+
+  private static int count(String parameters) {
+    return parameters.isEmpty() ? 0 : parameters.split(",", -1).length;
+  }
+
+  /**
+   * Begins the entry of a scalar function.
+   *
+   * @param signature the names and parameters, such as {@code ceil ceiling(x)}, {@code round(x[,
+   *     digits])} or {@code concat(value, ...)}
+   * @param examples expressions over {@link FunctionTable#EXAMPLE_COLUMNS}. The manual shows the
+   *     first, and the tests run all
+   */
+  static SqlFunction scalar(
+      String signature, ResultType result, String description, String... examples) {
+    return new SqlFunction(Kind.SCALAR, signature, result, description, examples);
+  }
+
+  static SqlFunction aggregate(
+      String signature, ResultType result, String description, String... examples) {
+    return new SqlFunction(Kind.AGGREGATE, signature, result, description, examples);
+  }
+
+  static SqlFunction window(
+      String signature, ResultType result, String description, String... examples) {
+    return new SqlFunction(Kind.WINDOW, signature, result, description, examples);
+  }
+
+  /** Begins the entry of a scalar function that the manual does not list. */
+  static SqlFunction internal(String signature, ResultType result) {
+    return scalar(signature, result, "").nodesOnly();
+  }
+
+  /**
+   * Defines the function by other functions and operators, which have the meaning of the database's
+   * mode. Takes one template for each number of arguments, from the least.
+   */
+  SqlFunction template(String... byArgumentCount) {
+    return inSqliteMode(byArgumentCount).expandedBy(call -> call.fill(call.template()));
+  }
+
+  /**
+   * Defines the function for the standard mode by a {@link Verbatim} template, which has SQLite's
+   * meaning.
+   */
+  SqlFunction verbatim(String template) {
+    return expandedBy(call -> call.fillVerbatim(template, result));
+  }
+
+  /** Gives templates that the standard mode uses only if its {@link Expansion} asks for them. */
+  SqlFunction inSqliteMode(String... byArgumentCount) {
+    templates = List.of(byArgumentCount);
+    return this;
+  }
+
+  /** Gives a template, or null, for calls with a volatile argument, which must not be repeated. */
+  SqlFunction ifVolatile(Function<List<Argument>, String> choice) {
+    singleUse = choice;
+    return this;
+  }
+
+  SqlFunction expandedBy(Expansion code) {
+    expansion = code;
+    return this;
+  }
+
+  /** Renames calls to {@code lockstep_name}, which SQLite knows on a node. */
+  SqlFunction prefixed() {
+    placeholder = "lockstep_" + name();
+    return expandedBy(call -> call.renamed(placeholder));
+  }
+
+  /** Has the function {@code lockstep_name} of a function family compute the calls. */
+  SqlFunction inJava() {
+    return prefixed().nodesOnly();
+  }
+
+  /** Like {@link #inJava}, with the types of the parameters. */
+  SqlFunction inJavaOf(ResultType... types) {
+    return inJava().taking(types);
+  }
+
+  SqlFunction taking(ResultType... types) {
+    parameterTypes = List.of(types);
+    return with(Rule.SIGNATURE);
+  }
+
+  /** Like {@link #template}, but only for the standard mode. */
+  SqlFunction definedAs(String... byArgumentCount) {
+    return expandedBy(call -> call.fill(byArgumentCount[call.size() - argumentsMin]));
+  }
+
+  SqlFunction with(Rule binderRule) {
+    rule = binderRule;
+    return this;
+  }
+
+  SqlFunction with(Volatility dependence) {
+    volatility = dependence;
+    return this;
+  }
+
+  SqlFunction nodesOnly() {
+    portability = Portability.NODES_ONLY;
+    return this;
+  }
+
+  /** Marks a function of nodes that replicas do not declare to SQLite as deterministic. */
+  SqlFunction notIndexable() {
+    isDeclaredDeterministic = false;
+    return nodesOnly();
+  }
+
+  SqlFunction partlyPortable() {
+    portability = Portability.FOR_SOME_ARGUMENTS;
+    return this;
+  }
+
+  SqlFunction measuringAndCutting() {
+    onlyMeasuresAndCuts = true;
+    return this;
+  }
+
+  /** Permits WITHIN GROUP, which the given code implements. */
+  SqlFunction withinGroup(Expansion code) {
+    takesWithinGroup = true;
+    return expandedBy(code);
+  }
+
+  public String name() {
+    return names.get(0);
+  }
+
+  /** Returns the name and its synonyms, in lower case. */
+  public List<String> names() {
+    return names;
+  }
+
+  /** Returns the parameters as the manual shows them. */
+  public String parameters() {
+    return parameters;
+  }
+
+  /** Returns the types for {@link Rule#SIGNATURE}. */
+  public List<ResultType> parameterTypes() {
+    return parameterTypes;
+  }
+
+  public boolean takes(int argumentCount) {
+    return argumentCount >= argumentsMin && argumentCount <= argumentsMax;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  public ResultType result() {
+    return result;
+  }
+
+  public Volatility volatility() {
+    return volatility;
+  }
+
+  /** Whether it matters how often a call is evaluated. */
+  public boolean isVolatile() {
+    return volatility == Volatility.RANDOM || volatility == Volatility.SIDE_EFFECT;
+  }
+
+  /** Whether an index or a generated column can call the function. */
+  public boolean isIndexable() {
+    return kind == Kind.SCALAR && volatility == Volatility.IMMUTABLE && isDeclaredDeterministic;
+  }
+
+  public Portability portability() {
+    return portability;
+  }
+
+  public Rule rule() {
+    return rule;
+  }
+
+  public String description() {
+    return description;
+  }
+
+  public List<String> examples() {
+    return examples;
+  }
+
+  public boolean hasTemplate(int argumentCount) {
+    return takes(argumentCount) && argumentCount - argumentsMin < templates.size();
+  }
+
+  /** Returns the template for a call with these arguments. There must be one. */
+  public String templateFor(List<Argument> arguments) {
+    String special =
+        arguments.stream().anyMatch(Argument::isVolatile) ? singleUse.apply(arguments) : null;
+    return special == null ? templates.get(arguments.size() - argumentsMin) : special;
+  }
+
+  /**
+   * Whether the template may repeat an argument such as {@code hex(randomblob(8))}, whose length is
+   * fixed and whose characters are independent of each other.
+   */
+  public boolean onlyMeasuresAndCuts() {
+    return onlyMeasuresAndCuts;
+  }
+
+  boolean takesWithinGroup() {
+    return takesWithinGroup;
+  }
+
+  /** Returns null if calls reach the binder as written. */
+  Expansion expansion() {
+    return expansion;
+  }
+
+  /** Returns the name that {@link #prefixed} gives to calls, or null. */
+  String placeholder() {
+    return placeholder;
+  }
+}

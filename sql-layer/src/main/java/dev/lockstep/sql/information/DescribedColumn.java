@@ -1,0 +1,76 @@
+package dev.lockstep.sql.information;
+
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.util.Optional;
+
+/**
+ * A column of a table or view. A property that the column lacks is null.
+ *
+ * @param sequence the sequence that the column owns
+ */
+record DescribedColumn(
+    DescribedTable table,
+    CatalogTable.Column stored,
+    int position,
+    DescribedType type,
+    Sequence sequence) {
+  String name() {
+    return table.folded(stored.name());
+  }
+
+  boolean isNullable() {
+    return !stored.notNull() && stored.primaryKey() == 0;
+  }
+
+  String defaultText() {
+    String text =
+        rule(Constraint.Default.class).map(given -> table.text(given.value().span())).orElse(null);
+    if (text == null) {
+      boolean serial =
+          sequence != null
+              && identity() == null
+              && (sequence.isCounter() || stored.defaultText() != null);
+      return serial
+          ? "nextval(" + Sequence.literal(SqlNames.lower(sequence.name())) + "::regclass)"
+          : null;
+    } else if (text.startsWith("'") && Words.of(text).size() == 1) {
+      return text + "::" + type.nameInCast();
+    }
+    return switch (SqlNames.lower(text)) {
+      case "null" -> null;
+      case "true", "false", "now()" -> SqlNames.lower(text);
+      default -> text;
+    };
+  }
+
+  String identity() {
+    return rule(Constraint.Identity.class)
+        .map(
+            identity ->
+                identity.generation() == Constraint.Generation.ALWAYS ? "ALWAYS" : "BY DEFAULT")
+        .orElse(null);
+  }
+
+  String generation() {
+    return rule(Constraint.Generated.class)
+        .map(given -> "(" + table.text(given.value().span()) + ")")
+        .orElse(null);
+  }
+
+  String collation() {
+    return rule(Constraint.Collation.class).map(Constraint.Collation::name).orElse(null);
+  }
+
+  private <R extends Constraint.Rule> Optional<R> rule(Class<R> kind) {
+    return table.column(stored.name()).stream()
+        .flatMap(column -> column.constraints().stream())
+        .map(Constraint::rule)
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .findFirst();
+  }
+}

@@ -1,0 +1,157 @@
+package dev.lockstep.sql.information;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.EnumType;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * A type in PostgreSQL's words. A size that the type lacks is null.
+ *
+ * @param internalName such as {@code int4}, or {@code _int4} for an array
+ */
+public record DescribedType(String internalName, ColumnType type) {
+  static final List<String> BUILT_IN =
+      List.of(
+          ("bool int2 int4 int8 float4 float8 numeric text varchar bpchar date time timestamp"
+                  + " timestamptz interval uuid json jsonb bytea")
+              .split(" "));
+
+  private static final String USER_DEFINED = "USER-DEFINED";
+  private static final int FLOAT_BITS = 24;
+  private static final int DOUBLE_BITS = 53;
+
+  static DescribedType of(String declaration) {
+    ColumnType type = ColumnType.of(declaration);
+    return new DescribedType(
+        internalName(type, SqlNames.lower(StoredTypeName.shown(declaration))), type);
+  }
+
+  /** Describes a type in a routine's signature, where it may also be a domain or a table's row. */
+  public static DescribedType ofRoutine(String written, Catalog catalog) throws SQLException {
+    Words words = Words.of(written);
+    String name = SqlNames.lower(words.unquoted(0));
+    String dimension = written.endsWith("]") || words.are(words.size() - 1, "ARRAY") ? "_" : "";
+    if (catalog.types().contains(name) || catalog.isUsed(name)) {
+      return new DescribedType(dimension + name, ColumnType.ANY);
+    }
+    return of(written.replace("\"", "").replaceFirst("(?i)\\sARRAY\\b", "[]"));
+  }
+
+  private static String internalName(ColumnType type, String declared) {
+    if (declared.contains("[")) {
+      return "_" + of(declared.substring(0, declared.indexOf('[')).strip()).internalName;
+    }
+    return switch (type.kind()) {
+      case BOOLEAN -> "bool";
+      case INTEGER -> "int" + type.size() / Byte.SIZE;
+      case DECIMAL -> "numeric";
+      case REAL -> declared.matches("real|float4") ? "float4" : "float8";
+      case TEXT ->
+          declared.contains("var") ? "varchar" : declared.contains("char") ? "bpchar" : "text";
+      case TIMESTAMP ->
+          type.variant() == ColumnType.Variant.WITH_ZONE ? "timestamptz" : "timestamp";
+      case DATE, TIME, UUID -> SqlNames.lower(type.kind().name());
+      case CUSTOM, ANY -> declared.equals("blob") ? "bytea" : declared.isEmpty() ? "any" : declared;
+    };
+  }
+
+  String name() {
+    return switch (internalName) {
+      case "bool" -> "boolean";
+      case "int2" -> "smallint";
+      case "int4" -> "integer";
+      case "int8" -> "bigint";
+      case "float4" -> "real";
+      case "float8" -> "double precision";
+      case "varchar" -> "character varying";
+      case "bpchar" -> "character";
+      case "time", "timestamp" -> internalName + " without time zone";
+      case "timestamptz" -> "timestamp with time zone";
+      case "numeric",
+          "text",
+          "date",
+          "uuid",
+          "json",
+          "jsonb",
+          "bytea",
+          "interval",
+          "inet",
+          "cidr",
+          "macaddr",
+          "xml",
+          "oid",
+          "point",
+          "record",
+          "trigger",
+          "void",
+          "tsvector" ->
+          internalName;
+      default -> internalName.startsWith("_") ? "ARRAY" : USER_DEFINED;
+    };
+  }
+
+  String nameInCast() {
+    if (internalName.startsWith("_")) {
+      return element().nameInCast() + "[]";
+    }
+    return name().equals(USER_DEFINED) || internalName.equals("bpchar") ? internalName : name();
+  }
+
+  /** Returns what identifies the type in the {@link CatalogViews}. */
+  String oid() {
+    if (type.custom() instanceof EnumType named) {
+      return Sequence.spelled(named.name());
+    }
+    return internalName.equals("bpchar") ? name() : nameInCast();
+  }
+
+  String schema() {
+    return element().name().equals(USER_DEFINED) ? View.SCHEMA : "pg_catalog";
+  }
+
+  private DescribedType element() {
+    return new DescribedType(internalName.replaceFirst("^_", ""), type);
+  }
+
+  Integer length() {
+    return type.kind() == ColumnType.Kind.TEXT ? limit(type.size()) : null;
+  }
+
+  Integer precision() {
+    return switch (type.kind()) {
+      case INTEGER, DECIMAL -> limit(type.size());
+      case REAL -> internalName.equals("float4") ? FLOAT_BITS : DOUBLE_BITS;
+      default -> null;
+    };
+  }
+
+  Integer radix() {
+    return switch (type.kind()) {
+      case INTEGER, REAL -> 2;
+      case DECIMAL -> 10;
+      default -> null;
+    };
+  }
+
+  Integer scale() {
+    return radix() == null ? null : limit(type.scale());
+  }
+
+  Integer secondDigits() {
+    return switch (type.kind()) {
+      case DATE -> 0;
+      case TIME, TIMESTAMP -> type.scale();
+      default -> null;
+    };
+  }
+
+  private static Integer limit(int size) {
+    return size == ColumnType.UNLIMITED ? null : size;
+  }
+}

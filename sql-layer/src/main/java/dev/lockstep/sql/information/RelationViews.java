@@ -1,0 +1,88 @@
+package dev.lockstep.sql.information;
+
+import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The views about tables, views, columns and sequences. */
+final class RelationViews {
+  private RelationViews() {}
+
+  static View<?> schemata() {
+    return new View<>(List.of(InformationSchema.NAME, View.SCHEMA))
+        .text("catalog_name", schema -> View.CATALOG)
+        .text("schema_name", schema -> schema)
+        .text("schema_owner", schema -> null);
+  }
+
+  static View<?> tables(DescribedSchema schema) {
+    return new View<>(schema.tables())
+        .name("table", DescribedTable::name)
+        .text("table_type", table -> table.isView() ? "VIEW" : "BASE TABLE")
+        .flag("is_insertable_into", table -> !table.isView())
+        .flag("is_typed", table -> false);
+  }
+
+  static View<?> views(DescribedSchema schema) {
+    return new View<>(schema.tables().stream().filter(DescribedTable::isView).toList())
+        .name("table", DescribedTable::name)
+        .text("view_definition", DescribedTable::query)
+        .text("check_option", view -> "NONE")
+        .flag("is_updatable", view -> false)
+        .flag("is_insertable_into", view -> false);
+  }
+
+  static View<?> columns(DescribedSchema schema) throws SQLException {
+    return new View<>(schema.columns())
+        .name("table", column -> column.table().name())
+        .text("column_name", DescribedColumn::name)
+        .number("ordinal_position", DescribedColumn::position)
+        .text("column_default", DescribedColumn::defaultText)
+        .flag("is_nullable", DescribedColumn::isNullable)
+        .text("data_type", column -> column.type().name())
+        .number("character_maximum_length", column -> column.type().length())
+        .number("numeric_precision", column -> column.type().precision())
+        .number("numeric_precision_radix", column -> column.type().radix())
+        .number("numeric_scale", column -> column.type().scale())
+        .number("datetime_precision", column -> column.type().secondDigits())
+        .text("collation_name", DescribedColumn::collation)
+        .text("udt_catalog", column -> View.CATALOG)
+        .text("udt_schema", column -> column.type().schema())
+        .text("udt_name", column -> column.type().internalName())
+        .flag("is_identity", column -> column.identity() != null)
+        .text("identity_generation", DescribedColumn::identity)
+        .text("is_generated", column -> column.generation() == null ? "NEVER" : "ALWAYS")
+        .text("generation_expression", DescribedColumn::generation)
+        .flag("is_updatable", column -> !column.table().isView());
+  }
+
+  static View<?> sequences(DescribedSchema schema) throws SQLException {
+    return new View<>(schema.sequences())
+        .name("sequence", sequence -> SqlNames.lower(sequence.name()))
+        .text("data_type", sequence -> "bigint")
+        .number("numeric_precision", sequence -> Long.SIZE)
+        .number("numeric_precision_radix", sequence -> 2)
+        .number("numeric_scale", sequence -> 0)
+        .text("start_value", sequence -> String.valueOf(sequence.start()))
+        .computed(
+            "minimum_value",
+            sequence ->
+                "iif(%s > 0, '%s', '%s')"
+                    .formatted(increment(sequence), Math.min(1, sequence.start()), Long.MIN_VALUE))
+        .computed(
+            "maximum_value",
+            sequence ->
+                "iif(%s > 0, '%s', '%s')"
+                    .formatted(increment(sequence), Long.MAX_VALUE, Math.max(-1, sequence.start())))
+        .computed("increment", RelationViews::increment)
+        .flag("cycle_option", sequence -> false);
+  }
+
+  private static String increment(Sequence sequence) {
+    return sequence.isCounter()
+        ? "1"
+        : "(SELECT max(increment_by) FROM main." + Words.name(sequence.name()) + ")";
+  }
+}

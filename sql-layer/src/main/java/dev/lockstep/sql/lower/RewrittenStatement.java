@@ -1,0 +1,20 @@
+package dev.lockstep.sql.lower;
+
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCheck;
+import dev.lockstep.sql.runtime.value.ParameterCoercion;
+import java.util.List;
+
+/**
+ * A statement after rewriting for the standard SQL mode, ready for SQLite to run. It has the same
+ * result column labels and parameters as the original.
+ *
+ * @param parameters the conversions of bound values, at most one for each parameter
+ * @param resultTypes the type of each result column; empty if the columns are not known
+ */
+public record RewrittenStatement(
+    String sql,
+    List<ParameterCoercion> parameters,
+    List<ParameterCheck> checks,
+    List<ColumnType> resultTypes,
+    List<String> warnings) {}

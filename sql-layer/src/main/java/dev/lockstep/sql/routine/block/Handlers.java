@@ -1,0 +1,47 @@
+package dev.lockstep.sql.routine.block;
+
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.syntax.routine.PlStatement;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Chooses the handler for an error that the translation of a block has found. */
+final class Handlers {
+  /**
+   * These errors may mean that Lockstep lacks something, or has given up. A handler that caught
+   * them would silently skip DDL that PostgreSQL runs.
+   */
+  private static final Pattern UNCAUGHT_STATES =
+      Pattern.compile("(0A|3F|53|54|57)...|42000|42501|42601");
+
+  private static final Pattern UNCAUGHT_MESSAGES =
+      Pattern.compile("not supported|no such collation");
+
+  private Handlers() {}
+
+  static Optional<PlStatement.Handler> find(PlStatement.Block block, SqlError error) {
+    String state = stateOf(error);
+    if (UNCAUGHT_STATES.matcher(state).matches()
+        || UNCAUGHT_MESSAGES.matcher(error.message()).find()) {
+      return Optional.empty();
+    }
+    return block.handlers().stream()
+        .filter(each -> each.sqlStates().stream().anyMatch(code -> matches(code, state)))
+        .findFirst();
+  }
+
+  private static boolean matches(String code, String state) {
+    return code.equals(PlStatement.Handler.OTHERS)
+        || state.startsWith(code.endsWith("000") ? code.substring(0, 2) : code);
+  }
+
+  /** Returns PostgreSQL's SQLSTATE, where the statement alone reports only its class. */
+  static String stateOf(SqlError error) {
+    if (!error.sqlState().equals("42000")) {
+      return error.sqlState();
+    } else if (error.message().contains("duplicate column name")) {
+      return "42701";
+    }
+    return error.message().contains("more than one primary key") ? "42P16" : error.sqlState();
+  }
+}

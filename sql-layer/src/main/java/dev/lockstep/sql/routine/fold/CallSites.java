@@ -1,0 +1,174 @@
+package dev.lockstep.sql.routine.fold;
+
+import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Finds a statement's calls of stored functions. Inner calls come before those around them. */
+final class CallSites extends TreeWalker<RuntimeException> {
+
+  /** A place in the statement that folding changes. */
+  sealed interface Site {}
+
+  /**
+   * A call.
+   *
+   * @param source the entry of FROM that is the call; null for a call in an expression
+   * @param rows the first entry of the nearest FROM clause, or null
+   * @param statement the statement, or the step of a trigger, that has the call
+   */
+  record Invocation(
+      Routine routine,
+      Span span,
+      List<Expression> arguments,
+      QueryTree.Join source,
+      boolean isAfterOtherSource,
+      QueryTree.Join rows,
+      StatementTree statement)
+      implements Site {}
+
+  /** A result column with a call, which needs an alias to keep its label. */
+  record Label(QueryTree.Output output) implements Site {}
+
+  final List<Site> sites = new ArrayList<>();
+  final List<QueryTree.CommonTable> commonTables = new ArrayList<>();
+
+  /** Whether an alias takes the place of TRUE or FALSE, as it can in SQLite. */
+  boolean hidesBoolean;
+
+  private final String sql;
+  private final Routines routines;
+  private StatementTree statement;
+  private QueryTree.Select select;
+  private QueryTree.Join rows;
+
+  /** The {@link #rows} that a subquery in the current FROM clause can see. */
+  private QueryTree.Join outerRows;
+
+  CallSites(ParsedStatement parsed, Routines routines) {
+    this.sql = parsed.sql();
+    this.routines = routines;
+    statement(parsed.tree());
+  }
+
+  @Override
+  public void statement(StatementTree tree) {
+    statement = tree;
+    rows = null;
+    super.statement(tree);
+  }
+
+  @Override
+  protected void target(StatementTree.Target target) {
+    super.target(target);
+    if (statement instanceof StatementTree.SearchedChange) {
+      rows = targetAs(target.alias());
+    }
+  }
+
+  @Override
+  protected void assignment(StatementTree.Assignment assignment) {
+    rows = targetAs(ChangedRows.target(statement).alias());
+    super.assignment(assignment);
+  }
+
+  private QueryTree.Join targetAs(String alias) {
+    StatementTree.Target target = ChangedRows.target(statement);
+    QueryTree.Named table = new QueryTree.Named(null, target.table(), List.of(), false);
+    return new QueryTree.Join(
+        target.span(), Set.of(), table, alias, List.of(), null, null, List.of());
+  }
+
+  @Override
+  protected void commonTable(QueryTree.CommonTable table) {
+    commonTables.add(table);
+    super.commonTable(table);
+  }
+
+  @Override
+  public void query(QueryTree query) {
+    QueryTree.Select outerSelect = select;
+    QueryTree.Join around = rows;
+    QueryTree.Join further = outerRows;
+    query.with().forEach(this::commonTable);
+    outerRows = around;
+    for (QueryTree.Select each : query.selects()) {
+      select = each;
+      rows = each.from().isEmpty() ? around : each.from().get(0);
+      select(each);
+    }
+    query.orderBy().forEach(this::expression);
+    rows = null;
+    query.limits().forEach(this::expression);
+    select = outerSelect;
+    rows = around;
+    outerRows = further;
+  }
+
+  @Override
+  protected void join(QueryTree.Join join) {
+    QueryTree.Join inner = rows;
+    rows = outerRows;
+    super.join(
+        new QueryTree.Join(
+            join.span(), join.words(), join.source(), null, List.of(), null, null, List.of()));
+    if (join.source() instanceof QueryTree.Named named && routines.routine(named.name()) != null) {
+      Fragment text = Fragment.of(sql);
+      int name = join.span().firstToken(text.words().tokens());
+      int open = name + (text.words().are(name, "LATERAL") ? 2 : 1);
+      if (text.words().isSymbol(open, '(')) {
+        add(named.name(), text.span(name, text.words().close(open)), named.arguments(), join);
+      }
+    }
+    rows = inner;
+    if (join.on() != null) {
+      expression(join.on());
+    }
+  }
+
+  @Override
+  protected void output(QueryTree.Output output) {
+    if (select == null) {
+      // In RETURNING, SQLite knows the table only by its name.
+      rows = targetAs(null);
+    }
+    hidesBoolean |= SqlNames.same("true", output.alias()) || SqlNames.same("false", output.alias());
+    int before = sites.size();
+    super.output(output);
+    if (sites.size() > before && output.alias() == null && (select == null || !select.isValues())) {
+      sites.add(new Label(output));
+    }
+  }
+
+  @Override
+  public void expression(Expression node) {
+    super.expression(node);
+    boolean isPlain =
+        node.clauses().isEmpty()
+            && !(node.detail() instanceof Detail.Call call && (call.distinct() || call.star()));
+    if (node.form() == Form.CALL && isPlain) {
+      add(node.name(), node.span(), node.operands(), null);
+    }
+  }
+
+  private void add(String name, Span span, List<Expression> arguments, QueryTree.Join source) {
+    Routine routine = routines.routine(name);
+    if (routine != null && FunctionTable.find(name) == null) {
+      boolean follows =
+          source != null && select != null && !select.from().get(0).span().equals(source.span());
+      sites.add(new Invocation(routine, span, arguments, source, follows, rows, statement));
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package dev.lockstep.sql.routine.fold;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.metadata.NumberedText;
+import dev.lockstep.sql.syntax.Definition.Event;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.Resolution;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Folds BEFORE triggers into a lowered INSERT or UPDATE. Its values already have the types of their
+ * columns, as they have when PostgreSQL fires a trigger.
+ */
+public record TriggerFolding(Catalog catalog, Translator translator) {
+
+  /**
+   * Returns the SQL that also runs the triggers. Its parameters have the same numbers.
+   *
+   * @param written the statement before its translation
+   */
+  public String fold(StatementTree written, String lowered)
+      throws StatementException, SQLException {
+    StatementTree.Target target = ChangedRows.target(written.explained());
+    if (target == null) {
+      return lowered;
+    }
+    refuseReplace(target);
+    if (catalog.routines().triggersOf(target.table()).stream()
+        .noneMatch(FunctionTrigger::isBefore)) {
+      return lowered;
+    } else if (written.explained() instanceof StatementTree.Merge) {
+      throw Refusal.unsupported(
+          "MERGE cannot fire the BEFORE triggers of %s; use INSERT … ON CONFLICT or UPDATE … FROM"
+              .formatted(target.table()));
+    }
+    boolean isOneRow = ChangedRows.atMostOne(written.explained(), catalog.table(target.table()));
+    String sql = NumberedText.of(lowered).text();
+    StatementTree tree = ParsedStatement.of(sql, Dialect.SQLITE).tree().explained();
+    EditedText text = new EditedText(sql);
+    if (tree instanceof StatementTree.Insert insert) {
+      foldInsert(insert, isOneRow, text);
+    } else if (tree instanceof StatementTree.Update update) {
+      foldSet(update, update.assignments(), isOneRow, text);
+    }
+    return text.current().equals(sql) ? lowered : text.current();
+  }
+
+  private void foldInsert(StatementTree.Insert insert, boolean isOneRow, EditedText text)
+      throws StatementException, SQLException {
+    RowTransform transform = transform(insert.target().table(), Event.INSERT, insert.columns());
+    if (transform != null) {
+      transform.reads.refuseHiding(insert.target().with());
+      if (!isOneRow && transform.reads.reads(transform.table.name())) {
+        throw seesOtherRows(transform);
+      }
+      new FoldedInsert(insert, transform, text).fold();
+    }
+    for (StatementTree.Upsert upsert : insert.upserts()) {
+      if (!upsert.assignments().isEmpty()) {
+        foldSet(insert, upsert.assignments(), isOneRow, text);
+      }
+    }
+  }
+
+  private void foldSet(
+      StatementTree write,
+      List<StatementTree.Assignment> assignments,
+      boolean isOneRow,
+      EditedText text)
+      throws StatementException, SQLException {
+    StatementTree.Target target = ChangedRows.target(write);
+    List<String> columns = new ArrayList<>(ChangedRows.columns(assignments));
+    RowTransform transform = transform(target.table(), Event.UPDATE, columns);
+    if (transform == null) {
+      return;
+    }
+    transform.reads.refuseHiding(target.with());
+    columns.addAll(transform.assignedColumns());
+    boolean seesChanges =
+        write instanceof StatementTree.Insert
+            ? transform.reads.reads(target.table())
+            : transform.reads.reads(transform.table, columns);
+    if (!isOneRow && seesChanges) {
+      throw seesOtherRows(transform);
+    }
+    FoldedAssignments.fold(assignments, target.alias(), transform, text);
+  }
+
+  /** Returns the effect of the triggers for a write of these columns, or null if none fires. */
+  RowTransform transform(String table, Event event, List<String> columns)
+      throws StatementException, SQLException {
+    List<FunctionTrigger> fired = fired(table, event, columns);
+    for (String column : columns) {
+      if (catalog.table(table).column(column) == null) {
+        throw Refusal.unsupported(
+            "%s has a BEFORE trigger, so its %s cannot be assigned".formatted(table, column));
+      }
+    }
+    return fired.isEmpty() ? null : new RowTransform(fired, event, columns, catalog, translator);
+  }
+
+  List<FunctionTrigger> fired(String table, Event event, List<String> columns) throws SQLException {
+    Set<String> assigned = new TreeSet<>(SqlNames.ORDER);
+    assigned.addAll(columns);
+    // As in PostgreSQL, all generated columns count, because a trigger may change their inputs.
+    catalog.columnsOf(table).stream()
+        .filter(CatalogTable.Column::generated)
+        .forEach(column -> assigned.add(column.name()));
+    return catalog.routines().triggersOf(table).stream()
+        .filter(trigger -> trigger.isBefore() && trigger.events().contains(event))
+        .filter(
+            trigger ->
+                event != Event.UPDATE
+                    || trigger.columns().isEmpty()
+                    || trigger.columns().stream().anyMatch(assigned::contains))
+        .toList();
+  }
+
+  /** REPLACE deletes rows without firing SQLite's triggers. */
+  void refuseReplace(StatementTree.Target target) throws StatementException, SQLException {
+    if (target.resolution() == Resolution.REPLACE
+        && catalog.triggers(target.table()).stream()
+            .anyMatch(trigger -> Routines.isDerivedTrigger(trigger.name()))) {
+      throw Refusal.unsupported(
+          "REPLACE on %s would skip a BEFORE trigger; use INSERT … ON CONFLICT"
+              .formatted(target.table()));
+    }
+  }
+
+  private static StatementException seesOtherRows(RowTransform transform) {
+    return Refusal.unsupported(
+        transform.label()
+            + " reads rows that this statement changes; insert one row at a time, or update by"
+            + " primary key");
+  }
+}

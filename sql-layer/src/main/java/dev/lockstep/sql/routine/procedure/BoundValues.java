@@ -1,0 +1,68 @@
+package dev.lockstep.sql.routine.procedure;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ParameterCheck;
+import dev.lockstep.sql.runtime.value.ParameterCoercion;
+import dev.lockstep.sql.statement.ModeEffects;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** The client's bind parameters, which fill the first registers and are converted beforehand. */
+final class BoundValues {
+
+  final int count;
+  private final Map<Integer, ParameterCoercion> coercions = new TreeMap<>();
+  private final List<ParameterCheck> checks = new ArrayList<>();
+
+  BoundValues(int count) {
+    this.count = count;
+  }
+
+  /** Takes over what a statement asks of the bound values among its arguments. */
+  void adopt(ModeEffects effects, List<Integer> arguments) throws StatementException {
+    Map<Integer, ParameterCoercion> wanted = new HashMap<>();
+    for (ParameterCoercion each : effects.parameters()) {
+      int number = arguments.get(each.number() - 1) + 1;
+      wanted.put(number, new ParameterCoercion(number, each.type(), each.use(), each.column()));
+    }
+    for (int register : arguments) {
+      if (register < count) {
+        convert(register + 1, wanted.get(register + 1));
+      }
+    }
+    for (ParameterCheck check : effects.checks()) {
+      List<Integer> numbers =
+          check.numbers().stream()
+              .map(n -> arguments.get(n - 1) + 1)
+              .filter(n -> n <= count)
+              .toList();
+      if (!numbers.isEmpty()) {
+        checks.add(new ParameterCheck(check.rule(), numbers));
+      }
+    }
+  }
+
+  /** Notes the conversion for one use of a parameter; null if it needs the value as it is. */
+  void convert(int number, ParameterCoercion coercion) throws StatementException {
+    if (coercions.containsKey(number) && !Objects.equals(coercions.get(number), coercion)) {
+      throw Refusal.unsupported(
+          "parameter " + number + " has two types in this call; bind the value twice");
+    }
+    coercions.put(number, coercion);
+  }
+
+  ModeEffects effects(String sql, List<Field> columns) {
+    return new ModeEffects(
+        sql,
+        coercions.values().stream().filter(Objects::nonNull).toList(),
+        checks,
+        List.of(),
+        List.of(),
+        columns.stream().map(column -> column.type().column()).toList());
+  }
+}

@@ -1,0 +1,29 @@
+package dev.lockstep.sql.routine.procedure;
+
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.routine.variable.VariableType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ColumnInfo;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A column of a query, a record or a routine's result. */
+record Field(String name, VariableType type) {
+
+  static List<Field> of(CatalogTable table) {
+    return table.columns().stream()
+        .map(column -> new Field(column.name(), VariableType.ofColumn(table, column)))
+        .toList();
+  }
+
+  static List<Field> of(AnalyzedStatement statement) {
+    List<ColumnType> bound = statement.mode().resultTypes();
+    List<Field> fields = new ArrayList<>();
+    for (ColumnInfo column : statement.columns()) {
+      ColumnType type = bound.isEmpty() ? ColumnType.ANY : bound.get(fields.size());
+      fields.add(new Field(column.label(), VariableType.of(type)));
+    }
+    return fields;
+  }
+}

@@ -1,0 +1,210 @@
+package dev.lockstep.sql.routine.procedure;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.program.StatementCost;
+import dev.lockstep.sql.routine.trigger.Firing;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.statement.ProgramFacts;
+import dev.lockstep.sql.statement.RequiredRights;
+import dev.lockstep.sql.statement.RoutineRights;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.Routine.VariableConflict;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Builds one program. Its first unit is the client's statement. Every routine that this can reach
+ * is compiled once, into a further unit.
+ */
+public final class ProgramCompiler {
+
+  /** A unit with the name that errors give it, and the step that compiles it. */
+  private record Entry(String name, Unit unit, Step body) {}
+
+  final Catalog catalog;
+  final StatementTranslator translator;
+
+  /** The unit for the client's statement. */
+  final Unit main;
+
+  /** Whether a unit has a handler for OTHERS. */
+  boolean catchesOthers;
+
+  /** Whether a unit has a LOOP or WHILE. */
+  boolean mayNeverEnd;
+
+  private final List<Entry> entries = new ArrayList<>();
+  private final Map<List<Object>, Integer> indexes = new HashMap<>();
+  private final Set<ProgramFacts.Part> parts = new LinkedHashSet<>();
+  private final Map<String, Integer> rights = new HashMap<>();
+
+  ProgramCompiler(Catalog catalog, StatementTranslator translator, int boundValues) {
+    this.catalog = catalog;
+    this.translator = translator;
+    this.main = new Unit(this, VariableConflict.USE_COLUMN, true, boundValues);
+    entries.add(new Entry("", main, () -> {}));
+  }
+
+  /** Refuses a new routine if it needs a missing feature, as far as the schema shows that yet. */
+  public static void check(Routine routine, Catalog catalog, StatementTranslator translator)
+      throws StatementException, SQLException {
+    if (!routine.isTriggerFunction()) {
+      ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
+      compile(program.entries.get(program.add(routine, false)));
+    }
+  }
+
+  /** Returns the index of a routine's unit, which is compiled later. */
+  int add(Routine routine, boolean needsRight) {
+    if (needsRight && routine.kind() != Routine.Kind.DO) {
+      rights.putAll(RoutineRights.toCall(routine.name(), catalog.routines()).tables());
+    }
+    boolean asCaller = needsRight && !routine.isSecurityDefiner();
+    Unit unit = new Unit(this, routine.variableConflict(), asCaller, 0);
+    return indexOf(
+        List.of(routine.sql(), asCaller),
+        new Entry(nameOf(routine), unit, () -> BodyCompiler.compile(routine, unit, null)));
+  }
+
+  /**
+   * Returns the index of the unit for one event of an AFTER trigger, which is compiled later. Its
+   * arguments are all columns of the old row, and then those of the new one.
+   */
+  int addTrigger(FunctionTrigger trigger, Definition.Event event) {
+    Routine function = catalog.routines().routine(trigger.function());
+    Unit unit = new Unit(this, function.variableConflict(), false, 0);
+    Step body =
+        () -> {
+          Scope scope = TriggerVariables.declare(trigger, event, unit);
+          if (trigger.when() != null) {
+            unit.values.jumpUnless(unit.resolve(trigger.when(), scope), scope.exit);
+          }
+          BodyCompiler.compile(function, unit, scope);
+          unit.code.place(scope.exit);
+        };
+    return indexOf(List.of(trigger, event), new Entry(nameOf(function), unit, body));
+  }
+
+  /** Adds the units of the triggers that a write fires. */
+  List<Op.Reaction> reactions(List<Firing> firings) {
+    List<Op.Reaction> reactions = new ArrayList<>();
+    for (Firing each : firings) {
+      List<Integer> units =
+          each.triggers().stream().map(trigger -> addTrigger(trigger, each.event())).toList();
+      reactions.add(
+          new Op.Reaction(
+              each.table(), each.event().name(), each.level(), units, each.cascadeUse()));
+    }
+    return reactions;
+  }
+
+  private int indexOf(List<Object> key, Entry entry) {
+    if (indexes.putIfAbsent(key, entries.size()) == null) {
+      entries.add(entry);
+    }
+    return indexes.get(key);
+  }
+
+  private static String nameOf(Routine routine) {
+    return routine.kind() == Routine.Kind.DO
+        ? "DO block"
+        : SqlNames.lower(routine.kind().name()) + " " + routine.name();
+  }
+
+  void addPart(ProgramFacts.Part part) {
+    parts.add(part);
+  }
+
+  /** Whether the finished program enters the log. Otherwise a time limit bounds it. */
+  boolean needsProbes() {
+    return parts.stream()
+        .map(ProgramFacts.Part::statement)
+        .anyMatch(statement -> statement.writes() || statement.lock() != null);
+  }
+
+  /** Compiles all units that the first can reach, given the columns that the first emits. */
+  ProgramFacts build(List<Field> columns) throws StatementException, SQLException {
+    // Compiling a unit adds those that it calls.
+    for (int i = 0; i < entries.size(); i++) {
+      compile(entries.get(i));
+    }
+    RoutineProgram code =
+        new RoutineProgram(
+            main.bound.count,
+            columns.stream()
+                .map(
+                    each ->
+                        new RoutineProgram.Column(
+                            each.name(), Objects.toString(each.type().name(), "")))
+                .toList(),
+            entries.stream()
+                .map(entry -> entry.unit().code.finish(entry.name(), catchesOthers))
+                .toList());
+    refuseHandlerOfNowait(code);
+    return new ProgramFacts(
+        code,
+        parts.stream().map(this::withCostOfRepetition).toList(),
+        new RequiredRights(rights, 0));
+  }
+
+  /**
+   * Fuel does not count the bytes that stay inside SQLite. So without a dry run, an endless loop
+   * over a large row would keep all replicas busy for minutes.
+   */
+  private ProgramFacts.Part withCostOfRepetition(ProgramFacts.Part part) {
+    StatementCost cost = part.statement().cost();
+    if (!mayNeverEnd || !part.bounded() || cost.largeValues() == 0) {
+      return part;
+    }
+    StatementCost repeated =
+        new StatementCost(StatementCost.Loops.OVER_ROWS, cost.largeValues(), cost.pairwiseCalls());
+    return new ProgramFacts.Part(part.statement().withCost(repeated), part.asCaller(), false);
+  }
+
+  private static void compile(Entry entry) throws StatementException, SQLException {
+    Assembler code = entry.unit().code;
+    try {
+      code.attempt(entry.body());
+    } catch (StatementException e) {
+      SqlError error = e.error();
+      String place = entry.name() + (code.line == 0 ? "" : ", line " + code.line);
+      throw new StatementException(
+          error.sqlState(), error.vendorCode(), error.message() + " (" + place + ")");
+    }
+  }
+
+  /** Only the leader knows the locks, so NOWAIT fails the whole call, and no handler can run. */
+  private void refuseHandlerOfNowait(RoutineProgram code) throws StatementException {
+    boolean hasNowait =
+        parts.stream()
+            .map(part -> part.statement().lock())
+            .anyMatch(lock -> lock != null && lock.whenTaken() == RowLock.WhenTaken.FAIL);
+    if (hasNowait
+        && code.routines().stream()
+            .flatMap(routine -> routine.code().stream())
+            .flatMap(op -> op instanceof Op.Try block ? block.handlers().stream() : Stream.empty())
+            .map(Op.Handler::prefix)
+            .anyMatch(
+                prefix ->
+                    !prefix.isEmpty() && SqlState.LOCK_NOT_AVAILABLE.code().startsWith(prefix))) {
+      throw Refusal.unsupported(
+          "a routine cannot handle lock_not_available after NOWAIT; use SKIP LOCKED and FOUND");
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package dev.lockstep.sql.routine.procedure;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The ordinary pipeline, which every statement and expression of a routine takes. */
+public interface StatementTranslator {
+
+  /** Translates a query or a change of rows, and refuses what a program cannot run. */
+  AnalyzedStatement translate(String sql) throws StatementException, SQLException;
+
+  /**
+   * Returns the queries that count the rows which a translated statement visits, or null if only a
+   * dry run can tell. Each takes the statement's parameters, and then a limit.
+   */
+  List<String> probes(AnalyzedStatement statement) throws SQLException;
+}

@@ -1,0 +1,9 @@
+package dev.lockstep.sql.routine.procedure;
+
+import dev.lockstep.sql.error.StatementException;
+import java.sql.SQLException;
+
+/** Writes some instructions. */
+interface Step {
+  void compile() throws StatementException, SQLException;
+}

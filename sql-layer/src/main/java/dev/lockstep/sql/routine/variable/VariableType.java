@@ -1,0 +1,101 @@
+package dev.lockstep.sql.routine.variable;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.ddl.type.DeclaredTypes;
+import dev.lockstep.sql.ddl.type.DomainSql;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+
+/**
+ * The type of a scalar variable, parameter or field.
+ *
+ * @param name the type as CAST takes it, for a domain its base type; null if values are unchecked
+ * @param domain the name of the domain whose checks apply, or null
+ */
+public record VariableType(ColumnType column, String name, String domain) {
+
+  public static final VariableType BOOLEAN = of(ColumnType.BOOLEAN);
+  public static final VariableType INTEGER = of(ColumnType.INTEGER);
+  public static final VariableType BIGINT = of(ColumnType.BIGINT);
+  public static final VariableType TEXT = of(ColumnType.TEXT);
+
+  public static VariableType of(ColumnType type) {
+    return new VariableType(type, type.equals(ColumnType.ANY) ? null : type.sql(), null);
+  }
+
+  /** Looks up a type by the name that a client wrote. */
+  public static VariableType of(String written, Catalog catalog)
+      throws StatementException, SQLException {
+    Domain domain = DomainSql.named(written, catalog.types());
+    if (domain != null) {
+      VariableType base = of(domain.baseType(), catalog);
+      return new VariableType(base.column, base.name, written);
+    }
+    ColumnType type =
+        DeclaredTypes.resolve(written.matches("(?i)char(acter)?") ? "CHAR(1)" : written, catalog);
+    if (!type.equals(ColumnType.ANY)) {
+      return of(type);
+    }
+    return switch (SqlNames.upper(written)) {
+      case "NAME", "INET", "CIDR", "MACADDR", "XML" -> TEXT;
+      case "BLOB" -> of(type);
+      case "INTERVAL" ->
+          throw Refusal.unsupported(
+              "a variable or parameter cannot be an interval; keep a number, and multiply it by"
+                  + " INTERVAL '1 second'");
+      default ->
+          throw Refusal.of(SqlState.UNDEFINED_OBJECT, "type \"" + written + "\" does not exist");
+    };
+  }
+
+  public static VariableType ofColumn(CatalogTable table, CatalogTable.Column column) {
+    return of(ColumnType.ofColumn(column.declaration(), column.rowid() || table.strict()));
+  }
+
+  /** Drops length and scale, as PostgreSQL does for parameters and results. */
+  public VariableType withoutModifiers() {
+    return domain == null ? of(unlimited(column)) : this;
+  }
+
+  private static ColumnType unlimited(ColumnType type) {
+    return switch (type.kind()) {
+      case DECIMAL -> ColumnType.NUMERIC;
+      case TEXT -> ColumnType.TEXT;
+      case TIME, TIMESTAMP ->
+          new ColumnType(type.kind(), type.size(), ColumnType.TIMESTAMP.scale(), type.variant());
+      case CUSTOM ->
+          type.custom() instanceof ArrayType array
+              ? ColumnType.of(ArrayType.of(unlimited(array.element())))
+              : type;
+      case BOOLEAN, INTEGER, REAL, DATE, UUID, ANY -> type;
+    };
+  }
+
+  /** Tells the binder that a value has this type. */
+  public String typed(String sql) {
+    return name == null ? "(" + sql + ")" : "CAST(" + sql + " AS " + name + ")";
+  }
+
+  /** Converts a value as an assignment does, which unlike a cast never cuts a text short. */
+  public String assigned(String sql) {
+    String value = sql;
+    if (column.kind() == ColumnType.Kind.TEXT && column.size() != ColumnType.UNLIMITED) {
+      value = "lockstep_as(CAST(%s AS TEXT), '%s')".formatted(sql, name);
+    } else if (column.custom() instanceof ArrayType array
+        && array.element().kind() == ColumnType.Kind.TEXT
+        && array.element().size() != ColumnType.UNLIMITED) {
+      value =
+          Coercion.call("CAST(" + sql + " AS TEXT[])", array, ParameterCoercion.Use.ASSIGN, null);
+    }
+    return domain == null ? typed(value) : "CAST(" + value + " AS " + domain + ")";
+  }
+}

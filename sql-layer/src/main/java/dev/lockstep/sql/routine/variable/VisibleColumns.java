@@ -1,0 +1,155 @@
+package dev.lockstep.sql.routine.variable;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.CommonTable;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The names of the columns that an expression can see in its query and in the enclosing ones. */
+public final class VisibleColumns {
+
+  private record Source(String alias, List<String> columns) {}
+
+  final VisibleColumns outer;
+  private final Catalog catalog;
+  private final List<Source> sources = new ArrayList<>();
+  private final Map<String, List<String>> commonTables = new TreeMap<>(SqlNames.ORDER);
+
+  VisibleColumns(Catalog catalog, VisibleColumns outer) {
+    this.catalog = catalog;
+    this.outer = outer;
+    if (outer != null) {
+      commonTables.putAll(outer.commonTables);
+    }
+  }
+
+  VisibleColumns nested() {
+    return new VisibleColumns(catalog, this);
+  }
+
+  boolean contains(String qualifier, String name) {
+    return columns(qualifier).stream().anyMatch(column -> SqlNames.same(name, column))
+        || (outer != null && outer.contains(qualifier, name));
+  }
+
+  void add(CommonTable table) throws SQLException {
+    commonTables.put(table.name(), renamed(labels(table.query()), table.columns()));
+  }
+
+  void addTable(String alias, String table) throws SQLException {
+    sources.add(new Source(alias, columnsOfTable(table)));
+  }
+
+  void add(Join join) throws SQLException {
+    if (join.source() instanceof QueryTree.Named named) {
+      String alias = Objects.requireNonNullElse(join.alias(), named.name());
+      sources.add(new Source(alias, renamed(columnsOf(named, alias), join.columns())));
+    } else if (join.source() instanceof QueryTree.Derived derived) {
+      sources.add(new Source(join.alias(), renamed(labels(derived.query()), join.columns())));
+    } else if (join.source() instanceof QueryTree.Nested nested) {
+      for (Join inner : nested.joins()) {
+        add(inner);
+      }
+    }
+  }
+
+  private List<String> columnsOf(QueryTree.Named source, String alias) throws SQLException {
+    String name = SqlNames.lower(source.name());
+    if (source.arguments().isEmpty()) {
+      List<String> columns = commonTables.getOrDefault(name, columnsOfTable(name));
+      if (!columns.isEmpty()) {
+        return columns;
+      }
+    }
+    Routine function = catalog.routines().routine(name);
+    if (function != null) {
+      List<String> columns =
+          function.outputs().isEmpty()
+              ? columnsOfTable(function.returns().name())
+              : function.outputs().stream().map(Routine.Parameter::name).toList();
+      return columns.isEmpty() ? List.of(alias) : columns;
+    } else if (name.matches("jsonb?_each(_text)?")) {
+      return List.of("key", "value");
+    } else if (name.matches("jsonb?_array_elements(_text)?")) {
+      return List.of("value");
+    }
+    return source.withOrdinality() ? List.of(alias, "ordinality") : List.of(alias);
+  }
+
+  private List<String> columnsOfTable(String table) throws SQLException {
+    return catalog.columnsOf(table).stream().map(CatalogTable.Column::name).toList();
+  }
+
+  private List<String> columns(String qualifier) {
+    return sources.stream()
+        .filter(source -> qualifier == null || SqlNames.same(qualifier, source.alias()))
+        .flatMap(source -> source.columns().stream())
+        .toList();
+  }
+
+  /** Returns the names of a query's columns, with null for each that has no usable one. */
+  public static List<String> labelsOf(QueryTree query, Catalog catalog) throws SQLException {
+    return new VisibleColumns(catalog, null).labels(query);
+  }
+
+  /** Like {@link #labelsOf}, for a source in FROM. */
+  public static List<String> columnsIn(Join source, List<CommonTable> commonTables, Catalog catalog)
+      throws SQLException {
+    VisibleColumns scope = new VisibleColumns(catalog, null);
+    for (CommonTable table : commonTables) {
+      scope.add(table);
+    }
+    scope.add(source);
+    return scope.columns(null);
+  }
+
+  private List<String> labels(QueryTree query) throws SQLException {
+    VisibleColumns inner = nested();
+    for (CommonTable table : query.with()) {
+      inner.add(table);
+    }
+    QueryTree.Select first = query.selects().get(0);
+    for (Join join : first.from()) {
+      inner.add(join);
+    }
+    List<String> labels = new ArrayList<>();
+    for (Output output : first.outputs()) {
+      if (output.expression().form() == Form.STAR) {
+        labels.addAll(inner.columns(output.expression().qualifier()));
+      } else {
+        labels.add(first.isValues() ? "column" + (labels.size() + 1) : label(output));
+      }
+    }
+    return labels;
+  }
+
+  /** Returns the name that PostgreSQL gives to a result, or null if it has no usable one. */
+  static String label(Output output) {
+    return output.alias() != null ? output.alias() : label(output.expression());
+  }
+
+  private static String label(Expression value) {
+    return switch (value.form()) {
+      case COLUMN, CALL -> value.name();
+      case GROUP, COLLATE, CAST, POSTFIX_CAST, SUBSCRIPT -> label(value.operand(0));
+      default -> null;
+    };
+  }
+
+  private static List<String> renamed(List<String> columns, List<String> names) {
+    return Stream.concat(names.stream(), columns.stream().skip(names.size())).toList();
+  }
+}

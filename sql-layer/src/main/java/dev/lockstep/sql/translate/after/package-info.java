@@ -1,2 +1,0 @@
-/** Works out which AFTER triggers with a function a write can fire. */
-package dev.lockstep.sql.translate.after;

@@ -1,2 +1,0 @@
-/** The table of all SQL functions, and the expansion of the calls that SQLite lacks. */
-package dev.lockstep.sql.translate.function;

@@ -1,5 +1,0 @@
-/**
- * Removes PostgreSQL's hints, which are the clauses and statements that change no result, and names
- * the features that Lockstep lacks.
- */
-package dev.lockstep.sql.translate.hint;

@@ -1,2 +1,0 @@
-/** Switches a database to the standard SQL mode, and rewrites table definitions for that mode. */
-package dev.lockstep.sql.translate.mode;

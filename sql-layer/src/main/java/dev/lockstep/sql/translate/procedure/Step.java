@@ -1,9 +1,0 @@
-package dev.lockstep.sql.translate.procedure;
-
-import dev.lockstep.sql.error.StatementException;
-import java.sql.SQLException;
-
-/** Writes some instructions. */
-interface Step {
-  void compile() throws StatementException, SQLException;
-}

@@ -1,5 +1,0 @@
-/**
- * Translates a call, with all routines that it can reach, into a program for the log. Begin with
- * {@link dev.lockstep.sql.translate.procedure.ProgramCompiler}.
- */
-package dev.lockstep.sql.translate.procedure;

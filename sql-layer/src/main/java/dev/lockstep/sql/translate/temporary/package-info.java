@@ -1,2 +1,0 @@
-/** Translates temporary tables and views into ordinary ones that are dropped before the commit. */
-package dev.lockstep.sql.translate.temporary;

@@ -1,2 +1,0 @@
-/** Resolves the type names that clients write in the standard mode. */
-package dev.lockstep.sql.translate.type;

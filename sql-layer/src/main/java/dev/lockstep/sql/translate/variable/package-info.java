@@ -1,2 +1,0 @@
-/** Puts the typed variables of a routine into its SQL, before that takes the usual pipeline. */
-package dev.lockstep.sql.translate.variable;
