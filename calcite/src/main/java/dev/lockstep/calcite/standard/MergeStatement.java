@@ -3,7 +3,7 @@ package dev.lockstep.calcite.standard;
 import dev.lockstep.calcite.bridge.Bridge;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.ddl.table.SchemaNames;
+import dev.lockstep.sql.ddl.plan.SchemaNames;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;

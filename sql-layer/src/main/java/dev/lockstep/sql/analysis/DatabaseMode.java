@@ -4,7 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.ddl.mode.TypedDefinitions;
-import dev.lockstep.sql.ddl.table.ColumnTyping;
+import dev.lockstep.sql.ddl.plan.ColumnTyping;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.ddl.table.CompoundDefinition;
-import dev.lockstep.sql.ddl.table.DefinitionPlanner;
-import dev.lockstep.sql.ddl.table.IgnoredClauses;
-import dev.lockstep.sql.ddl.table.ParentKeys;
+import dev.lockstep.sql.ddl.plan.CompoundDefinition;
+import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
+import dev.lockstep.sql.ddl.plan.IgnoredClauses;
+import dev.lockstep.sql.ddl.plan.ParentKeys;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.statement.AnalyzedStatement;

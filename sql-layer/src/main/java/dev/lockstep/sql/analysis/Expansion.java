@@ -1,8 +1,8 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.analytical.QueryTranslation;
-import dev.lockstep.sql.ddl.table.NextValues;
-import dev.lockstep.sql.ddl.table.SequenceCalls;
+import dev.lockstep.sql.ddl.plan.NextValues;
+import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.ddl.type.DeclaredTypes;
 import dev.lockstep.sql.ddl.type.UserTypeExpander;
 import dev.lockstep.sql.error.Refusal;

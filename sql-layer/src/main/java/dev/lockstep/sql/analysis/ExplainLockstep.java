@@ -1,6 +1,6 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.ddl.table.MigrationCost;
+import dev.lockstep.sql.ddl.plan.MigrationCost;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.Program;

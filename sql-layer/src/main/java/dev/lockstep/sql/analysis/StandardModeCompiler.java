@@ -1,8 +1,8 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.ddl.table.CompoundDefinition;
-import dev.lockstep.sql.ddl.table.DefinitionPlanner;
-import dev.lockstep.sql.ddl.table.NextValues;
+import dev.lockstep.sql.ddl.plan.CompoundDefinition;
+import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
+import dev.lockstep.sql.ddl.plan.NextValues;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.TriggerFolding;

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.ddl.handler.CitextIndexes;
+import dev.lockstep.sql.ddl.handler.WrittenSchema;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.ddl.hint.MissingFeatures;
+import dev.lockstep.sql.ddl.source.SchemaQuery;
 import dev.lockstep.sql.ddl.temporary.TemporarySchema;
-import dev.lockstep.sql.ddl.written.CitextIndexes;
-import dev.lockstep.sql.ddl.written.SchemaQuery;
-import dev.lockstep.sql.ddl.written.WrittenSchema;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;

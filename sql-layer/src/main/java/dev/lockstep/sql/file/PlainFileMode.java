@@ -1,7 +1,7 @@
 package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
-import dev.lockstep.sql.ddl.written.ExportedTexts;
+import dev.lockstep.sql.ddl.source.ExportedTexts;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;

@@ -2,11 +2,11 @@ package dev.lockstep.sql.translate;
 
 import dev.lockstep.sql.analytical.QueryTranslation;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.ddl.table.ColumnTyping;
-import dev.lockstep.sql.ddl.table.DefinitionPlanner;
-import dev.lockstep.sql.ddl.table.ExpressionTranslator;
-import dev.lockstep.sql.ddl.table.NextValues;
-import dev.lockstep.sql.ddl.table.Truncation;
+import dev.lockstep.sql.ddl.plan.ColumnTyping;
+import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
+import dev.lockstep.sql.ddl.plan.ExpressionTranslator;
+import dev.lockstep.sql.ddl.plan.NextValues;
+import dev.lockstep.sql.ddl.plan.Truncation;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;

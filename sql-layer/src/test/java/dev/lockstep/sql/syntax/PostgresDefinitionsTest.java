@@ -3,7 +3,7 @@ package dev.lockstep.sql.syntax;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.ddl.table.UnsupportedDefinitions;
+import dev.lockstep.sql.ddl.plan.UnsupportedDefinitions;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

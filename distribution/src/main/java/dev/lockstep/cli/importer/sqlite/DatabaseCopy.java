@@ -14,7 +14,7 @@ import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.catalog.UserTypes;
-import dev.lockstep.sql.ddl.written.ExportedTexts;
+import dev.lockstep.sql.ddl.source.ExportedTexts;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.SqliteGrouping;

@@ -5,7 +5,7 @@ import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.UserTypes;
-import dev.lockstep.sql.ddl.table.NotValid;
+import dev.lockstep.sql.ddl.plan.NotValid;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;

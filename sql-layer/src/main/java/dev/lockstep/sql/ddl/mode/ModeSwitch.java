@@ -3,7 +3,7 @@ package dev.lockstep.sql.ddl.mode;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.FullRows;
-import dev.lockstep.sql.ddl.table.TableDefinition;
+import dev.lockstep.sql.ddl.plan.TableDefinition;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;

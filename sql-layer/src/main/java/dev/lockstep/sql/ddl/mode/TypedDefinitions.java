@@ -4,7 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
-import dev.lockstep.sql.ddl.table.ColumnTyping;
+import dev.lockstep.sql.ddl.plan.ColumnTyping;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;

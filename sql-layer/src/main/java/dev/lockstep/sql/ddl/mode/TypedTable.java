@@ -3,7 +3,7 @@ package dev.lockstep.sql.ddl.mode;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Kind;
-import dev.lockstep.sql.ddl.table.NotValid;
+import dev.lockstep.sql.ddl.plan.NotValid;
 import dev.lockstep.sql.ddl.type.DomainSql;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;

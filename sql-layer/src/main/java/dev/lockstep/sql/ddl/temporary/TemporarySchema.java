@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.temporary;
 
 import dev.lockstep.sql.catalog.RoutineView;
-import dev.lockstep.sql.ddl.written.Workspace;
+import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.ddl.table.SequenceCalls;
+import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;

@@ -3,7 +3,7 @@ package dev.lockstep.testkit.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.sql.ddl.table.MigrationCost;
+import dev.lockstep.sql.ddl.plan.MigrationCost;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;

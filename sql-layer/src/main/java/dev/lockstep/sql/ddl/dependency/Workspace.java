@@ -1,0 +1,38 @@
+package dev.lockstep.sql.ddl.dependency;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Collects the SQLite statements for one statement of a client, and shows their effect. */
+public interface Workspace {
+  /**
+   * Returns the schema as the statements added so far leave it.
+   *
+   * @throws StatementException if one of them fails even on empty tables
+   */
+  Connection schema() throws StatementException, SQLException;
+
+  /** Returns the objects of the {@link #schema}, in any order, and often without building it. */
+  List<StoredDefinition> objects() throws StatementException, SQLException;
+
+  /** Translates a statement for the present {@link #schema}, without adding it. */
+  List<AnalyzedStatement> compile(String sql) throws StatementException, SQLException;
+
+  /** Like {@link #compile}, for an UPDATE that serves a definition and so fires no function. */
+  AnalyzedStatement compileWithoutTriggers(String update) throws StatementException, SQLException;
+
+  /** Returns the stored form of a CREATE TABLE, as if the table did not exist yet. */
+  String compileAnew(String table, String createTable) throws StatementException, SQLException;
+
+  /** Appends statements to those that will run. */
+  void add(List<AnalyzedStatement> statements);
+
+  /** Appends a statement that needs no translation. */
+  default void addVerbatim(String sql) {
+    add(List.of(AnalyzedStatement.ofDefinition(sql)));
+  }
+}

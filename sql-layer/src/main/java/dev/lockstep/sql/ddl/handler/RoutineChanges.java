@@ -1,0 +1,242 @@
+package dev.lockstep.sql.ddl.handler;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.ddl.dependency.FunctionCallers;
+import dev.lockstep.sql.ddl.dependency.Recompilation;
+import dev.lockstep.sql.ddl.dependency.SchemaPatch;
+import dev.lockstep.sql.ddl.dependency.Workspace;
+import dev.lockstep.sql.ddl.mode.Dependents;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.RoutineCommand;
+import dev.lockstep.sql.syntax.routine.RoutineCommand.Reference;
+import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
+import dev.lockstep.sql.syntax.routine.RoutineParser;
+import dev.lockstep.sql.syntax.routine.RoutineText;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Carries out the statements on functions and procedures. */
+final class RoutineChanges {
+  private final SchemaPatch patch;
+  private final Workspace workspace;
+  private final RoutineStore store;
+
+  RoutineChanges(SchemaPatch patch) {
+    this.patch = patch;
+    this.workspace = patch.workspace();
+    this.store = new RoutineStore(workspace);
+  }
+
+  /** Carries out a statement, or returns false if it concerns no routine or function trigger. */
+  boolean define(String sql) throws StatementException, SQLException {
+    RoutineView dumped = RoutineView.parse(sql);
+    if (dumped != null) {
+      restore(dumped);
+      return true;
+    }
+    RoutineCommand command = RoutineCommandParser.parse(sql);
+    if (command instanceof RoutineCommand.Create create) {
+      create(create.routine(), create.orReplace());
+    } else if (command instanceof RoutineCommand.Drop drop) {
+      drop(drop);
+    } else if (command instanceof RoutineCommand.Rename rename) {
+      rename(existing(rename.routine()), rename.newName());
+    } else if (command instanceof RoutineCommand.Alter alter) {
+      create(
+          RoutineParser.routine(existing(alter.routine()).sql() + " " + alter.attributes()), true);
+    } else if (command instanceof RoutineCommand.SetOwner owner) {
+      existing(owner.routine());
+      patch.warn("OWNER TO is ignored: routines have no owners, and GRANT gives rights");
+    } else if (command instanceof RoutineCommand.Comment comment) {
+      store.put(viewOf(existing(comment.routine())).withComment(comment.text()));
+    } else if (command instanceof RoutineCommand.Grant grant) {
+      grant(grant);
+    } else {
+      return command != null && new TriggerChanges(patch, store).define(command);
+    }
+    return true;
+  }
+
+  /** Takes a view from a dump, in which the objects that it uses may come later. */
+  private void restore(RoutineView view) throws StatementException, SQLException {
+    String name =
+        view.isTrigger()
+            ? RoutineView.of(RoutineParser.trigger(view.definition()), null).name()
+            : RoutineView.nameOf(RoutineParser.routine(view.definition()).name());
+    if (!name.equals(view.name()) || store.catalog().isUsed(name)) {
+      throw Refusal.of(
+          SqlState.DUPLICATE_OBJECT,
+          "the name " + view.name() + " belongs to another routine or trigger");
+    }
+    store.put(view);
+  }
+
+  private void create(Routine routine, boolean orReplace) throws StatementException, SQLException {
+    Catalog catalog = store.catalog();
+    Signatures signatures = new Signatures(catalog);
+    String name = routine.name();
+    String definition = signatures.resolved(routine, name);
+    // Readers of the catalog rely on a definition that can be parsed.
+    RoutineParser.routine(definition);
+    Routine old = catalog.routines().routine(name);
+    if (old == null || !orReplace || !signatures.areSame(old.inputs(), routine.inputs())) {
+      requireUnused(name, routine);
+      store.put(
+          new RoutineView(
+              RoutineView.nameOf(name), definition, null, !routine.isSecurityDefiner()));
+      return;
+    }
+    signatures.checkReplacement(old, routine);
+    RoutineView view = viewOf(old);
+    Recompilation callers = new FunctionCallers(patch, name).dropForReplacement();
+    boolean gainsRights = routine.isSecurityDefiner() && !old.isSecurityDefiner();
+    store.put(
+        new RoutineView(view.name(), definition, view.comment(), view.isEnabled() && !gainsRights));
+    callers.create();
+  }
+
+  private void requireUnused(String name, Routine routine) throws StatementException, SQLException {
+    Catalog catalog = store.catalog();
+    Routine other = catalog.routines().routine(name);
+    if (other != null && !new Signatures(catalog).areSame(other.inputs(), routine.inputs())) {
+      throw Refusal.unsupported(
+          "overloading is not supported; drop %s(%s) first, or choose another name"
+              .formatted(name, new RoutineText(other).parameters()));
+    } else if (catalog.isUsed(RoutineView.nameOf(name))) {
+      throw Refusal.of(SqlState.DUPLICATE_FUNCTION, "routine " + name + " already exists");
+    } else if (routine.kind() == Routine.Kind.FUNCTION && isBuiltIn(name)) {
+      throw Refusal.unsupported(
+          "overloading the built-in function "
+              + name
+              + " is not supported; use that function, or choose another name");
+    }
+  }
+
+  private boolean isBuiltIn(String name) throws StatementException, SQLException {
+    try (PreparedStatement lookup =
+        workspace
+            .schema()
+            .prepareStatement("SELECT 1 FROM temp.pragma_function_list WHERE name = lower(?)")) {
+      lookup.setString(1, name);
+      try (ResultSet row = lookup.executeQuery()) {
+        return row.next() || FunctionTable.find(name) != null;
+      }
+    }
+  }
+
+  private void drop(RoutineCommand.Drop drop) throws StatementException, SQLException {
+    for (Reference reference : drop.routines()) {
+      if (drop.ifExists() && find(reference) == null) {
+        patch.warn("nothing is dropped: there is no such routine as " + reference.name());
+        continue;
+      }
+      Routine routine = existing(reference);
+      for (FunctionTrigger trigger : store.triggersCalling(routine.name())) {
+        if (!drop.cascades()) {
+          throw Dependents.refusal(
+              "drop function " + routine.name(),
+              "trigger " + trigger.name() + " on " + trigger.table());
+        }
+        store.remove(trigger);
+      }
+      FunctionCallers callers = new FunctionCallers(patch, routine.name());
+      if (drop.cascades()) {
+        callers.drop();
+      } else {
+        callers.refuse("drop");
+      }
+      store.remove(viewOf(routine));
+    }
+  }
+
+  private void rename(Routine routine, String name) throws StatementException, SQLException {
+    requireUnused(name, routine);
+    new FunctionCallers(patch, routine.name()).refuse("rename");
+    RoutineView view = viewOf(routine);
+    store.put(
+        new RoutineView(
+            RoutineView.nameOf(name),
+            new RoutineText(routine).definition(name),
+            view.comment(),
+            view.isEnabled()));
+    for (FunctionTrigger trigger : store.triggersCalling(routine.name())) {
+      store.replace(trigger, trigger.withFunction(name));
+    }
+    store.remove(view);
+  }
+
+  /** PUBLIC's right is stored with the routine, and the rights of users with those on tables. */
+  private void grant(RoutineCommand.Grant grant) throws StatementException, SQLException {
+    List<RoutineView> views = new ArrayList<>();
+    for (Reference reference : grant.routines()) {
+      for (Routine routine :
+          reference.name() == null ? store.routines().all() : List.of(existing(reference))) {
+        if (reference.kind() == null || reference.kind() == routine.kind()) {
+          views.add(viewOf(routine));
+        }
+      }
+    }
+    if (views.isEmpty()) {
+      patch.doNothing();
+    }
+    for (String grantee : grant.grantees()) {
+      for (RoutineView view : views) {
+        if (grantee.equals(AccessTable.EVERYBODY)) {
+          store.put(view.withEnabled(grant.grants()));
+        } else {
+          String onView =
+              grant.grants() ? "GRANT EXECUTE ON %s TO %s" : "REVOKE EXECUTE ON %s FROM %s";
+          workspace.add(
+              workspace.compile(onView.formatted(Words.name(view.name()), Words.name(grantee))));
+        }
+      }
+    }
+  }
+
+  private RoutineView viewOf(Routine routine) throws StatementException, SQLException {
+    return store.routines().view(routine.name());
+  }
+
+  private Routine find(Reference reference) throws StatementException, SQLException {
+    Catalog catalog = store.catalog();
+    Routine routine = catalog.routines().routine(reference.name());
+    if (routine == null) {
+      return null;
+    }
+    boolean matches =
+        reference.parameters() == null
+            ? reference.kind() == null || reference.kind() == routine.kind()
+            : new Signatures(catalog).identifies(reference.parameters(), routine);
+    return matches ? routine : null;
+  }
+
+  private Routine existing(Reference reference) throws StatementException, SQLException {
+    Routine routine = find(reference);
+    String kind = SqlNames.lower(Objects.toString(reference.kind(), "routine"));
+    if (routine == null) {
+      throw Refusal.of(
+          SqlState.UNDEFINED_FUNCTION,
+          "no such "
+              + kind
+              + ": "
+              + reference.name()
+              + (reference.parameters() == null ? "" : " with these parameters"));
+    } else if (reference.kind() != null && reference.kind() != routine.kind()) {
+      throw Refusal.of(SqlState.WRONG_OBJECT_TYPE, routine.name() + " is not a " + kind);
+    }
+    return routine;
+  }
+}

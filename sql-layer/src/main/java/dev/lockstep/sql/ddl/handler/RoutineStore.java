@@ -1,0 +1,57 @@
+package dev.lockstep.sql.ddl.handler;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.ddl.dependency.Workspace;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Writes {@link RoutineView}s. */
+record RoutineStore(Workspace workspace) {
+  Catalog catalog() throws StatementException, SQLException {
+    return new Catalog(workspace.schema());
+  }
+
+  Routines routines() throws StatementException, SQLException {
+    return catalog().routines();
+  }
+
+  /** Creates or replaces a view. The DROP also makes a script read its catalog again. */
+  void put(RoutineView view) {
+    remove(view);
+    workspace.addVerbatim(view.sql());
+  }
+
+  void remove(RoutineView view) {
+    workspace.addVerbatim("DROP VIEW IF EXISTS " + Words.name(view.name()));
+  }
+
+  void remove(FunctionTrigger trigger) {
+    remove(RoutineView.of(trigger, null));
+  }
+
+  /** Replaces a trigger, and keeps its comment. */
+  void replace(FunctionTrigger old, FunctionTrigger now) throws StatementException, SQLException {
+    RoutineView view = routines().view(old.table(), old.name());
+    remove(view);
+    put(RoutineView.of(now, view.comment()));
+  }
+
+  /** Returns a table's triggers, including the disabled ones. */
+  List<FunctionTrigger> triggersOn(String table) throws StatementException, SQLException {
+    return routines().triggers().stream()
+        .filter(each -> SqlNames.same(table, each.table()))
+        .toList();
+  }
+
+  List<FunctionTrigger> triggersCalling(String function) throws StatementException, SQLException {
+    return routines().triggers().stream()
+        .filter(each -> SqlNames.same(function, each.function()))
+        .toList();
+  }
+}

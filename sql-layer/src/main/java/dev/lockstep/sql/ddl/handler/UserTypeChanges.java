@@ -1,0 +1,139 @@
+package dev.lockstep.sql.ddl.handler;
+
+import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.ddl.dependency.SchemaPatch;
+import dev.lockstep.sql.ddl.mode.Dependents;
+import dev.lockstep.sql.ddl.type.EnumSql;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.value.EnumType;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.TypeAction;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.Objects;
+
+/** Carries out the statements on enums and domains. */
+final class UserTypeChanges {
+  private final SchemaPatch patch;
+  private final Definer steps;
+  private final TypeStore store;
+  private final RoutineDependencies routines;
+  private final EnumChanges enums;
+  private final DomainChanges domains;
+
+  UserTypeChanges(SchemaPatch patch, Definer steps, RoutineDependencies routines) {
+    this.patch = patch;
+    this.steps = steps;
+    this.store = new TypeStore(patch);
+    this.routines = routines;
+    this.enums = new EnumChanges(store, patch.workspace(), steps);
+    this.domains = new DomainChanges(store, patch.workspace(), steps);
+  }
+
+  /** Carries out a definition, or returns false if it does not concern such a type. */
+  boolean define(String sql, Definition tree) throws StatementException, SQLException {
+    try {
+      if (tree instanceof Definition.CreateEnum create) {
+        enums.create(new EnumType(newName(sql, create.name()), create.labels()));
+      } else if (tree instanceof Definition.CreateDomain create) {
+        domains.create(Domain.of(sql, create).withName(newName(sql, create.name())));
+      } else if (tree instanceof Definition.ChangeType change) {
+        change(sql, nameOf(change.name()), change.action());
+      } else {
+        return tree instanceof Definition.AlterTable alter
+            && alter.actions().size() == 1
+            && alter.actions().get(0) instanceof Alteration.OfColumn action
+            && domains.alterColumn(sql, alter.name().name(), action);
+      }
+      return true;
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+  }
+
+  /** As in PostgreSQL, a name without quotes is stored in lower case. */
+  private static String newName(String sql, ObjectName type) throws StatementException {
+    return type.span().in(sql).endsWith("\"") ? nameOf(type) : SqlNames.lower(nameOf(type));
+  }
+
+  private static String nameOf(ObjectName type) throws StatementException {
+    if (type.schema() != null && !SqlNames.same("main", type.schema())) {
+      throw Refusal.of(SqlState.INVALID_SCHEMA_NAME, "no such schema: " + type.schema());
+    }
+    return type.name();
+  }
+
+  private void change(String sql, String name, TypeAction action)
+      throws StatementException, SQLException {
+    UserTypes types = store.catalog().types();
+    if (action instanceof TypeAction.DropType drop) {
+      for (ObjectName each : drop.names()) {
+        drop(nameOf(each), drop.ifExists(), drop.behavior() == Definition.DropBehavior.CASCADE);
+      }
+    } else if (action instanceof TypeAction.TextCast) {
+      // A text converts to the type of its column anyway.
+      patch.doNothing();
+    } else if (types.enumType(name) != null) {
+      enums.alter(types.enumType(name), action);
+    } else if (types.domain(name) != null) {
+      domains.alter(sql, types.domain(name), action);
+    } else {
+      throw noSuchType(name);
+    }
+    routines.follow(name, action);
+  }
+
+  private static StatementException noSuchType(String name) {
+    return Refusal.of(SqlState.UNDEFINED_OBJECT, "no such type: " + name);
+  }
+
+  private void drop(String name, boolean ifExists, boolean cascades)
+      throws StatementException, SQLException {
+    UserTypes types = store.catalog().types();
+    if (!types.contains(name)) {
+      if (!ifExists) {
+        throw noSuchType(name);
+      }
+      patch.doNothing();
+      return;
+    }
+    routines.dropType(name, cascades);
+    EnumType type = types.enumType(name);
+    for (Domain domain : store.domainsUsing(name)) {
+      require(cascades && !SqlNames.same(name, domain.name()), name, "domain " + domain.name());
+      drop(domain.name(), true, true);
+    }
+    for (TypeStore.Column column :
+        type == null ? domains.columnsOf(types.domain(name)) : enums.columnsOf(type)) {
+      require(cascades, name, "column " + column.table() + "." + column.name());
+      steps.define(
+          "ALTER TABLE %s DROP COLUMN IF EXISTS %s CASCADE"
+              .formatted(Words.name(column.table()), Words.name(column.name())));
+    }
+    for (StoredDefinition object : patch.workspace().objects()) {
+      if (type == null
+          ? !TypeStore.usesIn(Objects.toString(patch.texts().find(object), ""), name).isEmpty()
+          : EnumSql.mentions(object.sql(), type)) {
+        require(
+            cascades && !object.type().equals("table"), name, "an expression in " + object.label());
+        steps.define(
+            "DROP %s IF EXISTS %s CASCADE".formatted(object.type(), Words.name(object.name())));
+      }
+    }
+    store.drop(name);
+  }
+
+  private static void require(boolean cascades, String type, String dependent)
+      throws StatementException {
+    if (!cascades) {
+      throw Dependents.refusal("drop type " + type, dependent);
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package dev.lockstep.sql.ddl.plan;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.SequenceOption;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Translates statements on sequences. A sequence is a one-row table holding the next value and the
+ * increment, so it is replicated, copied and listed like any table. Hibernate emulates sequences in
+ * the same way.
+ */
+public final class Sequences {
+  private static final String NEXT = "next_val";
+  private static final String INCREMENT = "increment_by";
+
+  private Sequences() {}
+
+  /** Translates {@code CREATE SEQUENCE [IF NOT EXISTS] name …}. */
+  static List<String> create(String sql, Definition.CreateSequence create, Catalog catalog)
+      throws UntranslatableException, SQLException {
+    SequenceOptions options = SequenceOptions.of(create.options(), catalog);
+
+    Definition.Head head = create.head();
+    List<String> statements =
+        statements(head.name().span().in(sql), head.ifNotExists(), options, catalog);
+    return head.ifNotExists() && catalog.isUsed(head.name().name())
+        ? statements.subList(0, 1)
+        : statements;
+  }
+
+  /**
+   * Returns the statements that create a sequence's table and insert its row.
+   *
+   * @param sequence the name as written in SQL
+   */
+  static List<String> statements(
+      String sequence, boolean ifNotExists, SequenceOptions options, Catalog catalog) {
+    return List.of(
+        "CREATE TABLE %s%s %s"
+            .formatted(
+                ifNotExists ? "IF NOT EXISTS " : "",
+                sequence,
+                options.note(catalog) + SequenceUpdate.COLUMNS),
+        "INSERT INTO %s (%s, %s) SELECT %d, %d WHERE NOT EXISTS (SELECT 1 FROM %s)"
+            .formatted(sequence, NEXT, INCREMENT, options.start(), options.increment(), sequence));
+  }
+
+  /** Translates {@code DROP SEQUENCE [IF EXISTS] name [IF EXISTS] [RESTRICT]}. */
+  static List<String> drop(String sql, Definition.Drop drop, Catalog catalog)
+      throws UntranslatableException, SQLException {
+
+    if (drop.ifExists() && !catalog.isUsed(drop.name().name())) {
+      // DROP TABLE would hit a table that another client creates under this name meanwhile.
+      return List.of(AlterConditions.nothing(drop.name().name()));
+    }
+    check(drop.name().name(), catalog);
+    return List.of(
+        "DROP TABLE " + (drop.ifExists() ? "IF EXISTS " : "") + drop.name().span().in(sql));
+  }
+
+  /** Translates {@code ALTER SEQUENCE name {RESTART WITH n | INCREMENT BY n} …}. */
+  static List<String> alter(String sql, Definition.AlterSequence alter, Catalog catalog)
+      throws UntranslatableException, StatementException, SQLException {
+    if (catalog.convertsValues()) {
+      return List.of(
+          update(
+              require(alter.name().name(), catalog),
+              alter.name().span().in(sql),
+              alter.options(),
+              catalog));
+    }
+    List<String> changes = new ArrayList<>();
+    for (SequenceOption option : alter.options()) {
+      boolean restarts = option.kind() == SequenceOption.Kind.RESTART;
+      if (!restarts && option.kind() != SequenceOption.Kind.INCREMENT) {
+        throw new UntranslatableException(
+            option.kind().name().replace('_', ' ')
+                + " in ALTER SEQUENCE; use RESTART WITH or INCREMENT BY");
+      } else if (option.value() == null) {
+        throw new UntranslatableException(option.kind() + " without a number");
+      }
+      long number = whole(option.value());
+      if (!restarts && number == 0) {
+        throw SequenceOptions.cannotCount();
+      }
+      changes.add((restarts ? NEXT : INCREMENT) + " = " + number);
+    }
+    if (changes.isEmpty()) {
+      throw new InvalidStatementException(
+          SqlState.SYNTAX_ERROR.code(), "ALTER SEQUENCE needs RESTART WITH or INCREMENT BY");
+    }
+    check(alter.name().name(), catalog);
+    return List.of("UPDATE " + alter.name().span().in(sql) + " SET " + String.join(", ", changes));
+  }
+
+  /** Translates the options of ALTER SEQUENCE in the standard mode. */
+  private static String update(
+      Sequence sequence, String table, List<SequenceOption> options, Catalog catalog)
+      throws UntranslatableException {
+    Long next = null;
+    List<SequenceOption> others = new ArrayList<>();
+    for (SequenceOption option : options) {
+      if (option.kind() == SequenceOption.Kind.RESTART) {
+        next = option.value() == null ? sequence.start() : whole(option.value());
+      } else {
+        others.add(option);
+      }
+    }
+    long step = SequenceOptions.of(others, catalog).increment();
+    if (sequence.isCounter()
+        || others.stream().noneMatch(option -> option.kind() == SequenceOption.Kind.INCREMENT)) {
+      return next == null
+          ? AlterConditions.nothing(sequence.isCounter() ? sequence.table() : sequence.name())
+          : restart(sequence, table, next);
+    }
+    // A longer step counts from the last value, because Hibernate uses the numbers below a value.
+    // A shorter one does not, because the next value may come from a RESTART.
+    String moved =
+        "iif(next_val <> %1$s AND %2$s / increment_by > 0, next_val - increment_by + %2$s, next_val)"
+            .formatted(sequence.start(), step);
+    return "UPDATE %s SET %s = %s, %s = %s"
+        .formatted(table, NEXT, next == null ? moved : next, INCREMENT, step);
+  }
+
+  private static String restart(Sequence sequence, String table, long next) {
+    return sequence.isCounter()
+        ? CounterUpdate.set(sequence.table(), Long.toString(next - 1))
+        : "UPDATE " + table + " SET " + NEXT + " = " + next;
+  }
+
+  /** Returns a sequence of the standard mode, or throws. */
+  public static Sequence require(String name, Catalog catalog)
+      throws StatementException, SQLException {
+    if (SequenceCalls.counter(name, catalog) == null) {
+      try {
+        check(name, catalog);
+      } catch (InvalidStatementException e) {
+        throw Refusal.of(e.sqlState(), e.getMessage());
+      }
+    }
+    // A client's own table with the right columns serves as a sequence too.
+    return Objects.requireNonNullElse(
+        catalog.sequences().find(name), new Sequence(name, null, null, false, 1));
+  }
+
+  /** Throws unless an ordinary table has this column. */
+  public static void requireColumn(String table, String column, Catalog catalog)
+      throws StatementException, SQLException {
+    if (!catalog.isTable(table)) {
+      throw Refusal.of(SqlState.UNDEFINED_TABLE, "no such table: " + table);
+    } else if (catalog.table(table).column(column) == null) {
+      throw Refusal.of(SqlState.UNDEFINED_COLUMN, "no such column: " + table + "." + column);
+    }
+  }
+
+  private static long whole(String number) throws InvalidStatementException {
+    try {
+      return Long.parseLong(number);
+    } catch (NumberFormatException e) {
+      throw SequenceOptions.cannotCount();
+    }
+  }
+
+  /** Throws unless a sequence has this name. */
+  static void check(String name, Catalog catalog) throws InvalidStatementException, SQLException {
+    List<CatalogTable.Column> columns = catalog.columnsOf(name);
+    if (columns.isEmpty()) {
+      throw new InvalidStatementException(
+          SqlState.UNDEFINED_TABLE.code(), "no such sequence: " + name);
+    }
+    if (columns.size() != 2
+        || !SqlNames.same(NEXT, columns.get(0).name())
+        || !SqlNames.same(INCREMENT, columns.get(1).name())) {
+      throw new InvalidStatementException(
+          SqlState.WRONG_OBJECT_TYPE.code(), name + " is not a sequence");
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package dev.lockstep.sql.ddl.source;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.Words;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+
+/**
+ * Carries the written texts through a plain SQLite file, which has no internal tables. They are a
+ * JSON object in the view that marks the SQL mode, so earlier versions drop them with that view.
+ * The keys are checksums of the stored forms.
+ */
+public final class ExportedTexts {
+  private static final String COLUMN = "written_texts";
+
+  /** Keeps the view within the length of one statement. */
+  private static final int BYTES_MAX = 900_000;
+
+  private ExportedTexts() {}
+
+  /** Returns a comma and the marker view's column with the texts, or nothing if there are none. */
+  public static String column(Connection database) throws SQLException {
+    List<String> members = new ArrayList<>();
+    long bytes = 0;
+    try (PreparedStatement quote = database.prepareStatement("SELECT json_quote(?)")) {
+      for (StoredDefinition object : objects(database)) {
+        String text = WrittenTexts.find(database, object.sql());
+        if (text == null) {
+          continue;
+        }
+        quote.setString(1, text);
+        try (ResultSet row = quote.executeQuery()) {
+          row.next();
+          String member = "\"" + checksum(object) + "\":" + row.getString(1);
+          bytes += Words.string(member).getBytes(StandardCharsets.UTF_8).length;
+          if (bytes <= BYTES_MAX) {
+            members.add(member);
+          }
+        }
+      }
+    }
+    return members.isEmpty()
+        ? ""
+        : ", " + Words.string("{" + String.join(",", members) + "}") + " AS " + COLUMN;
+  }
+
+  /** Reads the texts from the marker view. */
+  public static Map<String, String> read(Connection file) throws SQLException {
+    Map<String, String> texts = new HashMap<>();
+    if (new Catalog(file).table(SqlMode.MARKER_VIEW).column(COLUMN) == null) {
+      return texts;
+    }
+    try (Statement statement = file.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT j.key, j.value FROM %s, temp.json_each(%s) AS j"
+                    .formatted(SqlMode.MARKER_VIEW, COLUMN))) {
+      while (row.next()) {
+        texts.put(row.getString(1), row.getString(2));
+      }
+    }
+    return texts;
+  }
+
+  /**
+   * Returns the texts that may call a routine, by stored form. Only an object that is created from
+   * its text follows a replaced function.
+   */
+  public static Map<String, String> ofCallers(Connection file) throws SQLException {
+    if (!SqlMode.hasMarkerView(file)) {
+      return Map.of();
+    }
+    Map<String, String> texts = read(file);
+    List<StoredDefinition> objects = StoredDefinition.ofTypes(file, "view", "trigger");
+    Routines routines = new Routines(objects.stream().map(StoredDefinition::sql).toList());
+    Map<String, String> callers = new HashMap<>();
+    for (StoredDefinition object : objects) {
+      Words text = Words.of(texts.getOrDefault(checksum(object), ""));
+      if (IntStream.range(0, text.size())
+              .anyMatch(i -> text.isSymbol(i + 1, '(') && routines.view(text.unquoted(i)) != null)
+          && defines(text.sql(), object)) {
+        callers.put(object.sql(), text.sql());
+      }
+    }
+    return callers;
+  }
+
+  /** Stores the texts of the objects whose stored form is the exported one. */
+  public static void restore(Map<String, String> texts, SqliteWriter writer) throws SQLException {
+    for (StoredDefinition object : objects(writer.connection())) {
+      String text = texts.get(checksum(object));
+      if (text != null && WrittenTexts.fits(object.sql(), text) && defines(text, object)) {
+        WrittenTexts.update(writer, WrittenTexts.store(object.sql(), text));
+      }
+    }
+  }
+
+  /** Other programs may have edited the file. */
+  private static boolean defines(String text, StoredDefinition object) {
+    StatementTree tree = SqlTexts.tryParse(text, Dialect.EXTENDED);
+    CreateText written =
+        tree instanceof Definition.CreateTableAs ? null : CreateText.of(text, tree);
+    return written != null
+        && written.translationIn(List.of(AnalyzedStatement.ofDefinition(object.sql()))) != null;
+  }
+
+  private static List<StoredDefinition> objects(Connection connection) throws SQLException {
+    return StoredDefinition.ofTypes(connection, "table", "view", "trigger", "index");
+  }
+
+  /** Ignores layout and quotes, which a restore may change. */
+  private static String checksum(StoredDefinition object) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(
+        String.join(" ", SqlTexts.tokens(object.sql())).getBytes(StandardCharsets.UTF_8));
+    return Long.toHexString(checksum.getValue());
+  }
+}

@@ -1,0 +1,105 @@
+package dev.lockstep.sql.ddl.source;
+
+import dev.lockstep.sql.ddl.type.DeclaredTypes;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.StatementTree;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The written texts of a database, with the changes of a request that has not run yet. */
+public final class TextChanges {
+  /** Limits what {@link #addOlderTables} adds to one log entry. */
+  private static final int OLDER_CHARACTERS_MAX = 2_000_000;
+
+  private final Connection database;
+  private final Map<String, String> recorded = new HashMap<>();
+
+  /** The texts that have no update yet, by stored form. */
+  private final Map<String, String> pending = new LinkedHashMap<>();
+
+  private boolean prunes;
+  private boolean hasOlderTables;
+
+  public TextChanges(Connection database) {
+    this.database = database;
+  }
+
+  /** Returns an object's written text, or null if it has none. */
+  public String find(StoredDefinition object) throws SQLException {
+    String text = recorded.get(object.sql());
+    return text != null ? text : WrittenTexts.find(database, object.sql());
+  }
+
+  /** Records a text, unless it is too long or could not be read again. */
+  public void record(String stored, String written) {
+    StatementTree tree =
+        WrittenTexts.fits(stored, written) ? SqlTexts.tryParse(written, Dialect.EXTENDED) : null;
+    if (tree != null) {
+      String shown = DeclaredTypes.withShownNames(written, tree);
+      recorded.put(stored, shown);
+      pending.put(stored, shown);
+    }
+  }
+
+  /** Records the text of a CREATE statement that was translated to the given statements. */
+  public void record(CreateText written, List<AnalyzedStatement> translation) {
+    CreateText stored = written.translationIn(translation);
+    if (stored != null) {
+      record(stored.sql(), TableText.withoutTypeChecks(stored.withBody(written.body())));
+    }
+  }
+
+  /** Lets the stored form of a table, without its type checks, stand in for an unknown text. */
+  public void recordDerived(String stored) {
+    String plain = TableText.withoutTypeChecks(stored);
+    if (!plain.equals(stored)) {
+      record(stored, plain);
+    }
+  }
+
+  /** Derives texts for the existing tables, if the database has never had any. */
+  public void addOlderTables() throws SQLException {
+    if (hasOlderTables || WrittenTexts.hasTable(database)) {
+      return;
+    }
+    hasOlderTables = true;
+    long characters = 0;
+    for (StoredDefinition table : StoredDefinition.ofTypes(database, "table")) {
+      characters += table.sql().length();
+      if (characters <= OLDER_CHARACTERS_MAX) {
+        recordDerived(table.sql());
+      }
+    }
+  }
+
+  /** Forgets the pending text of a stored form that is replaced. */
+  public void supersede(String stored) {
+    pending.remove(stored);
+    prune();
+  }
+
+  /** Asks for the removal of texts whose objects are gone. */
+  public void prune() {
+    prunes = true;
+  }
+
+  /** Returns the SQL for the changes since the last call. */
+  public List<String> takeUpdates() {
+    List<String> updates = new ArrayList<>();
+    pending.forEach((stored, written) -> updates.add(WrittenTexts.store(stored, written)));
+    if (prunes) {
+      updates.add(WrittenTexts.PRUNE);
+    }
+    pending.clear();
+    prunes = false;
+    return updates;
+  }
+}

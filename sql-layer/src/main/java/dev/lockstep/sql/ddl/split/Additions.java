@@ -1,0 +1,108 @@
+package dev.lockstep.sql.ddl.split;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.TableEditor;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.text.SourceText;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** The steps of {@code ALTER TABLE … ADD}. */
+record Additions(SourceText text, TableModel table, Catalog catalog) {
+  List<String> steps(Alteration action) throws StatementException, SQLException {
+    if (action instanceof Alteration.AddKeyUsingIndex add) {
+      return usingIndex(add);
+    } else if (action instanceof Alteration.AddConstraint add) {
+      return named(add.constraint().span(), List.of(add.constraint()));
+    } else if (action instanceof Alteration.AddColumn add) {
+      return ofColumn(add.column());
+    }
+    return List.of();
+  }
+
+  /** Adds a column's key after the column, because SQLite cannot add both at once. */
+  private List<String> ofColumn(Definition.Column column) throws StatementException, SQLException {
+    if (catalog.table(table.name()).column(column.name()) != null) {
+      return List.of();
+    }
+    for (Constraint constraint : column.constraints()) {
+      String key = keyWords(constraint);
+      if (key != null
+          && !SqlNames.same("DEFERRABLE", text.of(text.tokenAfter(constraint.span())))) {
+        String rule = key + " (" + text.of(text.firstToken(column.span())) + ")";
+        return List.of(
+            text.replace(text.withLeadingSpace(constraint.span()), ""),
+            add(constraint.name(), rule));
+      }
+    }
+    return named(column.span(), column.constraints());
+  }
+
+  /** Returns the words of a plain key, or null for any other constraint. */
+  private static String keyWords(Constraint constraint) {
+    if (!constraint.clauses().isEmpty()) {
+      return null;
+    }
+    if (constraint.rule() instanceof Constraint.PrimaryKey key) {
+      return key.onConflict() == null && !key.autoincrement() ? "PRIMARY KEY" : null;
+    }
+    return constraint.rule() instanceof Constraint.Unique key && key.onConflict() == null
+        ? "UNIQUE"
+        : null;
+  }
+
+  /** Numbers the names of a new element's constraints, where the plain names are taken. */
+  private List<String> named(Span element, List<Constraint> constraints)
+      throws StatementException, SQLException {
+    if (constraints.stream().allMatch(each -> each.name() != null)) {
+      return List.of();
+    }
+    String head =
+        table.columns().stream()
+            .map(column -> Words.name(column.name()))
+            .collect(
+                Collectors.joining(", ", "CREATE TABLE " + Words.name(table.name()) + " (", ", "));
+    TableModel alone = TableModel.parse(head + text.of(element) + ")", Dialect.EXTENDED);
+    String named = NewTable.withUnusedNames(alone, catalog);
+    return named.equals(alone.sql())
+        ? List.of()
+        : List.of(text.replace(element, named.substring(head.length(), named.length() - 1)));
+  }
+
+  /**
+   * A unique key that ALTER TABLE adds is an index anyway, but a primary key replaces its index.
+   */
+  private List<String> usingIndex(Alteration.AddKeyUsingIndex add)
+      throws StatementException, SQLException {
+    List<String> columns = catalog.uniqueIndexes(table.name()).get(add.index());
+    if (columns == null || columns.contains("")) {
+      throw Refusal.of(
+          catalog.isUsed(add.index()) ? SqlState.WRONG_OBJECT_TYPE : SqlState.UNDEFINED_OBJECT,
+          "%s is no unique index on plain columns and all rows of %s"
+              .formatted(add.index(), table.name()));
+    }
+    String name = Objects.requireNonNullElse(add.name(), add.index());
+    return add.primary()
+        ? List.of(
+            "DROP INDEX " + Words.name(add.index()),
+            add(name, "PRIMARY KEY " + DefinitionSteps.list(columns)))
+        : List.of(DefinitionSteps.renameIndex(add.index(), name));
+  }
+
+  private String add(String name, String rule) {
+    return DefinitionSteps.alter(
+        table.name(), "ADD " + (name == null ? rule : TableEditor.named(name, rule)));
+  }
+}

@@ -1,2 +1,0 @@
-/** Splits a definition of the standard mode into simpler ones that a user could have written. */
-package dev.lockstep.sql.ddl.steps;

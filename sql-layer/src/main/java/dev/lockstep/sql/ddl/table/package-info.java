@@ -1,2 +1,0 @@
-/** Translates the definitions that SQLite lacks into one or more statements that it has. */
-package dev.lockstep.sql.ddl.table;

@@ -1,9 +1,0 @@
-package dev.lockstep.sql.ddl.written;
-
-import dev.lockstep.sql.error.StatementException;
-import java.sql.SQLException;
-
-/** Adds the translation of a definition to a {@link Workspace}. */
-interface Definer {
-  void define(String sql) throws StatementException, SQLException;
-}
