@@ -90,6 +90,7 @@
     <jooq.version>3.19.39</jooq.version>
     <joou.version>0.9.5</joou.version>
     <jraft.version>1.4.1</jraft.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <kafka.version>4.4.0</kafka.version>
     <!-- The last line under Apache-2.0: 5.x is under the FSL. -->
     <liquibase.version>4.33.0</liquibase.version>

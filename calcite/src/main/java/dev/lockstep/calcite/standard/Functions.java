@@ -3,7 +3,6 @@ package dev.lockstep.calcite.standard;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.function.Argument;
 import dev.lockstep.sql.function.FunctionTable;
-import dev.lockstep.sql.function.Rule;
 import dev.lockstep.sql.function.SqlFunction;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
@@ -77,9 +76,9 @@ final class Functions {
     }
     List<Argument> arguments = operands.stream().map(Functions::argument).toList();
     String template = function.templateFor(arguments);
-    if (function.rule() == Rule.SUBSTRING && arguments.get(1).isPattern()) {
+    if (function.name().startsWith("substr") && arguments.get(1).isPattern()) {
       throw new UntranslatableException("SUBSTRING with a pattern");
-    } else if (function.rule() == Rule.TRUNC
+    } else if (function.name().equals("trunc")
         && operands.size() == 2
         && arguments.stream().anyMatch(Argument::isVolatile)) {
       return truncateOnce(template, operands.get(0), operands.get(1));

@@ -15,7 +15,6 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.expand.BareFunctions;
-import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.StatementForms;
 import java.sql.SQLException;
 
@@ -40,7 +39,7 @@ record Expansion(StatementCompiler compiler) implements Translator {
       statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
       statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
       statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
-      statement = next(statement, Expander.expand(statement));
+      
       statement = next(statement, withQueriesTranslated(statement));
       return statement;
     } catch (StatementException e) {

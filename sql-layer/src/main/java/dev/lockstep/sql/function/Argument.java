@@ -1,11 +1,12 @@
 package dev.lockstep.sql.function;
 
+import org.jspecify.annotations.Nullable;
 /**
  * What the choice of a template needs to know about an argument.
  *
  * @param literal the value of a string literal; otherwise null
  */
-public record Argument(boolean isVolatile, String literal, boolean isNeverNegative) {
+public record Argument(boolean isVolatile, @Nullable String literal, boolean isNeverNegative) {
   boolean isOneCharacter() {
     return literal != null && literal.codePointCount(0, literal.length()) == 1;
   }

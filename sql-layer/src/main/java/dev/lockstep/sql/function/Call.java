@@ -1,240 +1,260 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.Detail;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlTokens;
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
 import java.util.Collections;
-import java.util.List;
-import java.util.function.Function;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.Conversions;
+import dev.lockstep.sql.syntax.Expression.Form;
 import java.util.function.IntFunction;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Padding;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.lower.value.Splice;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+/** A bound call of an {@link Overload} that is being lowered. */
+public final class Call {
+  /** Lowers the call's children. */
+  public interface Children {
+    Operand lower(Bound child) throws StatementException;
+  }
 
-/** A call that is being expanded. See {@link FunctionCalls#expand} for the components. */
-record Call(SqlFunction function, Expression node, EditedText text, boolean portable) {
   /** Bounds the memory of nested calls, each of which may multiply the length of its operands. */
   private static final int CHARACTERS_MAX = 16 << 20;
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\?(\\d+)");
-  private static final Detail.Call NO_OPTIONS = new Detail.Call(false, false, false, false);
+
+  private final Bound node;
+  private final Overload overload;
+  private final Context context;
+  private final Children children;
+  private @Nullable List<Operand> arguments;
+  private @Nullable List<Operand> clauses;
+  private @Nullable SqlType type;
+
+  public Call(Bound node, Overload overload, Context context, Children children) {
+    this.node = node;
+    this.overload = overload;
+    this.context = context;
+    this.children = children;
+  }
+
+  /** Returns the lowered call. */
+  public Operand lower() throws StatementException {
+    Operand result = overload.lower(this);
+    return result.at(node, result.sql()).withType(type().narrowedTo(result.type()));
+  }
+
+  Bound node() {
+    return node;
+  }
+
+  String name() {
+    return Operators.nameOf(node.syntax());
+  }
+
+  Context context() {
+    return context;
+  }
+
+  Site site() {
+    return context.site();
+  }
+
+  Conversions conversions() {
+    return context.conversions();
+  }
 
   int size() {
     return node.operands().size();
   }
 
-  /** Returns the expanded SQL of an operand. */
-  String sql(int index) {
-    return text.current(node.operand(index).span());
-  }
-
-  Detail.Call options() {
-    return node.detail() instanceof Detail.Call options ? options : NO_OPTIONS;
-  }
-
-  /** Returns the words and commas between the operands, such as {@code FROM FOR}. */
-  String separators() {
-    return String.join(
-        " ",
-        node.detail() instanceof Detail.Keywords keywords
-            ? keywords.beforeOperands().subList(1, size())
-            : Collections.nCopies(size() - 1, ","));
-  }
-
-  void requireSeparators(String... permitted) throws StatementException {
-    if (!List.of(permitted).contains(separators())) {
-      throw malformed();
+  /** Returns the operands, which are lowered at the first use. */
+  List<Operand> arguments() throws StatementException {
+    if (arguments == null) {
+      List<Operand> values = new ArrayList<>(size());
+      boolean checks = !Operators.passesOverflowOn(node.syntax());
+      for (Bound operand : node.operands()) {
+        Operand value = lower(operand);
+        values.add(checks ? conversions().withoutOverflow(value) : value);
+      }
+      arguments = Collections.unmodifiableList(values);
     }
+    return arguments;
   }
 
-  /** Whether RESPECT NULLS follows the arguments. It is the default, so the tree omits it. */
-  boolean respectsNulls() {
-    if (size() == 0) {
-      return false;
+  Operand argument(int index) throws StatementException {
+    return arguments().get(index);
+  }
+
+  String sql(int index) throws StatementException {
+    return argument(index).sql();
+  }
+
+  /** Returns the ORDER BY, FILTER and OVER of the call, which are lowered at the first use. */
+  List<Operand> clauses() throws StatementException {
+    if (clauses == null) {
+      List<Operand> values = new ArrayList<>();
+      for (Bound clause : node.clauses()) {
+        values.add(lower(clause));
+      }
+      clauses = values;
     }
-    int start = node.operand(size() - 1).span().end();
-    int end = node.clauses().isEmpty() ? node.span().end() : node.clauses().get(0).span().start();
-    String between = text.original(new Span(start, end));
-    return between.length() > 1
-        && SqlTokens.of(between).stream()
-            .anyMatch(token -> SqlNames.same("RESPECT", token.unquoted(between)));
+    return clauses;
   }
 
-  boolean isUnsignedNumber(int index) {
-    return node.operand(index).form() == Form.NUMBER && !node.operand(index).name().startsWith("-");
+  /** Lowers a part of the call that is neither taken from {@link #arguments} nor from {@link #clauses}. */
+  Operand lower(Bound part) throws StatementException {
+    return children.lower(part);
   }
 
-  Argument argument(int index) {
-    Expression operand = node.operand(index).ungrouped();
-    return new Argument(
-        Operands.isVolatile(operand)
-            && !(function.onlyMeasuresAndCuts() && Operands.isRandomDigits(operand)),
-        operand.form() == Form.STRING ? operand.name() : null,
-        Operands.isNeverNegative(operand));
+  /** Returns the call as the binder saw it, but with the lowered arguments. */
+  Application application() throws StatementException {
+    return new Application(
+        name(), node.syntax(), node.operands(), node.clauses(), arguments(), site());
   }
 
-  /** Returns the entry's template for this call. */
-  String template() {
-    return function.templateFor(IntStream.range(0, size()).mapToObj(this::argument).toList());
-  }
-
-  /** Puts the operands into a template, in parentheses where an operator could tear them apart. */
-  String fill(String template) throws StatementException {
-    refuseRepetition(template);
-    return substitute(template, place -> operandAt(place, template));
-  }
-
-  private String operandAt(MatchResult place, String template) {
-    int index = index(place);
-    boolean isWholeArgument =
-        (template.startsWith("(", place.start() - 1)
-                || template.startsWith(", ", place.start() - 2))
-            && (template.startsWith(")", place.end()) || template.startsWith(",", place.end()));
-    return isWholeArgument || Operands.isSelfContained(node.operand(index))
-        ? sql(index)
-        : "(" + sql(index) + ")";
-  }
-
-  /** Puts the operands into a {@link Verbatim} template. */
-  String fillVerbatim(String template, ResultType result) throws StatementException {
-    refuseRepetition(template);
-    return verbatim(template, result, this::marked);
-  }
-
-  /** Fills a {@link Verbatim} template whose operands and result are floating-point numbers. */
-  String fillWithFloats(String template) throws StatementException {
-    refuseRepetition(template);
-    return verbatim(
-        template, ResultType.REAL, index -> Verbatim.argument("CAST(" + sql(index) + " AS REAL)"));
-  }
-
-  /**
-   * Fills a {@link Verbatim} template that gives a text, and that repeats only one operand, and
-   * only to tell a date from a timestamp. Any random draw of that operand serves this purpose.
-   */
-  String fillInFormatOf(int moment, String template) throws StatementException {
-    if (!Operands.revealsFormat(node.operand(moment))) {
-      refuseRepetition(template);
+  /** Returns the binder's type. Where run-time checks bound the operands, it is narrowed to match. */
+  SqlType type() throws StatementException {
+    if (type == null) {
+      boolean isNarrowed = false;
+      for (int i = 0; arguments != null && i < size(); i++) {
+        isNarrowed |= !arguments.get(i).type().magnitude().equals(node.operand(i).type().magnitude());
+      }
+      type = isNarrowed ? node.type().narrowedTo(overload.type(application())) : node.type();
     }
-    return verbatim(template, ResultType.TEXT, this::marked);
+    return type;
   }
 
-  /**
-   * Marks an operand for the binder. A string in a definition stays bare, so that the rule against
-   * {@code 'now'} in indexes and constraints sees it.
-   */
-  private String marked(int index) {
-    return portable && node.operand(index).form() == Form.STRING
-        ? sql(index)
-        : Verbatim.argument(sql(index));
+  /** Returns SQL as the call's result. */
+  Operand result(String sql) throws StatementException {
+    return new Operand(node, sql, type());
   }
 
-  private static String verbatim(String template, ResultType result, IntFunction<String> operand)
-      throws StatementException {
-    return Verbatim.typed(substitute(template, place -> operand.apply(index(place))), result);
+  /** Like {@link #result}, inside a {@link TypeMarker}. */
+  Operand marked(String sql) throws StatementException {
+    return result(sql).marked();
   }
 
-  private static String substitute(String template, Function<MatchResult, String> operand)
-      throws StatementException {
+  /** Returns a {@link #marked} call of another function. */
+  Operand callOf(String function, List<String> values) throws StatementException {
+    return marked(function + "(" + String.join(", ", values) + ")");
+  }
+
+  Operand callOf(String function, String... values) throws StatementException {
+    return callOf(function, List.of(values));
+  }
+
+  /** Returns the call as it was written, with its lowered operands. */
+  Operand keep() throws StatementException {
+    return keep(arguments());
+  }
+
+  /** Returns the call as it was written, with other values in the places of its operands. */
+  Operand keep(List<Operand> values) throws StatementException {
+    String sql = Splice.of(node, values, clauses());
+    // The call may be that of a synonym.
+    return result(node.form() == Form.CALL && !spellsItsName() ? rename(sql, node.name()) : sql);
+  }
+
+  /** Like {@link #keep(List)}, as a call of another function. */
+  Operand renamed(String function, List<Operand> values) throws StatementException {
+    return result(rename(Splice.of(node, values, clauses()), function));
+  }
+
+  private boolean spellsItsName() {
+    int start = node.syntax().span().start();
+    int quote = Character.isLetter(node.source().charAt(start)) ? 0 : 1;
+    return node.source().regionMatches(true, start + quote, node.name(), 0, node.name().length());
+  }
+
+  private static String rename(String call, String function) {
+    return function + call.substring(call.substring(0, call.indexOf('(')).stripTrailing().length());
+  }
+
+  /** Returns the name of the Java function that computes this one. */
+  String javaName() {
+    SqlFunction function = Objects.requireNonNull(overload.function());
+    return Objects.requireNonNullElse(function.javaName(), node.name());
+  }
+
+  /** Returns the SQL of all arguments, each as a value of its parameter's type. */
+  List<String> converted() throws StatementException {
+    List<String> values = new ArrayList<>();
+    for (int i = 0; i < size(); i++) {
+      values.add(converted(argument(i), overload.signature().parameter(i).type()));
+    }
+    return values;
+  }
+
+  /** Returns the SQL of a value that fits a parameter of a Java function. */
+  String converted(Operand value, SqlType wanted) throws StatementException {
+    if (wanted.is(Kind.TEXT)) {
+      return conversions().toText(Padding.withoutPadding(value)).sql();
+    } else if (!value.adapts() || wanted.is(Kind.DYNAMIC) || wanted.is(Kind.CUSTOM)) {
+      return Padding.withoutPadding(value).sql();
+    }
+    SqlType target = wanted.is(Kind.TIMESTAMP) ? SqlType.TIMESTAMPTZ : wanted;
+    return conversions().convert(value, target.toColumnType(), Use.CAST, null);
+  }
+
+  /** Fills a template that has SQLite's meaning. It may repeat no volatile operand. */
+  String fill(String template, IntFunction<String> operand) throws StatementException {
+    int[] uses = new int[size()];
+    PLACEHOLDER.matcher(template).results().forEach(place -> uses[index(place)]++);
+    for (int i = 0; i < uses.length; i++) {
+      if (uses[i] > 1) {
+        application().requireRepeatable(i);
+      }
+    }
+    return fillUnchecked(template, operand);
+  }
+
+  /** Like {@link #fill}, for a template that may draw a volatile operand again. */
+  String fillUnchecked(String template, IntFunction<String> operand) throws StatementException {
     StringBuilder sql = new StringBuilder();
     Matcher place = PLACEHOLDER.matcher(template);
     while (place.find()) {
       place.appendReplacement(sql, "");
-      if (sql.append(operand.apply(place)).length() > CHARACTERS_MAX) {
+      if (sql.append(operand.apply(index(place))).length() > CHARACTERS_MAX) {
         throw Refusal.tooDeep();
       }
     }
     return place.appendTail(sql).toString();
   }
 
-  /** Returns the index of the operand that a placeholder stands for. */
   private static int index(MatchResult place) {
     return Integer.parseInt(place.group(1)) - 1;
   }
 
-  /**
-   * Refuses a template that repeats a volatile operand. A subquery cannot give the value a name,
-   * because SQLite evaluates an uncorrelated subquery only once for all rows.
-   */
-  private void refuseRepetition(String template) throws StatementException {
-    int[] uses = new int[size()];
-    PLACEHOLDER.matcher(template).results().forEach(place -> uses[index(place)]++);
-    for (int i = 0; i < uses.length; i++) {
-      if (uses[i] > 1 && argument(i).isVolatile()) {
-        throw Refusal.unsupported(
-            "'"
-                + node.name()
-                + "' would evaluate a volatile operand, such as random() or nextval(), several"
-                + " times; store the operand in a column first, or pass it as a parameter");
-      }
-    }
+  /** Returns an operand for {@link #fill}, in parentheses. */
+  String enclosed(Operand value) {
+    // In a definition, the rule against 'now' in indexes and constraints must see a bare string.
+    return site().isPortable() && value.bound().form() == Form.STRING
+        ? value.sql()
+        : "(" + Padding.withoutPadding(value).sql() + ")";
   }
 
-  /** Returns the call as written, but with another name. */
-  String renamed(String name) {
-    return name + (size() == 0 ? "()" : afterToken(node.span().start(), 0));
+  /** Returns a template that has SQLite's meaning as the call's result. */
+  Operand verbatim(String template) throws StatementException {
+    List<Operand> values = arguments();
+    return markedBriefly(fill(template, index -> enclosed(values.get(index))));
   }
 
-  /** Returns the rest of the call after the first token between an offset and an operand. */
-  String afterToken(int offset, int operand) {
-    String before = text.original(new Span(offset, node.operand(operand).span().start()));
-    return text.current(new Span(offset + SqlTokens.of(before).get(0).end(), node.span().end()));
-  }
-
-  /** Returns a call of another function with the same operands, and without clauses. */
-  String callOf(String name) {
-    return IntStream.range(0, size())
-        .mapToObj(this::sql)
-        .collect(Collectors.joining(", ", name + "(", ")"));
-  }
-
-  List<Expression> sortKeys() {
-    return node.clauses().stream().filter(clause -> clause.form() == Form.SORT_KEY).toList();
-  }
-
-  /**
-   * Adds this call's DISTINCT, FILTER and OVER to a call of an aggregate. An expansion whose result
-   * depends on the order of the rows has already placed the sort keys.
-   */
-  String withClauses(String call) {
-    StringBuilder sql = new StringBuilder(call);
-    if (options().distinct()) {
-      sql.insert(call.indexOf('(') + 1, "DISTINCT ");
-    }
-    for (Expression clause : node.clauses()) {
-      if (clause.form() == Form.WINDOW) {
-        sql.append(" OVER ").append(text.current(clause.span()));
-      } else if (clause.form() != Form.SORT_KEY) {
-        sql.append(" FILTER (WHERE ").append(text.current(clause.span())).append(')');
-      }
-    }
-    return sql.toString();
-  }
-
-  StatementException unsupported(String feature) {
-    return Refusal.unsupported(node.name() + "() with " + feature + " is not supported");
-  }
-
-  StatementException malformed() {
-    return Refusal.of(
-        SqlState.SYNTAX_ERROR,
-        "syntax error in the arguments of "
-            + node.name()
-            + "(); an example is "
-            + function.examples().get(0));
-  }
-
-  static StatementException wrongArgumentCount(Expression call) {
-    return Refusal.of(
-        SqlState.UNDEFINED_FUNCTION, "wrong number of arguments to function " + call.name() + "()");
+  /** Like {@link #marked}. Stored definitions have the markers of templates without {@code (32)}. */
+  Operand markedBriefly(String sql) throws StatementException {
+    return type().equals(SqlType.INTEGER)
+        ? result("CAST(" + sql + " AS LOCKSTEP_INTEGER)")
+        : marked(sql);
   }
 }

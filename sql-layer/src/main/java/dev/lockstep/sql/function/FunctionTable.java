@@ -1,5 +1,8 @@
 package dev.lockstep.sql.function;
 
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -28,7 +31,7 @@ public final class FunctionTable {
           new Section("Formatting", FormatFunctions.ALL),
           new Section("Numbers", NumberFunctions.ALL),
           new Section("Dates and times", DateFunctions.ALL),
-          new Section("Conditions", OtherFunctions.CONDITIONS),
+          new Section("Conditions", ConditionFunctions.ALL),
           new Section("JSON", JsonbFunctions.ALL),
           new Section("SQLite's JSON", JsonFunctions.ALL),
           new Section("Arrays", ArrayFunctions.ALL),
@@ -39,38 +42,77 @@ public final class FunctionTable {
           new Section("Sessions and triggers", OtherFunctions.SESSIONS),
           new Section("Full-text search", OtherFunctions.FULL_TEXT));
 
+  /** The operators, and the overloads that a type adds to other functions. Special ones come first. */
+  private static final List<List<Overload>> OPERATORS =
+      List.of(
+          JsonOperators.ALL,
+          ArrayOperators.ALL,
+          DateOperators.ALL,
+          TextOperators.ALL,
+          NumberOperators.ALL,
+          SpecialForms.ALL);
+
   private static final Map<String, SqlFunction> BY_NAME = new HashMap<>();
+  private static final Map<String, List<Overload>> OVERLOADS = new HashMap<>();
 
   static {
-    SECTIONS.forEach(section -> section.functions().forEach(FunctionTable::add));
-    OtherFunctions.UNLISTED.forEach(FunctionTable::add);
-    RegexFunctions.UNLISTED.forEach(FunctionTable::add);
-    FunctionFamilies.NAMES.forEach(name -> BY_NAME.computeIfAbsent(name, FunctionTable::helper));
+    List<SqlFunction> all = new ArrayList<>();
+    SECTIONS.forEach(section -> all.addAll(section.functions()));
+    all.addAll(OtherFunctions.UNLISTED);
+    all.addAll(RegexFunctions.UNLISTED);
+    all.forEach(FunctionTable::add);
+    for (String name : FunctionFamilies.NAMES) {
+      BY_NAME.computeIfAbsent(name, FunctionTable::helper);
+    }
+    OPERATORS.stream().flatMap(List::stream).forEach(FunctionTable::addNamed);
+    for (Map.Entry<String, SqlFunction> entry : BY_NAME.entrySet()) {
+      for (Overload overload : entry.getValue().overloads()) {
+        if (overload.names().isEmpty() || overload.names().contains(entry.getKey())) {
+          register(entry.getKey(), overload);
+        }
+      }
+    }
   }
 
   private FunctionTable() {}
 
-  /** Returns the entry of a Java function that only generated SQL calls. */
+  /** Returns the entry of a Java function that only stored SQL calls. */
   private static SqlFunction helper(String name) {
     String signature = name + "([value, ...])";
-    return AggregateNames.contains(name)
-        ? SqlFunction.aggregate(signature, ResultType.ANY, "").nodesOnly()
-        : SqlFunction.internal(signature, ResultType.ANY);
+    SqlFunction function =
+        AggregateNames.contains(name)
+            ? SqlFunction.aggregate(signature, "").nodesOnly()
+            : SqlFunction.internal(signature);
+    return function.with(Overload.takes(ParameterType.ANY).optional(1).variadic());
   }
 
   private static void add(SqlFunction function) {
     for (String name :
-        Stream.concat(function.names().stream(), Stream.ofNullable(function.placeholder()))
-            .toList()) {
+        Stream.concat(function.names().stream(), Stream.ofNullable(function.javaName())).toList()) {
       if (BY_NAME.put(name, function) != null) {
         throw new IllegalStateException("two entries for " + name);
       }
     }
   }
 
+  /** Adds an overload that stands outside an entry. It belongs to the entry of its first name. */
+  private static void addNamed(Overload overload) {
+    Optional.ofNullable(find(overload.names().get(0))).ifPresent(overload::in);
+    overload.names().forEach(name -> register(name, overload));
+  }
+
+  private static void register(String name, Overload overload) {
+    OVERLOADS.computeIfAbsent(name, key -> new ArrayList<>()).add(overload);
+  }
+
   /** Returns the function with this lower-case name, or null. */
-  public static SqlFunction find(String name) {
+  public static @Nullable SqlFunction find(String name) {
     return BY_NAME.get(name);
+  }
+
+  /** Returns the overloads of a function or an {@linkplain Operators#nameOf operator}. */
+  public static List<Overload> overloadsOf(String name) {
+    return OVERLOADS.getOrDefault(name, List.of());
   }
 
   /** Whether the node calls a function that passes a test. */
@@ -79,10 +121,6 @@ public final class FunctionTable {
     return function != null && test.test(function);
   }
 
-  /** Whether the node calls a function that has one of these rules. */
-  public static boolean hasRule(Expression node, Rule... rules) {
-    return isCallOf(node, function -> Arrays.asList(rules).contains(function.rule()));
-  }
 
   /** Whether the node calls an aggregate, with or without OVER. */
   public static boolean isAggregateCall(Expression node) {
@@ -91,6 +129,6 @@ public final class FunctionTable {
         node,
         function ->
             function.kind() == SqlFunction.Kind.AGGREGATE
-                && (function.rule() != Rule.MIN_MAX || node.operands().size() <= 1));
+                && (!function.name().matches("min|max") || node.operands().size() <= 1));
   }
 }

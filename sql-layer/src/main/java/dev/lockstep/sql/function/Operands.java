@@ -11,14 +11,6 @@ import java.util.function.Predicate;
 final class Operands {
   private Operands() {}
 
-  /** Whether the operand needs no parentheses beside any operator. */
-  static boolean isSelfContained(Expression node) {
-    return switch (node.form()) {
-      case NULL, STRING, BLOB, PARAMETER, NOW, COLUMN, GROUP, CAST, CALL, SUBQUERY -> true;
-      case NUMBER -> !node.name().startsWith("-");
-      default -> false;
-    };
-  }
 
   /** Whether a second evaluation could give another value, or repeat a side effect. */
   static boolean isVolatile(Expression node) {
@@ -62,7 +54,7 @@ final class Operands {
     boolean chooses =
         node.form() == Form.SEARCHED_CASE
             || node.form() == Form.SIMPLE_CASE
-            || FunctionTable.hasRule(node, Rule.IIF);
+            || node.isCallOf("iif") || node.isCallOf("if");
     // The binder gives typed alternatives a common type, but strings keep their formats.
     boolean mixesFormats =
         chooses

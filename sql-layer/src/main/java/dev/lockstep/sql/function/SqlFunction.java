@@ -1,11 +1,14 @@
 package dev.lockstep.sql.function;
 
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import dev.lockstep.sql.error.StatementException;
 import java.util.List;
 import java.util.function.Function;
 
 /**
- * One entry of the {@link FunctionTable}. Unless the entry says otherwise, the function is
+ * One entry of the {@link FunctionTable}, with its overloads. Unless the entry says otherwise, the function is
  * immutable, and every SQLite evaluates it as written. An entry is changed only while the table is
  * built, so threads can share it.
  *
@@ -38,41 +41,36 @@ public final class SqlFunction {
     NODES_ONLY
   }
 
-  /** Replaces a call in the standard mode, before any type is known. */
-  interface Expansion {
-    /** Returns one self-contained operand, or null if the call stays. */
-    String expand(Call call) throws StatementException;
-  }
 
   private final List<String> names;
   private final String parameters;
   private final int argumentsMin;
   private final int argumentsMax;
   private final Kind kind;
-  private final ResultType result;
+  
   private final String description;
   private final List<String> examples;
   private Volatility volatility = Volatility.IMMUTABLE;
   private Portability portability = Portability.PORTABLE;
-  private Rule rule = Rule.NATIVE;
-  private List<ResultType> parameterTypes = List.of();
-  private Expansion expansion;
-  private String placeholder;
+  
+  
+  private final List<Overload> overloads = new ArrayList<>();
+  private @Nullable String javaName;
   private List<String> templates = List.of();
-  private Function<List<Argument>, String> singleUse = arguments -> null;
+  private Function<List<Argument>, @Nullable String> singleUse = arguments -> null;
   private boolean onlyMeasuresAndCuts;
   private boolean takesWithinGroup;
   private boolean isDeclaredDeterministic = true;
 
   private SqlFunction(
-      Kind kind, String signature, ResultType result, String description, String... examples) {
+      Kind kind, String signature, String description, String... examples) {
     int open = signature.indexOf('(');
     this.names = List.of(signature.substring(0, open).split(" "));
     this.parameters = signature.substring(open + 1, signature.length() - 1);
     this.argumentsMin = count(parameters.replaceFirst("(\\[|, \\.\\.\\.).*", ""));
     this.argumentsMax = parameters.contains("...") ? Integer.MAX_VALUE : count(parameters);
     this.kind = kind;
-    this.result = result;
+    
     this.description = description;
     this.examples = List.of(examples);
   }
@@ -90,88 +88,63 @@ public final class SqlFunction {
    *     first, and the tests run all
    */
   static SqlFunction scalar(
-      String signature, ResultType result, String description, String... examples) {
-    return new SqlFunction(Kind.SCALAR, signature, result, description, examples);
+      String signature, String description, String... examples) {
+    return new SqlFunction(Kind.SCALAR, signature, description, examples);
   }
 
   static SqlFunction aggregate(
-      String signature, ResultType result, String description, String... examples) {
-    return new SqlFunction(Kind.AGGREGATE, signature, result, description, examples);
+      String signature, String description, String... examples) {
+    return new SqlFunction(Kind.AGGREGATE, signature, description, examples);
   }
 
   static SqlFunction window(
-      String signature, ResultType result, String description, String... examples) {
-    return new SqlFunction(Kind.WINDOW, signature, result, description, examples);
+      String signature, String description, String... examples) {
+    return new SqlFunction(Kind.WINDOW, signature, description, examples);
   }
 
   /** Begins the entry of a scalar function that the manual does not list. */
-  static SqlFunction internal(String signature, ResultType result) {
-    return scalar(signature, result, "").nodesOnly();
+  static SqlFunction internal(String signature) {
+    return scalar(signature, "").nodesOnly();
   }
 
+  /** Adds overloads. Where arguments fit several equally well, the first wins. */
+  SqlFunction with(Overload... more) {
+    Stream.of(more).forEach(overload -> overloads.add(overload.in(this)));
+    return this;
+  }
+
+
   /**
-   * Defines the function by other functions and operators, which have the meaning of the database's
-   * mode. Takes one template for each number of arguments, from the least.
+   * Gives a template for each number of arguments, from the least. SQLite's mode uses them, and so
+   * does an overload that is defined by {@link Application#template}.
    */
   SqlFunction template(String... byArgumentCount) {
-    return inSqliteMode(byArgumentCount).expandedBy(call -> call.fill(call.template()));
-  }
-
-  /**
-   * Defines the function for the standard mode by a {@link Verbatim} template, which has SQLite's
-   * meaning.
-   */
-  SqlFunction verbatim(String template) {
-    return expandedBy(call -> call.fillVerbatim(template, result));
-  }
-
-  /** Gives templates that the standard mode uses only if its {@link Expansion} asks for them. */
-  SqlFunction inSqliteMode(String... byArgumentCount) {
     templates = List.of(byArgumentCount);
     return this;
   }
 
   /** Gives a template, or null, for calls with a volatile argument, which must not be repeated. */
-  SqlFunction ifVolatile(Function<List<Argument>, String> choice) {
+  SqlFunction ifVolatile(Function<List<Argument>, @Nullable String> choice) {
     singleUse = choice;
     return this;
   }
 
-  SqlFunction expandedBy(Expansion code) {
-    expansion = code;
-    return this;
-  }
 
-  /** Renames calls to {@code lockstep_name}, which SQLite knows on a node. */
+  /** Says that the Java function {@code lockstep_name} computes some calls, also in stored SQL. */
   SqlFunction prefixed() {
-    placeholder = "lockstep_" + name();
-    return expandedBy(call -> call.renamed(placeholder));
-  }
-
-  /** Has the function {@code lockstep_name} of a function family compute the calls. */
-  SqlFunction inJava() {
-    return prefixed().nodesOnly();
-  }
-
-  /** Like {@link #inJava}, with the types of the parameters. */
-  SqlFunction inJavaOf(ResultType... types) {
-    return inJava().taking(types);
-  }
-
-  SqlFunction taking(ResultType... types) {
-    parameterTypes = List.of(types);
-    return with(Rule.SIGNATURE);
-  }
-
-  /** Like {@link #template}, but only for the standard mode. */
-  SqlFunction definedAs(String... byArgumentCount) {
-    return expandedBy(call -> call.fill(byArgumentCount[call.size() - argumentsMin]));
-  }
-
-  SqlFunction with(Rule binderRule) {
-    rule = binderRule;
+    javaName = "lockstep_" + name();
     return this;
   }
+
+  /** Adds an overload that the Java function {@code lockstep_name} computes. */
+  SqlFunction inJava(Overload overload) {
+    return prefixed().nodesOnly().with(overload.inJava());
+  }
+
+
+
+
+
 
   SqlFunction with(Volatility dependence) {
     volatility = dependence;
@@ -199,10 +172,10 @@ public final class SqlFunction {
     return this;
   }
 
-  /** Permits WITHIN GROUP, which the given code implements. */
-  SqlFunction withinGroup(Expansion code) {
+  /** Permits WITHIN GROUP. */
+  SqlFunction withinGroup() {
     takesWithinGroup = true;
-    return expandedBy(code);
+    return this;
   }
 
   public String name() {
@@ -219,10 +192,6 @@ public final class SqlFunction {
     return parameters;
   }
 
-  /** Returns the types for {@link Rule#SIGNATURE}. */
-  public List<ResultType> parameterTypes() {
-    return parameterTypes;
-  }
 
   public boolean takes(int argumentCount) {
     return argumentCount >= argumentsMin && argumentCount <= argumentsMax;
@@ -232,9 +201,6 @@ public final class SqlFunction {
     return kind;
   }
 
-  public ResultType result() {
-    return result;
-  }
 
   public Volatility volatility() {
     return volatility;
@@ -254,9 +220,6 @@ public final class SqlFunction {
     return portability;
   }
 
-  public Rule rule() {
-    return rule;
-  }
 
   public String description() {
     return description;
@@ -289,13 +252,13 @@ public final class SqlFunction {
     return takesWithinGroup;
   }
 
-  /** Returns null if calls reach the binder as written. */
-  Expansion expansion() {
-    return expansion;
+
+  /** Returns the name of the {@linkplain #prefixed Java function}, or null. */
+  @Nullable String javaName() {
+    return javaName;
   }
 
-  /** Returns the name that {@link #prefixed} gives to calls, or null. */
-  String placeholder() {
-    return placeholder;
+  public List<Overload> overloads() {
+    return overloads;
   }
 }

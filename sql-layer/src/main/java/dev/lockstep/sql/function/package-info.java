@@ -1,2 +1,5 @@
-/** The table of all SQL functions, and the expansion of the calls that SQLite lacks. */
+/**
+ * The catalog of operators and functions. Each {@link dev.lockstep.sql.function.Overload} has the
+ * types of its parameters and of its result, and either a definition in SQL or its own lowering.
+ */
 package dev.lockstep.sql.function;

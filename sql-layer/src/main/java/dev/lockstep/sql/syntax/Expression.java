@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.Span;
 import java.util.List;
@@ -141,6 +142,19 @@ public record Expression(
 
   Expression with(Detail newDetail) {
     return new Expression(form, span, name, qualifier, operands, clauses, query, newDetail);
+  }
+
+  /** Returns this node as one of another form or name that means the same. */
+  public Expression as(Form other, String otherName) {
+    return new Expression(other, span, otherName, qualifier, operands, clauses, query, detail);
+  }
+
+  /** Whether this is a word without quotes and without a table. */
+  public boolean isWord(String word) {
+    return detail instanceof Detail.Column column
+        && column.quote().isEmpty()
+        && qualifier == null
+        && SqlNames.same(name, word);
   }
 
   public Expression operand(int index) {

@@ -71,7 +71,7 @@ final class FunctionEntriesTest {
             .assertThat(
                 entry != null
                     && (count < 0 || entry.takes(count))
-                    && (entry.rule() == Rule.MIN_MAX
+                    && (entry.name().matches("min|max")
                         || row.getBoolean(3) == (entry.kind() != Kind.SCALAR)))
             .as(row.getString(1) + "/" + count)
             .isTrue();

@@ -6,7 +6,6 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.translate.expand.Expander;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -86,7 +85,7 @@ final class ClockRulesTest {
     try (ResultSet row =
         writer
             .prepare(
-                rewriter.rewrite(Expander.expand(ParsedStatement.of(sql, Dialect.EXTENDED))).sql())
+                rewriter.rewrite(ParsedStatement.of(sql, Dialect.EXTENDED)).sql())
             .executeQuery()) {
       row.next();
       return row.getString(1);

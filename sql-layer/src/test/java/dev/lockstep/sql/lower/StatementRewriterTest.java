@@ -15,7 +15,6 @@ import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.AggregateNames;
-import dev.lockstep.sql.translate.expand.Expander;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -531,7 +530,7 @@ final class StatementRewriterTest {
 
   private RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
     return new StatementRewriter(new Catalog(connection))
-        .rewrite(Expander.expand(ParsedStatement.of(sql, Dialect.EXTENDED)));
+        .rewrite(ParsedStatement.of(sql, Dialect.EXTENDED));
   }
 
   /** The first value of a statement's result, or the SQLSTATE of its failure. */

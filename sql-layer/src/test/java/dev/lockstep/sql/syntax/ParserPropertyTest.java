@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.translate.expand.Expander;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -90,7 +89,7 @@ final class ParserPropertyTest {
       String sql = "SELECT 1 FROM t WHERE " + grammar.text("<e>");
       if (bytecode(sql) != null) {
         ParsedStatement written = ParsedStatement.of(sql, Dialect.EXTENDED);
-        String expanded = Expander.expand(written);
+        String expanded = written.sql();
         assertThat(bytecode(expanded))
             .as(sql)
             .isEqualTo(bytecode(withParentheses.print(written.tree())));

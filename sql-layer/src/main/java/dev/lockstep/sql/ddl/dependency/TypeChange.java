@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.mode.Dependents;
@@ -76,7 +77,7 @@ public final class TypeChange {
             && ColumnType.ofColumn(action.type().text(), true).kind() == ColumnType.Kind.INTEGER;
     // An older column may have the name of a custom type without having that type.
     String type = action.type().text();
-    return !staysRowid && (!column.type().text().equals(type) || DeclaredTypes.mayBeCustom(type));
+    return !staysRowid && (!column.type().text().equals(type) || TypeNames.mayBeCustom(type));
   }
 
   /**
@@ -170,7 +171,7 @@ public final class TypeChange {
       throws StatementException, SQLException {
     EditedText source = new EditedText(definition.sql());
     outdated.forEach(each -> source.replace(spanOf(each), each.written()));
-    ColumnType type = DeclaredTypes.resolve(action.type().text(), new Catalog(workspace.schema()));
+    ColumnType type = TypeNames.resolve(action.type().text(), new Catalog(workspace.schema()));
     source.replace(
         column.type().span(),
         " " + (type.custom() == null ? action.type().text() : type.sql()) + " ");

@@ -6,7 +6,7 @@ import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.Dependents;
-import dev.lockstep.sql.ddl.type.EnumSql;
+import dev.lockstep.sql.lower.value.EnumSql;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.handler;
 
+import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.ddl.type.DeclaredTypes;
@@ -74,7 +75,7 @@ record Signatures(Catalog catalog) {
     return catalog.types().contains(type)
         || UNCHECKED.matcher(type).matches()
         || catalog.table(type) != null
-        || !DeclaredTypes.resolve(type, catalog).equals(ColumnType.ANY);
+        || !TypeNames.resolve(type, catalog).equals(ColumnType.ANY);
   }
 
   /**

@@ -4,7 +4,7 @@ import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.mode.Dependents;
-import dev.lockstep.sql.ddl.type.EnumSql;
+import dev.lockstep.sql.lower.value.EnumSql;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;

@@ -19,7 +19,6 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.expand.Expander;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -104,7 +103,7 @@ public final class ModeSwitch {
     }
     String rewritten =
         rewriter
-            .rewrite(Expander.expand(ParsedStatement.of(definition.sql(), Dialect.SQLITE)))
+            .rewrite(definition.sql())
             .sql();
     if (definition.type().equals("trigger")) {
       changes.add(rewritten);
@@ -119,7 +118,7 @@ public final class ModeSwitch {
     // Another program may have copied short rows into the table.
     TypedTable table =
         new TypedTable(
-            Expander.expand(ParsedStatement.of(FullRows.unmarked(stored.sql()), Dialect.SQLITE)),
+            FullRows.unmarked(stored.sql()),
             rewriter);
     if (!table.changedGeneratedColumns().isEmpty()) {
       throw Refusal.unsupported(

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.type;
 
+import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.error.StatementException;
@@ -26,51 +27,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Resolves type names, and gives the columns that a client declares their {@link StoredTypeName}.
+ * Gives the columns that a client declares their {@link StoredTypeName}.
  * Stored definitions stay as they are, so older columns keep their meaning.
  */
 public final class DeclaredTypes {
-  private static final Map<String, CustomType> BUILT_IN =
-      Map.of(
-          "JSON",
-          JsonType.JSON,
-          "JSONB",
-          JsonType.JSONB,
-          "BYTEA",
-          BytesType.BYTEA,
-          "CITEXT",
-          CitextType.CITEXT);
-
-  private static final Pattern DIMENSION =
-      Pattern.compile("(?i)(?:\\bARRAY\\s*+)?\\[[\\s\\d]*+]|(?<=[\\s)])ARRAY$");
-
   private DeclaredTypes() {}
 
-  /** Returns the type that a client means by a name; {@link ColumnType#ANY} if it is unknown. */
-  public static ColumnType resolve(String written, Catalog catalog)
-      throws StatementException, SQLException {
-    int dimensions = (int) DIMENSION.matcher(written).results().count();
-    String element = DIMENSION.matcher(written).replaceAll("").strip();
-    CustomType custom =
-        dimensions > 0
-            ? ArrayNames.of(resolve(element, catalog), dimensions)
-            : named(Words.of(element), catalog);
-    return custom == null ? ColumnType.of(written) : ColumnType.of(custom);
-  }
 
-  /** Whether a client's name may mean another type than the same name in a stored definition. */
-  public static boolean mayBeCustom(String written) {
-    return BUILT_IN.containsKey(SqlNames.upper(written))
-        || ColumnType.of(written).equals(ColumnType.ANY);
-  }
 
-  private static CustomType named(Words words, Catalog catalog) throws SQLException {
-    if (words.size() != 1) {
-      return null;
-    }
-    CustomType builtIn = BUILT_IN.get(SqlNames.upper(words.unquoted(0)));
-    return builtIn != null ? builtIn : enumNamed(words.unquoted(0), catalog);
-  }
 
   /** Returns a statement with the stored names for the types of its columns. */
   public static String withStoredNames(ParsedStatement statement, Catalog catalog)
@@ -80,7 +44,7 @@ public final class DeclaredTypes {
     }
     EditedText text = new EditedText(statement.sql());
     for (TypeName written : ofColumns(statement.tree())) {
-      ColumnType type = resolve(written.text(), catalog);
+      ColumnType type = TypeNames.resolve(written.text(), catalog);
       text.replace(
           written.span(), type.custom() == null ? UnknownTypes.stored(written.text()) : type.sql());
     }
@@ -128,9 +92,4 @@ public final class DeclaredTypes {
     return types;
   }
 
-  /** Leaves out the labels, so that the type equals that of a column. */
-  private static CustomType enumNamed(String name, Catalog catalog) {
-    EnumType declared = catalog.types().enumType(name);
-    return declared == null ? null : new EnumType(declared.name(), null);
-  }
 }

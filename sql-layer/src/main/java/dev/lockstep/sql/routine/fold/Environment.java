@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.ddl.type.DeclaredTypes;
@@ -91,7 +92,7 @@ final class Environment implements Variables {
     CatalogTable table = catalog.table(type.name());
     if (table == null
         || (type.kind() == RoutineType.Kind.NAMED
-            && !DeclaredTypes.resolve(type.text(), catalog).equals(ColumnType.ANY))) {
+            && !TypeNames.resolve(type.text(), catalog).equals(ColumnType.ANY))) {
       return new Slot(VariableType.of(type.text(), catalog));
     }
     Map<String, Slot> fields = new LinkedHashMap<>();

@@ -6,7 +6,6 @@ import dev.lockstep.sql.syntax.routine.Conditions;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.expand.TypedOperators;
 import java.sql.SQLException;
 import java.util.Iterator;
 import java.util.List;
@@ -87,7 +86,7 @@ record Raising(BodyEvaluator body) {
   }
 
   private static String text(String value, String forNull) {
-    return "coalesce(%s('IN MESSAGE', %s), '%s')"
-        .formatted(TypedOperators.PLACEHOLDER, value, forNull);
+    return "coalesce(lockstep_in_message(%s), '%s')"
+        .formatted(value, forNull);
   }
 }

@@ -12,7 +12,6 @@ import dev.lockstep.sql.syntax.routine.PlStatement.Level;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.expand.TypedOperators;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -141,7 +140,7 @@ record Errors(Unit unit, Status status) {
   }
 
   private static String text(String value) {
-    return TypedOperators.PLACEHOLDER + "('IN MESSAGE', " + value + ")";
+    return "lockstep_in_message(" + value + ")";
   }
 
   void check(PlStatement.Assert assertion, Scope scope) throws StatementException, SQLException {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.procedure;
 
+import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.ddl.type.DeclaredTypes;
@@ -58,7 +59,7 @@ record Signature(List<VariableType> inputs, List<Field> results, boolean returns
       return existing(type.name(), catalog);
     }
     // SQLite's affinity rules would take a table called "charge" or "context" for a text type.
-    ColumnType builtIn = DeclaredTypes.resolve(type.text(), catalog);
+    ColumnType builtIn = TypeNames.resolve(type.text(), catalog);
     boolean mayBeTable =
         switch (builtIn.kind()) {
           case ANY, TEXT, REAL -> !type.name().matches("text|(var)?char|character|real|float|name");

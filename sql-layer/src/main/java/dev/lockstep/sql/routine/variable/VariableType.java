@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.variable;
 
+import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Domain;
@@ -41,7 +42,7 @@ public record VariableType(ColumnType column, String name, String domain) {
       return new VariableType(base.column, base.name, written);
     }
     ColumnType type =
-        DeclaredTypes.resolve(written.matches("(?i)char(acter)?") ? "CHAR(1)" : written, catalog);
+        TypeNames.resolve(written.matches("(?i)char(acter)?") ? "CHAR(1)" : written, catalog);
     if (!type.equals(ColumnType.ANY)) {
       return of(type);
     }

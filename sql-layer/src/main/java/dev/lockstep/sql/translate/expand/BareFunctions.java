@@ -90,7 +90,7 @@ public final class BareFunctions extends TreeWalker<RuntimeException> {
     }
     String word = node.form() == Expression.Form.COLUMN ? SqlNames.lower(node.name()) : "";
     if ((EXPANSIONS.containsKey(word) || MISSING.contains(word))
-        && StandardSyntax.isWord(node, word)) {
+        && node.isWord(word)) {
       uses.computeIfAbsent(word, key -> new ArrayList<>()).add(node.span());
     }
     super.expression(node);

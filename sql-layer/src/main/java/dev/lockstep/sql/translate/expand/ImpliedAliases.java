@@ -119,9 +119,9 @@ final class ImpliedAliases extends FormExpander {
     Expression value = output.expression();
     // In SELECT date(date) … ORDER BY date, the key remains the table's column.
     return value.form() == Form.CALL
-        && !value.contains(node -> StandardSyntax.isWord(node, value.name()))
+        && !value.contains(node -> node.isWord(value.name()))
         && query.orderBy().stream()
-            .anyMatch(key -> StandardSyntax.isWord(key.operand(0), value.name()));
+            .anyMatch(key -> key.operand(0).isWord(value.name()));
   }
 
   /** Returns the results without a name of their own whose implied name no other result has. */

@@ -44,7 +44,7 @@ final class RowSubqueries extends FormExpander {
     if (query.selects().size() == 1
         && query.orderBy().isEmpty()
         && !select.mergesRows()
-        && select.from().stream().anyMatch(join -> StandardSyntax.isWord(result, nameOf(join)))) {
+        && select.from().stream().anyMatch(join -> result.isWord(nameOf(join)))) {
       replace(result.span(), "to_json(" + sql(result) + ")");
     }
   }

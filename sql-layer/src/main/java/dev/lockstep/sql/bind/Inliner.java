@@ -1,0 +1,82 @@
+package dev.lockstep.sql.bind;
+
+import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.syntax.Expression;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.error.Refusal;
+import java.sql.SQLException;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Template;
+/** Binds the definition of a function in the place of its call. */
+final class Inliner {
+  /** Bounds the time of later stages. Each nested call may multiply the size of its arguments. */
+  private static final long NODES_MAX = 1 << 20;
+
+  /** A definition that is being bound, and how often it has used each argument. */
+  private record Frame(Template template, Application call, int[] uses) {}
+
+  private final String sql;
+  private final ExpressionBinder expressions;
+  private @Nullable Frame frame;
+
+  Inliner(String sql, ExpressionBinder expressions) {
+    this.sql = sql;
+    this.expressions = expressions;
+  }
+
+  boolean isInlining() {
+    return frame != null;
+  }
+
+  String source() {
+    return frame == null ? sql : frame.template().sql();
+  }
+
+  Bound inline(Template template, Application call, Scope scope)
+      throws StatementException, SQLException {
+    Frame outer = frame;
+    frame = new Frame(template, call, new int[call.size()]);
+    try {
+      Bound body = expressions.bind(template.body(), scope);
+      if (body.size() > NODES_MAX) {
+        throw Refusal.tooDeep();
+      }
+      return body;
+    } finally {
+      frame = outer;
+    }
+  }
+
+  /** Returns the argument for a parameter of the present definition. */
+  Bound argument(Expression parameter) throws StatementException {
+    Frame present = Objects.requireNonNull(frame);
+    int index = Integer.parseInt(parameter.name()) - 1;
+    if (++present.uses()[index] == 2) {
+      present.call().requireRepeatable(index);
+    }
+    Bound argument = present.call().operand(index);
+    boolean isSafe =
+        present.template().isWholeArgument(parameter.span()) || isSelfContained(argument.written());
+    return (isSafe ? argument : parenthesized(argument)).at(parameter.span());
+  }
+
+  static Bound parenthesized(Bound value) throws StatementException {
+    Template group = Template.of("(?1)");
+    Bound inner = value.at(group.body().operand(0).span());
+    return new Bound(group.body(), group.sql(), value.type(), List.of(inner))
+        .inlinedFor(value.written())
+        .at(value.place());
+  }
+
+  /** Whether an operand needs no parentheses beside any operator. */
+  private static boolean isSelfContained(Expression node) {
+    return switch (node.form()) {
+      case NULL, STRING, BLOB, PARAMETER, NOW, COLUMN, GROUP, CAST, CALL, SUBQUERY -> true;
+      case NUMBER -> !node.name().startsWith("-");
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,3 @@
+package dev.lockstep.sql.bind;
+
+final class Scope {}

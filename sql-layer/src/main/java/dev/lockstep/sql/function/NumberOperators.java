@@ -1,0 +1,7 @@
+package dev.lockstep.sql.function;
+
+import java.util.List;
+
+final class NumberOperators {
+  static final List<Overload> ALL = List.of();
+}

@@ -1,0 +1,2 @@
+/** Reads what earlier lowerings have left in stored definitions. What it reads must never change. */
+package dev.lockstep.sql.legacy;

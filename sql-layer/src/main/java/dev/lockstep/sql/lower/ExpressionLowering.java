@@ -1,0 +1,211 @@
+package dev.lockstep.sql.lower;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.function.Call;
+import dev.lockstep.sql.lower.value.Clocks;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.type.Site.Destination;
+import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.Iterator;
+import dev.lockstep.sql.lower.value.JsonValues;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.util.List;
+import dev.lockstep.sql.bind.tree.Meaning;
+import java.util.Objects;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.function.Overload;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Rows;
+import dev.lockstep.sql.lower.value.Splice;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.bind.tree.WholeRow;
+/** Lowers bound expressions. Operators and functions are lowered by their overloads. */
+final class ExpressionLowering {
+  /** Bounds the time of a lowering: each level copies the text of those below it. */
+  private static final long COPIED_CHARACTERS_MAX = 256L << 20;
+
+  private final Context context;
+  private final QueryLowering queries;
+  private long copiedCharacters;
+
+  ExpressionLowering(Context context, QueryLowering queries) {
+    this.context = context;
+    this.queries = queries;
+  }
+
+  /** Like {@link #lower}, and makes the overflow of an integer result an error. */
+  Operand checked(Bound node) throws StatementException {
+    return context.conversions().withoutOverflow(lower(node));
+  }
+
+  /** Returns the SQL for the node's place. Each call counts as another use of its parameters. */
+  Operand lower(Bound node) throws StatementException {
+    Operand result = byMeaning(node);
+    copiedCharacters += result.sql().length();
+    if (copiedCharacters > COPIED_CHARACTERS_MAX) {
+      throw Refusal.tooDeep();
+    }
+    return result;
+  }
+
+  private Operand byMeaning(Bound node) throws StatementException {
+    Meaning meaning = node.meaning();
+    if (meaning instanceof Overload overload) {
+      return new Call(node, overload, context, this::lower).lower();
+    } else if (meaning instanceof Reference reference) {
+      return Operand.of("", reference.column()).at(node, column(node));
+    } else if (meaning instanceof WholeRow row) {
+      return new Operand(node, JsonValues.ofRow(context, row), node.type());
+    } else if (meaning instanceof Subquery subquery) {
+      return new Operand(node, around(node, queries.subquery(subquery)), node.type());
+    } else if (meaning instanceof Meaning.Lowered) {
+      return spliced(node, all(node.operands()), all(node.clauses()));
+    }
+    return switch (node.form()) {
+      case PARAMETER -> new Operand(node, context.parameters().add(node), node.type());
+      case STRING -> new Operand(node, withoutNationalPrefix(node), node.type());
+      case GROUP -> {
+        Operand inner = lower(node.operand(0));
+        yield inner.at(node, Splice.of(node, List.of(inner), List.of()));
+      }
+      case COMPARISON -> comparison(node);
+      case SORT_KEY -> sortKey(node);
+      case WINDOW -> window(node);
+      default -> spliced(node, allChecked(node.operands()), List.of());
+    };
+  }
+
+  private static Operand spliced(Bound node, List<Operand> operands, List<Operand> clauses) {
+    return new Operand(node, Splice.of(node, operands, clauses), node.type());
+  }
+
+  private List<Operand> all(List<Bound> nodes) throws StatementException {
+    List<Operand> operands = new ArrayList<>(nodes.size());
+    for (Bound node : nodes) {
+      operands.add(lower(node));
+    }
+    return operands;
+  }
+
+  List<Operand> allChecked(List<Bound> nodes) throws StatementException {
+    return all(nodes).stream().map(context.conversions()::withoutOverflow).toList();
+  }
+
+  /** SQLite takes an unknown "name" for a string, but refuses an unknown `name`. */
+  private String column(Bound node) {
+    String sql = node.syntax().span().in(node.source());
+    return node.syntax().qualifier() == null && sql.startsWith("\"") && !context.site().isTable()
+        ? "`" + node.name().replace("`", "``") + "`"
+        : sql;
+  }
+
+  private static String withoutNationalPrefix(Bound string) {
+    String sql = string.syntax().span().in(string.source());
+    return Character.toUpperCase(sql.charAt(0)) == 'N' ? sql.substring(1) : sql;
+  }
+
+  /** Returns a subquery's node with other SQL for its query. */
+  private static String around(Bound node, String query) {
+    EditedText text = new EditedText(node.source());
+    text.replace(node.syntax().query().span(), query);
+    return text.current(node.syntax().span());
+  }
+
+  private Operand sortKey(Bound node) throws StatementException {
+    Operand value = checked(node.operand(0));
+    String key = context.sortKey(value);
+    return sortKey(
+        node,
+        key == null ? value : value.with(key, SqlType.DYNAMIC),
+        node.operand(0).bare().meaning() instanceof Reference column && column.notNull());
+  }
+
+  /**
+   * Makes NULL sort as the largest value, as in PostgreSQL. A key that cannot be NULL stays, because
+   * NULLS LAST on any key but the first keeps SQLite from sorting by an index.
+   */
+  Operand sortKey(Bound node, Operand value, boolean notNull) {
+    Detail.Order order = (Detail.Order) Objects.requireNonNull(node.detail());
+    Operand key = spliced(node, List.of(value), List.of());
+    // A view or trigger must still sort correctly if the constraint is dropped later.
+    if (order.nulls() != null
+        || (notNull && context.site().destination() == Destination.STATEMENT)) {
+      return key;
+    }
+    return key.with(key.sql() + (order.descending() ? " NULLS FIRST" : " NULLS LAST"), key.type());
+  }
+
+  private Operand window(Bound node) throws StatementException {
+    List<Operand> keys =
+        allChecked(node.operands()).stream()
+            .map(key -> key.is(Form.SORT_KEY) ? key : EqualityKeys.orValue(key))
+            .toList();
+    if (node.name().equals("RANGE") && !keys.isEmpty()) {
+      SqlType type = keys.get(keys.size() - 1).type();
+      if (type.isMoment() || type.isInterval() || (type.is(Kind.DECIMAL) && type.scale() != 0)) {
+        throw Refusal.unsupported(
+            "RANGE with an offset cannot be ordered by a "
+                + type.description()
+                + "; order by whole days, seconds or cents");
+      }
+    }
+    return spliced(node, keys, allChecked(node.clauses()));
+  }
+
+  /** Converts the sides of a comparison column by column. */
+  private Operand comparison(Bound node) throws StatementException {
+    List<Row> rows = new ArrayList<>();
+    for (Bound side : Rows.sidesOf(node)) {
+      rows.add(row(side));
+    }
+    int width = rows.stream().mapToInt(row -> row.values().size()).min().orElse(0);
+    for (int i = 0; i < width; i++) {
+      List<Operand> column = new ArrayList<>();
+      for (Row row : rows) {
+        column.add(row.values().get(i));
+      }
+      List<Operand> converted = context.comparisons().compare(node.name(), column);
+      if (context.isCheck()) {
+        converted = Clocks.comparedInCheck(node, converted);
+      }
+      for (int side = 0; side < rows.size(); side++) {
+        rows.get(side).values().set(i, converted.get(side));
+      }
+    }
+    Iterator<Row> next = rows.iterator();
+    List<Operand> sides = new ArrayList<>();
+    for (Bound side : node.operands()) {
+      if (side.form() == Form.QUANTIFIED) {
+        List<Operand> members = new ArrayList<>();
+        while (members.size() < side.operands().size()) {
+          members.add(Operand.of(next.next().sql(), SqlType.DYNAMIC));
+        }
+        sides.add(spliced(side, members, List.of()));
+      } else {
+        sides.add(Operand.of(next.next().sql(), side.type()));
+      }
+    }
+    return spliced(node, sides, List.of());
+  }
+
+  /** Lowers a row value such as {@code (a, b)}, a subquery or a single value. */
+  Row row(Bound node) throws StatementException {
+    Bound inner = node.ungrouped();
+    if (inner.form() == Form.SUBQUERY && inner.meaning() instanceof Subquery subquery) {
+      Row row = Row.ofQuery(subquery.query(), queries.subquery(subquery), queries);
+      return new Row(row.values(), values -> Splice.inGroups(node, around(inner, row.sql())));
+    } else if (inner.form() == Form.ROW) {
+      return new Row(
+          new ArrayList<>(allChecked(inner.operands())),
+          values -> Splice.inGroups(node, Splice.of(inner, values, List.of())));
+    }
+    return new Row(new ArrayList<>(List.of(checked(node))), values -> values.get(0).sql());
+  }
+}

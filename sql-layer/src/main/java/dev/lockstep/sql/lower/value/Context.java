@@ -1,0 +1,88 @@
+package dev.lockstep.sql.lower.value;
+
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+/** The state of one lowering of a statement, and the services that depend on it. */
+public final class Context {
+  private final Parameters parameters;
+  private final Conversions conversions = new Conversions(this);
+  private final Comparisons comparisons = new Comparisons(this);
+  private final List<Representation> representations =
+      List.of(
+          new JsonValues(this),
+          new ArrayValues(this),
+          new EnumValues(this),
+          new BytesValues(this),
+          new CitextValues(this));
+
+  private Site site;
+  private boolean isCheck;
+  private boolean computesResults;
+  private boolean isInMessage;
+
+  public Context(Site site, Parameters parameters) {
+    this.site = site;
+    this.parameters = parameters;
+  }
+
+  public Site site() {
+    return site;
+  }
+
+  public void moveTo(Site other) {
+    site = other;
+  }
+
+  public Parameters parameters() {
+    return parameters;
+  }
+
+  public Conversions conversions() {
+    return conversions;
+  }
+
+  public Comparisons comparisons() {
+    return comparisons;
+  }
+
+  /** Returns the representation of a custom type. */
+  public Representation representation(SqlType type) {
+    return representations.stream().filter(each -> each.owns(type)).findFirst().orElseThrow();
+  }
+
+  /** Returns the SQL to sort by in place of a value, or null if the value itself will do. */
+  public @Nullable String sortKey(Operand value) throws StatementException {
+    return value.is(Kind.CUSTOM) ? representation(value.type()).sortKey(value) : null;
+  }
+
+  /** Whether the SQL is the condition of a CHECK constraint. */
+  public boolean isCheck() {
+    return isCheck;
+  }
+
+  public void setCheck(boolean value) {
+    isCheck = value;
+  }
+
+  /** Whether a select list or a SET clause is being lowered. No index serves those. */
+  public boolean computesResults() {
+    return computesResults;
+  }
+
+  public void setComputesResults(boolean value) {
+    computesResults = value;
+  }
+
+  /** Whether the value goes into the message of a RAISE, and so may lack trailing zeros. */
+  public boolean isInMessage() {
+    return isInMessage;
+  }
+
+  public void setInMessage(boolean value) {
+    isInMessage = value;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.lockstep.sql.lower.value;
+
+import dev.lockstep.sql.bind.tree.Bound;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.type.Typed;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.syntax.Expression;
+
+/**
+ * The keys of types whose equal values have several spellings, as 'É' and 'é' have in a CITEXT, or
+ * 1 and 1.0 in a JSONB.
+ */
+public final class EqualityKeys {
+  private EqualityKeys() {}
+
+  public static boolean isCitext(Typed value) {
+    return value.type().custom() == CitextType.CITEXT;
+  }
+
+  public static Operand lowerCase(Operand value) {
+    return value.with("lockstep_lower(" + value.sql() + ")", SqlType.TEXT);
+  }
+
+  /** Returns the key, or null if the value itself will do. */
+  public static @Nullable Operand of(Operand value) {
+    if (value.type().custom() == JsonType.JSONB) {
+      return value.with("lockstep_jsonb_key(" + value.sql() + ")", SqlType.DYNAMIC);
+    } else if (value.type().custom() instanceof ArrayType array && hasSeveralSpellings(array)) {
+      return value.with(
+          "lockstep_array_key(%s, %s)"
+              .formatted(value.sql(), Coercion.literal(array.element().sql())),
+          SqlType.DYNAMIC);
+    }
+    return isCitext(value) ? lowerCase(value) : null;
+  }
+
+  public static boolean hasSeveralSpellings(ArrayType type) {
+    return type.ignoresCase()
+        || type.holdsJsonb()
+        || type.element().kind() == ColumnType.Kind.DECIMAL;
+  }
+
+  /** Whether an earlier rewriting has made this the key of its first operand. */
+  public static boolean isKey(Bound node) {
+    return !node.operands().isEmpty()
+        && (node.isCallOf("lockstep_lower")
+            || node.isCallOf("lockstep_jsonb_key")
+            || node.isCallOf("lockstep_array_key"));
+  }
+
+  /** Returns the key of a value, or the value itself if that will do. */
+  public static Operand orValue(Operand value) {
+    return Objects.requireNonNullElse(of(value), value);
+  }
+
+  /**
+   * Prepares a CITEXT for a place that takes no key. The statement then fails if SQLite's NOCASE
+   * cannot fold a value.
+   */
+  public static Operand guarded(Operand value) {
+    return isCitext(value)
+        ? value.marked("lockstep_citext_nocase(" + value.sql() + ") COLLATE NOCASE", value.type())
+        : value;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.lockstep.sql.lower.value;
+
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.SqlType.Kind;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.type.Typed;
+/**
+ * A lowered expression: SQLite's SQL for a value of a type.
+ *
+ * @param node null if the value is not written in the statement, as for the columns of {@code *}
+ * @param calculation the arithmetic that produced the value, which an enclosing operator can extend
+ *     without intermediate rounding
+ * @param column {@code table.column} if the expression is a column
+ * @param constant for a cast of a literal or parameter, the SQL of the converted value alone
+ * @param otherForms further SQL for the same value, which some enclosing operators prefer
+ */
+public record Operand(
+    @Nullable Bound node,
+    String sql,
+    SqlType type,
+    @Nullable Calculation calculation,
+    @Nullable String column,
+    @Nullable String constant,
+    @Nullable OtherForms otherForms)
+    implements Typed {
+  /** Bounds the SQL that may be written twice, or nested expressions would grow exponentially. */
+  public static final int REPEATED_CHARACTERS_MAX = 1000;
+
+  /** Each family of operators that has other forms declares a record for them. */
+  public interface OtherForms {}
+
+  public Operand(@Nullable Bound node, String sql, SqlType type) {
+    this(node, sql, type, null, null, null, null);
+  }
+
+  public static Operand of(String sql, SqlType type) {
+    return new Operand(null, sql, type);
+  }
+
+  /** Returns a column that the statement does not name, as with {@code SELECT *}. */
+  public static Operand of(String sql, Relation.Column column) {
+    return new Operand(null, sql, column.type(), null, column.label(), null, null);
+  }
+
+  /** Returns the node of a value that is written in the statement. */
+  public Bound bound() {
+    return Objects.requireNonNull(node);
+  }
+
+  /** Returns the same value as another node, such as the parentheses around this one. */
+  public Operand at(@Nullable Bound other, String text) {
+    return new Operand(other, text, type, calculation, column, constant, otherForms);
+  }
+
+  /** Returns another value in the place of this one. */
+  public Operand with(String text, SqlType other) {
+    return new Operand(node, text, other);
+  }
+
+  public Operand with(Calculation origin) {
+    return new Operand(node, sql, type, origin, column, constant, otherForms);
+  }
+
+  public Operand with(OtherForms forms) {
+    return new Operand(node, sql, type, calculation, column, constant, forms);
+  }
+
+  public Operand withConstant(@Nullable String text) {
+    return new Operand(node, sql, type, calculation, column, text, otherForms);
+  }
+
+  public Operand withType(SqlType other) {
+    return new Operand(node, sql, other, calculation, column, constant, otherForms);
+  }
+
+  /** Like {@link #with(String, SqlType)}, inside a {@link TypeMarker}. */
+  public Operand marked(String text, SqlType other) {
+    return with(TypeMarker.around(text, other), other);
+  }
+
+  public Operand marked() {
+    return marked(sql, type);
+  }
+
+  @Override
+  public boolean is(Form form) {
+    return node != null && node.is(form);
+  }
+
+  @Override
+  public @Nullable Object literal() {
+    return node == null ? null : node.literal();
+  }
+
+  /** Whether this is decimal arithmetic with a division, which is rounded to 15 digits. */
+  public boolean isQuotient() {
+    return calculation != null
+        && type.scale() < 0
+        && !is(Kind.REAL)
+        && calculation.formula().contains("/");
+  }
+
+  /** Whether the SQL may be written twice: it is short, and has no parameter, subquery or volatile function. */
+  public boolean isRepeatable() {
+    return sql.length() <= REPEATED_CHARACTERS_MAX && (node == null || isRepeatable(node));
+  }
+
+  public static boolean isRepeatable(Bound node) {
+    return !node.contains(
+        part -> part.form() == Form.PARAMETER || part.isSubquery() || part.meaning().isVolatile());
+  }
+
+  /** Refuses idioms such as {@code random() % 10}, which expect SQLite's random integer. */
+  public void refuseRandomAsInteger() throws StatementException {
+    if (node != null && node.ungrouped().isCallOf("random")) {
+      throw Refusal.unsupported(
+          "random() is between 0 and 1 in the standard mode; for an integer below n, write"
+              + " floor(random() * n)");
+    }
+  }
+}

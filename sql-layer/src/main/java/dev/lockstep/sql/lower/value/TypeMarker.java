@@ -1,0 +1,56 @@
+package dev.lockstep.sql.lower.value;
+
+import dev.lockstep.sql.legacy.MarkedTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.SqlType.Trait;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ColumnType.Variant;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Records the type of a rewritten expression by wrapping it in a cast that does not change the
+ * value, such as {@code CAST(… AS LOCKSTEP_DECIMAL(11,2))}. When the same SQL is bound again,
+ * as part of a view or a replayed DDL statement, the binder takes the type from the cast and
+ * leaves the expression unchanged.
+ */
+public final class TypeMarker {
+  private TypeMarker() {}
+
+  public static String around(String sql, SqlType type) {
+    if (type.is(Kind.CUSTOM)) {
+      return "CAST(" + sql + " AS " + type.custom().storedName() + MarkedTypes.CUSTOM_SUFFIX + ")";
+    } else if (type.isFixedLength()) {
+      return "CAST(" + sql + " AS LOCKSTEP_CHAR_TEXT(" + type.size() + "))";
+    } else if (type.isVarying()) {
+      return "CAST(" + sql + " AS LOCKSTEP_VARCHAR_TEXT)";
+    }
+    String name = type.variant() == Variant.WITH_ZONE ? "TIMESTAMPTZ" : type.kind().name();
+    // Types that are stored as strings get the suffix _TEXT. Without TEXT in the type name,
+    // SQLite's CAST would convert the value to a number.
+    String suffix =
+        switch (type.kind()) {
+          case NULL, DYNAMIC, CUSTOM, ROW -> null;
+          case BOOLEAN, REAL, TEXT -> "";
+          case DURATION -> type.scale() < 0 ? "" : "(" + type.scale() + ")";
+          case INTEGER -> "(" + type.toColumnType().size() + ")";
+          case DECIMAL ->
+              type.scale() < 0
+                  ? ""
+                  : (type.hasMixedScale() ? "_MIXED(" : "(")
+                      + type.precision()
+                      + ","
+                      + type.scale()
+                      + ")";
+          case UUID, PERIOD, DATE, TIME, TIMESTAMP ->
+              type.scale() < 0 ? "_TEXT" : "_TEXT(" + type.scale() + ")";
+        };
+    return suffix == null ? sql : "CAST(" + sql + " AS LOCKSTEP_" + name + suffix + ")";
+  }
+
+
+}

@@ -1,0 +1,37 @@
+package dev.lockstep.sql.type;
+
+import dev.lockstep.sql.catalog.Catalog;
+/**
+ * Where an expression stands, as far as that matters for its meaning.
+ *
+ * @param isStored whether the SQL is in the schema already, and so keeps the meaning of its operators
+ * @param clockHasFraction whether CURRENT_TIMESTAMP has milliseconds
+ */
+public record Site(
+    Catalog catalog, Destination destination, boolean isStored, boolean clockHasFraction) {
+  /** The place where the lowered SQL is used or stored. */
+  public enum Destination {
+    STATEMENT,
+    VIEW,
+    TRIGGER,
+    /** A CHECK constraint, a default, a generated column or the expression of an index. */
+    TABLE
+  }
+
+  public Site with(Destination other) {
+    return new Site(catalog, other, isStored, clockHasFraction);
+  }
+
+  public Site withClockFraction(boolean hasFraction) {
+    return new Site(catalog, destination, isStored, hasFraction);
+  }
+
+  public boolean isTable() {
+    return destination == Destination.TABLE;
+  }
+
+  /** Whether the SQL should avoid Lockstep's functions, since other programs must evaluate it. */
+  public boolean isPortable() {
+    return destination == Destination.VIEW || destination == Destination.TABLE;
+  }
+}

@@ -1,0 +1,62 @@
+package dev.lockstep.sql.type;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+
+/** Creates the exceptions for type errors, with PostgreSQL's SQLSTATEs. */
+public final class TypeErrors {
+
+  private TypeErrors() {}
+
+  public static StatementException noOperator(Typed left, String operator, Typed right) {
+    return Refusal.of(
+        SqlState.UNDEFINED_FUNCTION,
+        "operator does not exist: " + describe(left) + " " + operator + " " + describe(right));
+  }
+
+  public static StatementException noFunction(String name, Typed argument) {
+    return Refusal.of(
+        SqlState.UNDEFINED_FUNCTION,
+        name.replace("lockstep_", "") + " cannot take " + describe(argument));
+  }
+
+  public static StatementException mismatch(Typed operand, String expected) {
+    return Refusal.of(
+        SqlState.DATATYPE_MISMATCH, describe(operand) + " cannot be used as " + expected);
+  }
+
+  public static StatementException invalid(InvalidValueException cause) {
+    return Refusal.of(cause.sqlState(), cause.getMessage());
+  }
+
+  /** Throws if the type is an interval. Intervals are supported only as intermediate results. */
+  public static void refuseInterval(SqlType type) throws StatementException {
+    if (type.isInterval()) {
+      throw Refusal.unsupported(
+          type.is(SqlType.Kind.PERIOD)
+              ? "an interval that may have months can only be added to a date or subtracted from it"
+              : "an interval cannot be returned, stored or used in this place;"
+                  + " EXTRACT(EPOCH FROM interval) gives its seconds");
+    }
+  }
+
+  /** Throws if the operand is a decimal whose trailing zeros in PostgreSQL are unknown. */
+  public static void requireFixedScale(Typed operand) throws StatementException {
+    SqlType type = operand.type();
+    if (type.is(Kind.DECIMAL) && (type.scale() < 0 || type.hasMixedScale())) {
+      throw Refusal.unsupported(
+          describe(operand)
+              + " has no fixed number of decimal places, so it cannot become a text; use round(x,"
+              + " 2) or cast it to DECIMAL(p,s)");
+    }
+  }
+
+
+  public static String describe(Typed operand) {
+    return operand.type().description()
+        + (operand.column() == null ? "" : " (" + operand.column() + ")");
+  }
+}

@@ -1,0 +1,84 @@
+package dev.lockstep.sql.type;
+
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.BytesType;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.CustomType;
+import dev.lockstep.sql.runtime.value.EnumType;
+import dev.lockstep.sql.runtime.value.JsonType;
+import java.util.Map;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Words;
+/** Resolves the names of types. */
+public final class TypeNames {
+  private static final Map<String, CustomType> BUILT_IN =
+      Map.of(
+          "JSON", JsonType.JSON,
+          "JSONB", JsonType.JSONB,
+          "BYTEA", BytesType.BYTEA,
+          "CITEXT", CitextType.CITEXT);
+
+  private static final Pattern DIMENSION =
+      Pattern.compile("(?i)(?:\\bARRAY\\s*+)?\\[[\\s\\d]*+]|(?<=[\\s)])ARRAY$");
+
+  private static final Pattern ZONED =
+      Pattern.compile("(\\w+)\\s*+(\\([^)]*\\))?\\s*+WITH(OUT)?\\s+TIME\\s+ZONE");
+
+  private TypeNames() {}
+
+  /**
+   * Returns the type that a client means by a name. That is {@link ColumnType#ANY} for an unknown
+   * name, and for an array of several dimensions.
+   */
+  public static ColumnType resolve(String written, Catalog catalog) throws StatementException {
+    long dimensions = DIMENSION.matcher(written).results().count();
+    String element = DIMENSION.matcher(written).replaceAll("").strip();
+    CustomType custom =
+        dimensions == 1
+            ? ArrayType.of(resolve(element, catalog))
+            : dimensions == 0 ? named(Words.of(element), catalog) : null;
+    return custom == null ? ColumnType.of(written) : ColumnType.of(custom);
+  }
+
+  /** Returns the name of the elements' type if this names an array, and otherwise null. */
+  public static @Nullable String elementOf(String written) {
+    Matcher dimension = DIMENSION.matcher(written);
+    return dimension.find() ? shortened(dimension.replaceAll("").strip()) : null;
+  }
+
+  /** Whether a client's name may mean another type than the same name in a stored definition. */
+  public static boolean mayBeCustom(String written) {
+    return BUILT_IN.containsKey(SqlNames.upper(written))
+        || ColumnType.of(written).equals(ColumnType.ANY);
+  }
+
+  /** Turns {@code TIMESTAMP(3) WITH TIME ZONE} into {@code TIMESTAMPTZ(3)}. */
+  public static String shortened(String written) {
+    Matcher zoned = ZONED.matcher(SqlNames.upper(written));
+    return zoned.matches()
+        ? zoned.group(1)
+            + (zoned.group(3) == null ? "TZ" : "")
+            + Objects.toString(zoned.group(2), "")
+        : written;
+  }
+
+  private static @Nullable CustomType named(Words words, Catalog catalog) {
+    if (words.size() != 1) {
+      return null;
+    }
+    CustomType builtIn = BUILT_IN.get(SqlNames.upper(words.unquoted(0)));
+    if (builtIn != null) {
+      return builtIn;
+    }
+    // Without its labels, the type equals that of a column.
+    EnumType declared = catalog.types().enumType(words.unquoted(0));
+    return declared == null ? null : new EnumType(declared.name(), null);
+  }
+}
