@@ -1,6 +1,7 @@
 -- DO blocks with DDL. A block that stands twice finds its work done the second time.
 CREATE TABLE person (id bigserial PRIMARY KEY, name text, boss bigint)
 INSERT INTO person (name) VALUES ('Ann'), ('Bob')
+> 2 changed
 CREATE TABLE note (n serial PRIMARY KEY, what text)
 DO $$ BEGIN
   IF NOT EXISTS (SELECT 1 FROM information_schema.columns WHERE table_name = 'person' AND column_name = 'nick') THEN
@@ -37,7 +38,14 @@ DO $$ DECLARE n int; BEGIN
   INSERT INTO note (what) SELECT data_type FROM information_schema.columns WHERE table_name = 'person' AND column_name = 'id';
   END $$
 SELECT * FROM person ORDER BY id
+> id int8 | name text | boss int8 | nick text
+> 1 | Ann | NULL | ann
+> 2 | Bob | NULL | bob
 DELETE FROM note RETURNING what
+> what text
+> a constraint: false
+> bigint
+> found 1
 -- The errors that migrations catch.
 CREATE FUNCTION nothing_more() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'
 DO $$ DECLARE s text; BEGIN FOREACH s IN ARRAY ARRAY[
@@ -55,6 +63,42 @@ DO $$ DECLARE s text; BEGIN FOREACH s IN ARRAY ARRAY[
     BEGIN EXECUTE s; EXCEPTION WHEN OTHERS THEN INSERT INTO note (what) VALUES (s || round || ' ' || SQLSTATE); END;
   END LOOP; END LOOP; END $$
 DELETE FROM note RETURNING what
+> what text
+> CREATE TABLE t (a int, b int, c int)2 42P07
+> CREATE INDEX i ON t (a)2 42P07
+> CREATE VIEW v AS SELECT 1 AS one2 42P07
+> CREATE SEQUENCE q2 42P07
+> CREATE DOMAIN d AS int2 42710
+> ALTER TYPE mood ADD VALUE 'fine'2 42710
+> ALTER TABLE t ADD e int2 42701
+> ALTER TABLE t ADD CONSTRAINT u UNIQUE (b)2 42P07
+> ALTER TABLE t ADD CONSTRAINT k CHECK (a > 0)2 42710
+> ALTER TABLE t ADD PRIMARY KEY (a)2 42P16
+> ALTER TABLE t RENAME c TO f2 42703
+> ALTER TABLE t RENAME f TO a1 42701
+> ALTER TABLE t RENAME f TO a2 42701
+> CREATE TRIGGER g AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION nothing_more()2 42710
+> CREATE FUNCTION h() RETURNS int LANGUAGE sql RETURN 12 42723
+> DROP FUNCTION h2 42883
+> DROP TRIGGER g ON t2 42704
+> ALTER TABLE t RENAME CONSTRAINT k TO l2 42704
+> ALTER TABLE t DROP CONSTRAINT l2 42704
+> ALTER TABLE t DROP e2 42703
+> ALTER TABLE t ALTER e SET NOT NULL1 42703
+> ALTER TABLE t ALTER e SET NOT NULL2 42703
+> ALTER TABLE t ALTER e TYPE text1 42703
+> ALTER TABLE t ALTER e TYPE text2 42703
+> UPDATE t SET e = 11 42703
+> UPDATE t SET e = 12 42703
+> ALTER INDEX i RENAME TO j2 42P01
+> DROP INDEX j2 42704
+> DROP VIEW v2 42P01
+> DROP SEQUENCE q2 42P01
+> DROP DOMAIN d2 42704
+> ALTER TABLE t RENAME TO person1 42P07
+> ALTER TABLE t RENAME TO person2 42P07
+> ALTER TABLE t RENAME TO w2 42P01
+> DROP TABLE w2 42P01
 -- A handler undoes its whole block, but no variable.
 DO $$ DECLARE step int := 1; BEGIN
   CREATE TABLE kept (a int); INSERT INTO kept VALUES (step);
@@ -64,6 +108,9 @@ DO $$ DECLARE step int := 1; BEGIN
   END;
   INSERT INTO kept VALUES (step); INSERT INTO undone (b) VALUES ('b'); END $$
 SELECT * FROM kept, undone ORDER BY a
+> a int4 | b text
+> 1 | b
+> 2 | b
 fails 42701: DO $$ BEGIN ALTER TABLE kept ADD a int; EXCEPTION WHEN duplicate_table THEN NULL; END $$
 fails 42701: DO $$ BEGIN ALTER TABLE kept ADD a int; EXCEPTION WHEN OTHERS THEN RAISE; END $$
 refused 0AL01: DO $$ BEGIN CREATE POLICY p ON kept USING (true); EXCEPTION WHEN OTHERS THEN NULL; END $$
@@ -95,10 +142,16 @@ DO $$ DECLARE r record; changed int; name text; BEGIN
   CASE name WHEN 'other' THEN NULL; ELSE EXECUTE 'ALTER TABLE fresh DROP CONSTRAINT ' || name; END CASE;
   END $$
 INSERT INTO fresh VALUES (1, 1), (1, 2)
+> 2 changed
 COMMIT
 DO $$ BEGIN CREATE TEMP TABLE copied ON COMMIT DROP AS SELECT * FROM fresh; TRUNCATE fresh;
   INSERT INTO note (what) SELECT count(*) FROM copied; END $$
 DELETE FROM note RETURNING what
+> what text
+> fresh0
+> kept2
+> undone1
+> 2
 -- No handler hides what Lockstep lacks.
 refused 42P01: DO $$ BEGIN PERFORM 1 FROM pg_roles; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
 refused 0AL01: DO $$ BEGIN PERFORM reltuples FROM pg_class; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
@@ -109,7 +162,12 @@ BEGIN; CREATE TABLE u (a int);
   DO $$ BEGIN SET LOCAL lock_timeout = '1s'; LOCK TABLE u; BEGIN ALTER TABLE u ADD b int; CREATE TABLE u (a int); EXCEPTION WHEN duplicate_table THEN
   COMMENT ON TABLE u IS 'x'; END; END $$; INSERT INTO u VALUES (1); COMMIT
 SELECT * FROM u
+> a int4
+> 1
 DO $o$ BEGIN IF NOT EXISTS (SELECT 1 FROM pg_proc WHERE proname = 'k') THEN
   CREATE FUNCTION k() RETURNS trigger AS $i$ BEGIN NEW.a := coalesce(length(to_jsonb(OLD)::text), -1); RETURN NEW; END $i$ LANGUAGE plpgsql;
   CREATE TRIGGER k BEFORE INSERT ON u FOR EACH ROW EXECUTE FUNCTION k(); INSERT INTO u VALUES (2); END IF; END $o$
 SELECT * FROM u
+> a int4
+> 1
+> -1

@@ -3,18 +3,23 @@ CREATE DOMAIN code VARCHAR(5) NOT NULL CONSTRAINT shouted CHECK (upper(VALUE) = 
 fails 42703: CREATE DOMAIN broken AS INT CHECK (other > 0)
 CREATE TABLE d (id INT PRIMARY KEY, a amount, b amount DEFAULT 7 CHECK (b < 100), c code)
 INSERT INTO d (id, c) VALUES (1, 'A')
+> 1 changed
 INSERT INTO d VALUES (2, 1.239, NULL, 'B')
+> 1 changed
 fails 23514: INSERT INTO d VALUES (3, -1, 1, 'C')
 fails 23514: UPDATE d SET c = 'x'
 fails 23502: INSERT INTO d (id) VALUES (3)
 fails 22001: UPDATE d SET c = 'ABCDEFG'
 SELECT 1.005::amount, sum(a)::amount, (SELECT 3)::amount FROM d
+> amount numeric | sum numeric | ?column? numeric
+> 1.01 | 6.24 | 3.00
 fails 23514: SELECT (-a)::amount FROM d
 fails 23502: SELECT CAST(NULL AS code)
 ALTER DOMAIN amount SET DEFAULT 6
 ALTER TABLE d ADD e amount
 ALTER TABLE d RENAME a TO aa
 INSERT INTO d (id, c) VALUES (3, 'C')
+> 1 changed
 fails 23514: ALTER DOMAIN amount ADD CONSTRAINT small CHECK (VALUE < 7)
 fails 23502: ALTER DOMAIN amount SET NOT NULL
 ALTER DOMAIN amount ADD CONSTRAINT small CHECK (VALUE < 8)
@@ -24,10 +29,18 @@ ALTER DOMAIN amount RENAME TO price
 ALTER DOMAIN code DROP NOT NULL
 ALTER TABLE d ALTER b DROP DEFAULT
 INSERT INTO d (id, aa) VALUES (4, -1)
+> 1 changed
 ALTER DOMAIN price DROP DEFAULT
 ALTER TABLE d ALTER c TYPE TEXT
 INSERT INTO d (id, c) VALUES (5, 'x')
+> 1 changed
 SELECT * FROM d ORDER BY id
+> id int4 | aa numeric | b numeric | c text | e numeric
+> 1 | 5.00 | 7.00 | A | 6.00
+> 2 | 1.24 | NULL | B | 6.00
+> 3 | 6.00 | 7.00 | C | 6.00
+> 4 | -1.00 | 6.00 | NULL | 6.00
+> 5 | NULL | NULL | x | NULL
 fails 23514: ALTER TABLE d ALTER c TYPE code
 ALTER TABLE d ALTER c TYPE code USING upper(c)::code
 fails 23514: UPDATE d SET c = 'x'
@@ -36,3 +49,9 @@ fails 23514: INSERT INTO twin (id, c) VALUES (1, 'x')
 fails 2BP01: DROP DOMAIN price
 DROP DOMAIN price CASCADE
 SELECT * FROM d ORDER BY id
+> id int4 | c text
+> 1 | A
+> 2 | B
+> 3 | C
+> 4 | NULL
+> 5 | X

@@ -3,6 +3,8 @@ warns: SET statement_timeout = 0
 warns: SET client_encoding = 'UTF8'
 warns: SET standard_conforming_strings = on
 warns: SELECT pg_catalog.set_config('search_path', 'public', false)
+> set_config text
+> public
 warns: SET search_path TO "$user", public
 warns: SET LOCAL lock_timeout TO '5s'
 warns: SET TIME ZONE 'UTC'
@@ -27,19 +29,30 @@ warns: CREATE UNLOGGED TABLE t (id INT, tablespace TEXT COLLATE pg_catalog."defa
   PRIMARY KEY (id) INCLUDE (include) WITH (fillfactor = 70) USING INDEX TABLESPACE pg_default)
   WITH (OIDS = FALSE) TABLESPACE pg_default
 INSERT INTO t VALUES (1, 'b', NULL, '{}', 1), (2, 'B', 5, '{}', 1)
+> 2 changed
 fails 23505: INSERT INTO t VALUES (2, 'c', 6, '{}', 1)
 fails 23502: INSERT INTO t (id) VALUES (3)
 SELECT id FROM t ORDER BY tablespace COLLATE "C"
+> id int4
+> 2
+> 1
 warns: ALTER TABLE t OWNER TO CURRENT_USER
 warns: ALTER TABLE ONLY t REPLICA IDENTITY FULL, ADD n INT DEFAULT 4, ALTER doc SET STORAGE MAIN
 warns: ALTER TABLE t ALTER COLUMN n SET STATISTICS 500, SET (fillfactor = 90), SET LOGGED
 SELECT n FROM t
+> n int4
+> 4
+> 4
 fails 42P01: ALTER TABLE missing OWNER TO CURRENT_USER
 ALTER TABLE IF EXISTS missing OWNER TO CURRENT_USER
 warns: CREATE TABLE copied WITH (fillfactor = 50) AS SELECT tablespace x FROM t
 SELECT count(x) FROM copied
+> count int8
+> 2
 SET lock_timeout = 0; INSERT INTO copied VALUES ('z'); RESET lock_timeout
 SELECT count(x) FROM copied
+> count int8
+> 3
 warns: CREATE TABLE keyed (a INT, b INT, PRIMARY KEY (a) NOT DEFERRABLE, CHECK (a > 0) NOT VALID,
   UNIQUE (b) DEFERRABLE INITIALLY DEFERRED)
 fails 23505: INSERT INTO keyed VALUES (1, 1), (2, 1)
@@ -55,7 +68,12 @@ warns: CREATE UNIQUE INDEX one_name ON t USING btree (tablespace COLLATE "C" tex
   dev_ops) INCLUDE (id) WHERE tablespace IS NOT NULL
 fails 23505: INSERT INTO t VALUES (3, 'b', 6, '{}', 1, 4)
 SELECT id FROM t ORDER BY include DESC
+> id int4
+> 1
+> 2
 SELECT count(*) FROM t WHERE tablespace = 'b'
+> count int8
+> 1
 warns: ALTER TABLE t CLUSTER ON t_pkey
 warns: COMMENT ON INDEX t_pkey IS 'the key'
 ALTER TABLE t RENAME doc TO document
@@ -74,11 +92,14 @@ BEGIN
 warns: SET TRANSACTION ISOLATION LEVEL REPEATABLE READ
 warns: LOCK TABLE t, copied IN SHARE ROW EXCLUSIVE MODE
 DELETE FROM copied
+> 3 changed
 warns: SET LOCAL work_mem = '64MB'
 CREATE TABLE late (n INT)
 warns: ALTER TABLE late OWNER TO CURRENT_USER
 COMMIT
 SELECT count(*) FROM copied
+> count int8
+> 0
 refused 0AL01: LOCK t NOWAIT
 
 -- What cannot be created need not be dropped.

@@ -15,28 +15,109 @@ CREATE VIEW names AS SELECT name FROM author
 CREATE SEQUENCE ticket
 SELECT relname, relkind FROM pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
   WHERE n.nspname = 'public' ORDER BY lower(relname) COLLATE "C"
+> relname text | relkind bpchar
+> author | r
+> author_id_seq | S
+> author_name_key | i
+> author_pkey | i
+> Book | r
+> Book_isbn | i
+> Book_pkey | i
+> by_author | i
+> By_Price | i
+> names | v
+> ticket | S
+> uk_price | i
 SELECT conname, contype, confrelid::regclass::text, confdeltype, condeferrable FROM pg_constraint
   WHERE conrelid = '"Book"'::regclass ORDER BY conname
+> conname text | contype bpchar | confrelid text | confdeltype bpchar | condeferrable bool
+> Book_author_id_fkey | f | author | c | false
+> Book_isbn | u | - | ' ' | false
+> Book_pkey | p | - | ' ' | false
+> FK_Again | f | author | a | false
+> cheap | c | - | ' ' | false
+> uk_price | u | - | ' ' | false
 SELECT attname, attnum, atttypid::regtype::text, attnotnull, atthasdef FROM pg_attribute
   WHERE attrelid IN ('public.author'::regclass, '"Book"'::regclass) AND attnum > 0 AND NOT attisdropped
   ORDER BY attnum, attname, 3
+> attname text | attnum int2 | atttypid text | attnotnull bool | atthasdef bool
+> id | 1 | bigint | true | false
+> id | 1 | integer | true | true
+> author_id | 2 | integer | false | false
+> name | 2 | character varying | true | false
+> feels | 3 | mood | false | false
+> price | 3 | numeric | false | true
+> isbn | 4 | character | false | false
+> tags | 4 | text[] | false | false
+> role | 5 | "Role" | false | false
 SELECT attname, typname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
   WHERE attrelid = '"Book"'::regclass AND attnum > 0 ORDER BY attnum
+> attname text | typname text
+> id | int8
+> author_id | int4
+> price | numeric
+> isbn | bpchar
+> role | Role
 SELECT tablename, indexname FROM pg_indexes WHERE schemaname = current_schema() ORDER BY 2
+> tablename text | indexname text
+> Book | Book_isbn
+> Book | Book_pkey
+> Book | By_Price
+> author | author_name_key
+> author | author_pkey
+> Book | by_author
+> Book | uk_price
 SELECT relname, indisunique, indisprimary FROM pg_index JOIN pg_class c ON c.oid = indexrelid
   WHERE indrelid = to_regclass('"Book"') ORDER BY 1
+> relname text | indisunique bool | indisprimary bool
+> Book_isbn | true | false
+> Book_pkey | true | true
+> By_Price | true | false
+> by_author | false | false
+> uk_price | true | false
 SELECT tablename FROM pg_catalog.pg_tables WHERE schemaname = 'public' ORDER BY 1
+> tablename text
+> Book
+> author
 SELECT viewname FROM pg_views WHERE schemaname = 'public'
+> viewname text
+> names
 SELECT sequencename FROM pg_sequences ORDER BY 1
+> sequencename text
+> author_id_seq
+> ticket
 SELECT typname, typtype FROM pg_type WHERE typnamespace = 'public'::regnamespace AND typtype <> 'b' ORDER BY 1
+> typname text | typtype bpchar
+> Book | c
+> Role | e
+> author | c
+> mood | e
+> names | c
+> positive | d
+> shade | e
 SELECT enumlabel FROM pg_enum WHERE enumtypid = 'mood'::regtype ORDER BY enumsortorder
+> enumlabel text
+> sad
+> fine
 SELECT enumlabel FROM pg_enum e JOIN pg_type t ON t.oid = e.enumtypid WHERE typname = 'Role'
+> enumlabel text
+> USER
 SELECT EXISTS (SELECT FROM pg_tables WHERE tablename = 'author')
+> exists bool
+> true
 SELECT to_regclass('public.author'), to_regclass('nothing'), to_regclass('AUTH' || 'OR'), to_regclass('no' || 'ne'), to_regclass(NULL)
+> to_regclass regclass | to_regclass regclass | to_regclass regclass | to_regclass regclass | to_regclass regclass
+> author | NULL | author | NULL | NULL
 SELECT to_regtype('mood'), to_regtype('int4'), to_regtype('nothing')
+> to_regtype regtype | to_regtype regtype | to_regtype regtype
+> mood | integer | NULL
 SELECT nextval('ticket'::regclass)
+> nextval int8
+> 1
 fails 42P01: SELECT 'nothing'::regclass
 fails 42P01: SELECT ('no' || 'ne')::regclass
 fails 42704: SELECT 'nothing'::regtype
 WITH pg_class AS (SELECT 1 AS one) SELECT one FROM pg_class
+> one int4
+> 1
 refused 0AL01: CREATE VIEW relations AS SELECT relname FROM pg_class

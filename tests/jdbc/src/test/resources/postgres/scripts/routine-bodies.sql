@@ -1,5 +1,6 @@
 CREATE TABLE item (id INT PRIMARY KEY, name TEXT NOT NULL, qty INT CHECK (qty >= 0), code CHAR(3))
 INSERT INTO item VALUES (1, 'nut', 5, 'a'), (2, 'bolt', NULL, 'bb'), (3, 'pin', 7, NULL)
+> 3 changed
 -- Variables and columns
 fails 42702: DO $$ DECLARE id int := 1; BEGIN PERFORM 1 FROM item WHERE id = 1; END $$
 fails 42702: DO $$ DECLARE n int; BEGIN PERFORM n FROM (SELECT qty AS n FROM item) s; END $$
@@ -9,9 +10,13 @@ CREATE FUNCTION named(id int, name text) RETURNS text LANGUAGE plpgsql AS $$ <<t
   DECLARE qty int := top.qty + 1; BEGIN UPDATE item i SET qty = i.qty + top.qty WHERE i.id = named.id; END;
   SELECT i.name INTO name FROM item i ORDER BY name DESC; RETURN name; END $$
 SELECT named(4, 'cap')
+> named text
+> pin
 CREATE FUNCTION preferred(qty int) RETURNS bigint LANGUAGE plpgsql AS $$ #variable_conflict use_variable
   BEGIN RETURN sum(qty) FROM item; END $$
 SELECT preferred(2)
+> preferred int8
+> 8
 CREATE FUNCTION forms(ids int[], pattern text, c char) RETURNS SETOF text LANGUAGE plpgsql AS $$ DECLARE one int := 1; j jsonb := '[1, 2]'; BEGIN
   RETURN QUERY SELECT name FROM item WHERE id = ANY (ids) AND name ILIKE pattern ORDER BY one, id DESC LIMIT one + 1 OFFSET one - 1;
   RETURN QUERY SELECT name FROM item WHERE code = c;
@@ -25,6 +30,25 @@ CREATE FUNCTION forms(ids int[], pattern text, c char) RETURNS SETOF text LANGUA
   RETURN NEXT format('%s %L', one, pattern); RETURN NEXT DATE '2026-01-01' + one * INTERVAL '1 day';
   END $$
 SELECT * FROM forms('{1,3,4}', '%N%', 'a')
+> forms text
+> pin
+> nut
+> nut
+> 1%N%2%N%3
+> 1
+> 2
+> 1
+> 2
+> 2
+> 3
+> 0
+> 1
+> 2
+> nut
+> bolt
+> 7
+> 1 '%N%'
+> 2026-01-02 00:00:00
 -- Errors are raised only when they are reached
 CREATE FUNCTION late(n int) RETURNS int LANGUAGE plpgsql AS $$ DECLARE r record; m int NOT NULL := 0; BEGIN
   IF n = 1 THEN PERFORM 1 FROM nowhere; ELSIF n = 2 THEN RETURN r.id; ELSIF n = 3 THEN SELECT 1;
@@ -34,6 +58,8 @@ CREATE FUNCTION late(n int) RETURNS int LANGUAGE plpgsql AS $$ DECLARE r record;
   ELSIF n = 11 THEN RAISE; ELSIF n = 12 THEN m := id FROM item; ELSIF n = 0 THEN RETURN 0;
   ELSIF unknown_name THEN NULL; END IF; END $$
 SELECT late(0)
+> late int4
+> 0
 fails 42P01: SELECT late(1)
 fails 55000: SELECT late(2)
 fails 42601: SELECT late(3)
@@ -56,7 +82,26 @@ CREATE FUNCTION loops(n int, step int, a text[]) RETURNS SETOF text LANGUAGE plp
   FOR k, s IN SELECT id, name FROM item WHERE id < n ORDER BY id LOOP END LOOP; RETURN NEXT k;
   WHILE n > 0 LOOP n := n - 2; END LOOP; RETURN NEXT n; END $$
 SELECT * FROM loops(3, 2, '{a,b,NULL,c}')
+> loops text
+> a3
+> b6
+> a1
+> b2
+> true
+> nut
+> bolt
+> pin
+> 11
+> {"max": 7, "count": 4}
+> 2
+> -1
 SELECT loops(0, 1, '{}')
+> loops text
+> false
+> 11
+> {"max": 7, "count": 4}
+> NULL
+> 0
 fails 22023: SELECT loops(1, 0, '{}')
 fails 22004: SELECT loops(NULL, 1, '{}')
 fails 22004: SELECT loops(1, 1, NULL)
@@ -72,11 +117,23 @@ CREATE FUNCTION guarded(k int, q int) RETURNS text LANGUAGE plpgsql AS $$ DECLAR
     WHEN OTHERS THEN GET STACKED DIAGNOSTICS steps = RETURNED_SQLSTATE, said = MESSAGE_TEXT; RAISE NOTICE '%', said; RETURN steps;
   END; END $$
 SELECT guarded(1, 1)
+> guarded text
+> a23505
 warns: SELECT guarded(7, 0)
+> guarded text
+> 22012
 fails 22000: SELECT guarded(7, -1)
 fails 23502: SELECT guarded(NULL, 1)
 SELECT guarded(7, 1)
+> guarded text
+> stored
 SELECT * FROM item ORDER BY id
+> id int4 | name text | qty int4 | code bpchar
+> 1 | nut | 7 | 'a  '
+> 2 | bolt!!!? | NULL | 'bb '
+> 3 | pin | 7 | NULL
+> 4 | cap | 2 | NULL
+> 7 | new | 10 | NULL
 CREATE FUNCTION outside(s text) RETURNS int LANGUAGE plpgsql AS $$ BEGIN RETURN s; EXCEPTION WHEN OTHERS THEN RETURN -1; END $$
 fails 22P02: SELECT outside('x')
 fails AB123: DO $$ BEGIN RAISE SQLSTATE 'AB123'; END $$
@@ -108,6 +165,8 @@ DO $$ DECLARE k int; t timestamptz := now(); u uuid := gen_random_uuid(); v visi
   k := v.doc->>'n'; v.tags[k] := 'b'; RAISE NOTICE '% %', v, v.doc;
   INSERT INTO visit (id) VALUES (v.id) ON CONFLICT (id) DO UPDATE SET tags = v.tags, price = visit.price / k; END $$
 SELECT id, price, tags FROM visit
+> id int4 | price numeric | tags text[]
+> 1 | 1.67 | {a,b}
 DO $$ DECLARE index int := 1; count int := 2; date date := '2026-01-31'; year int; value text := 'v'; key text := 'k'; "Mixed" int := 3; BEGIN
   year := extract(year FROM date) + index * count + "Mixed"; ASSERT year = 2031 AND key || value = 'kv'; END $$
 DO $$ DECLARE x numeric := 7; y float8 := 7; i int; BEGIN
@@ -118,9 +177,20 @@ DO $$ DECLARE r record; s text; BEGIN SELECT NULL AS n, 'x' AS t, doc->'n' AS j,
 fails 42703: DO $$ DECLARE item record; n int; BEGIN SELECT 1 AS k INTO item; SELECT item.qty INTO STRICT n FROM item WHERE item.id = item.k; END $$
 CREATE FUNCTION page(size int, skip int) RETURNS SETOF int LANGUAGE sql AS 'SELECT id FROM item ORDER BY id LIMIT size OFFSET skip'
 SELECT page(2, 1)
+> page int4
+> 2
+> 3
 SELECT page(NULL, NULL)
+> page int4
+> 1
+> 2
+> 3
+> 4
+> 7
 CREATE FUNCTION second_of(int[]) RETURNS int LANGUAGE sql AS 'SELECT $1[2]'
 SELECT second_of(ARRAY[5, 6])
+> second_of int4
+> 6
 fails 22001: DO $$ DECLARE a varchar(2)[]; BEGIN a := ARRAY['abc']; END $$
 fails 22001: DO $$ DECLARE c char; BEGIN c := 'ab'; END $$
 fails 22003: DO $$ DECLARE i int := 2147483647; BEGIN i := i + 1; END $$

@@ -13,11 +13,33 @@ CREATE FUNCTION touch() RETURNS trigger AS 'BEGIN NEW.note = ''$$;''; RETURN NEW
 SELECT routine_name, routine_type, data_type, type_udt_name, external_language, is_deterministic,
   is_null_call, security_type FROM information_schema.routines WHERE routine_schema = 'public'
   ORDER BY 1
+> routine_name text | routine_type text | data_type text | type_udt_name text | external_language text | is_deterministic text | is_null_call text | security_type text
+> half | FUNCTION | double precision | float8 | SQL | NO | NO | INVOKER
+> items | FUNCTION | USER-DEFINED | item | SQL | NO | NO | INVOKER
+> names | FUNCTION | record | record | SQL | NO | NO | INVOKER
+> pay | PROCEDURE | NULL | NULL | PLPGSQL | NO | NULL | DEFINER
+> plus | FUNCTION | integer | int4 | SQL | YES | YES | INVOKER
+> touch | FUNCTION | trigger | trigger | PLPGSQL | NO | NO | INVOKER
 SELECT routine_name, ordinal_position, parameter_mode, parameter_name, p.data_type, p.udt_name,
   parameter_default FROM information_schema.routines r JOIN information_schema.parameters p
   ON p.specific_name = r.specific_name WHERE routine_schema = 'public' ORDER BY 1, 2
+> routine_name text | ordinal_position int4 | parameter_mode text | parameter_name text | data_type text | udt_name text | parameter_default text
+> half | 1 | IN | NULL | double precision | float8 | NULL
+> names | 1 | IN | m | USER-DEFINED | mood | NULL
+> names | 2 | IN | ids | ARRAY | _int8 | NULL
+> names | 3 | OUT | n | character varying | varchar | NULL
+> names | 4 | OUT | k | integer | int4 | NULL
+> pay | 1 | IN | who | integer | int4 | NULL
+> pay | 2 | INOUT | at | timestamp with time zone | timestamptz | NULL
+> pay | 3 | OUT | rest | numeric | numeric | NULL
+> plus | 1 | IN | a | integer | int4 | NULL
+> plus | 2 | IN | b | integer | int4 | 1
 SELECT routine_definition FROM information_schema.routines WHERE routine_name = 'touch'
+> routine_definition text
+> BEGIN NEW.note = '$$;'; RETURN NEW; END
 SELECT table_name FROM information_schema.tables WHERE table_schema = 'public'
+> table_name text
+> item
 fails 42723: CREATE FUNCTION plus(int4, int) RETURNS int RETURN 1
 refused 0AL01: CREATE OR REPLACE FUNCTION plus(text) RETURNS int RETURN 1
 refused 0AL01: CREATE FUNCTION lower(int) RETURNS int RETURN 1
@@ -43,12 +65,16 @@ CREATE OR REPLACE FUNCTION plus(a int, b int = 2) RETURNS integer RETURN a + b
 ALTER FUNCTION plus(int, int) IMMUTABLE SECURITY DEFINER
 ALTER ROUTINE plus RENAME TO add
 SELECT add(1, add(2))
+> add int4
+> 5
 ALTER ROUTINE add RENAME TO added
 warns: ALTER FUNCTION added OWNER TO CURRENT_USER
 COMMENT ON FUNCTION added(a int, b int) IS 'It''s a sum'
 REVOKE ALL ON FUNCTION added(int, int), half FROM PUBLIC
 GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA public TO PUBLIC
 SELECT is_deterministic, security_type FROM information_schema.routines WHERE routine_name = 'added'
+> is_deterministic text | security_type text
+> YES | DEFINER
 fails 42883: DROP FUNCTION plus
 fails 42883: DROP FUNCTION added(int)
 fails 42883: DROP PROCEDURE added
@@ -64,6 +90,9 @@ CREATE TRIGGER t BEFORE INSERT ON day FOR EACH ROW WHEN (NEW.m = 'bad'::mood)
 ALTER TYPE mood RENAME TO temper
 refused 2BP01: ALTER TYPE temper RENAME VALUE 'bad' TO 'poor'
 INSERT INTO day (m) VALUES ('good'), ('bad') RETURNING note
+> note text
+> NULL
+> $$;
 DROP TABLE day
 fails 2BP01: DROP TYPE temper
 DROP TYPE temper CASCADE
@@ -91,11 +120,20 @@ ALTER TABLE article ALTER id TYPE bigint, ADD COLUMN code text UNIQUE
 ALTER FUNCTION touch() RENAME TO stamp
 ALTER TABLE ONLY article DISABLE TRIGGER t
 INSERT INTO article (id, cost) VALUES (1, 1) RETURNING note
+> note text
+> NULL
 ALTER TABLE article ENABLE TRIGGER ALL
 INSERT INTO article (id, cost) VALUES (2, 1), (3, 0) RETURNING note
+> note text
+> $$;
+> NULL
 fails 42704: ALTER TABLE article DISABLE TRIGGER missing
 SELECT trigger_name, event_manipulation, event_object_table, action_order, action_statement,
   action_timing FROM information_schema.triggers ORDER BY 3, 2
+> trigger_name text | event_manipulation text | event_object_table text | action_order int4 | action_statement text | action_timing text
+> t | INSERT | article | 1 | EXECUTE FUNCTION stamp() | BEFORE
+> t | UPDATE | article | 1 | EXECUTE FUNCTION stamp() | BEFORE
+> U | UPDATE | other | 1 | EXECUTE FUNCTION stamp('b') | AFTER
 fails 2BP01: DROP FUNCTION stamp
 fails 2BP01: ALTER TABLE article DROP COLUMN code, DROP COLUMN cost
 fails 2BP01: ALTER TABLE article DROP COLUMN title
@@ -107,6 +145,10 @@ CREATE TRIGGER t BEFORE INSERT ON article FOR EACH ROW EXECUTE FUNCTION stamp()
 fails 2BP01: DROP TABLE article
 DROP TABLE article CASCADE
 SELECT trigger_name FROM information_schema.triggers
+> trigger_name text
+> U
 DROP FUNCTION stamp CASCADE
 SELECT trigger_name FROM information_schema.triggers
+> trigger_name text
 SELECT routine_name FROM information_schema.routines WHERE routine_schema = 'public'
+> routine_name text

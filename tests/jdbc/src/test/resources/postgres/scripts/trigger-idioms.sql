@@ -24,11 +24,28 @@ CREATE FUNCTION late() RETURNS trigger LANGUAGE plpgsql AS $$
 CREATE TRIGGER early BEFORE INSERT OR UPDATE OR DELETE ON seat FOR EACH ROW EXECUTE FUNCTION early()
 CREATE TRIGGER late AFTER INSERT OR UPDATE OR DELETE ON seat FOR EACH ROW EXECUTE FUNCTION late()
 INSERT INTO seat VALUES (1, 'ann'), (2, 'kept')
+> 2 changed
 UPDATE seat SET guest = 'bob' WHERE id = 1
+> 1 changed
 DELETE FROM seat WHERE id = 1
+> 1 changed
 fails P0001: DELETE FROM seat
 SELECT guest, change::text FROM history ORDER BY n
+> guest text | change text
+> ANN | {"new": {"id": 1, "guest": "ANN"}, "old": null}
+> NULL | NULL
+> KEPT | {"new": {"id": 2, "guest": "KEPT"}, "old": null}
+> NULL | NULL
+> BOB | {"new": {"id": 1, "guest": "BOB"}, "old": {"id": 1, "guest": "ANN"}}
+> a | {"id": 1, "guest": "ANN"}
+> BOB | {"new": null, "old": {"id": 1, "guest": "BOB"}}
+> NULL | {"id": 1, "guest": "BOB"}
 SELECT * FROM former ORDER BY guest
+> id int4 | guest text
+> 1 | ANN
+> 1 | BOB
+> NULL | NULL
+> NULL | NULL
 refused 0AL01: CREATE OR REPLACE FUNCTION early() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN RETURN CASE WHEN NEW.id = 1 THEN OLD ELSE NEW END; END $$
 

@@ -15,7 +15,7 @@ import java.util.Map;
  * statement, record the release's answers again. Run this in the module's directory:
  *
  * <pre>
- * src/test/resources/answers/record RELEASE
+ * src/test/resources/answers/record RELEASE Answers
  * </pre>
  */
 final class Answers {

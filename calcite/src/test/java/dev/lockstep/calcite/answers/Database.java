@@ -68,6 +68,16 @@ final class Database implements AutoCloseable {
     return rows(analyzer.analyze(sql).statements().get(0).sql());
   }
 
+  /** Returns the SQL that SQLite would execute for a statement. */
+  List<String> translate(String sql) throws StatementException, SQLException {
+    return analyzer.analyze(sql).statements().stream().map(AnalyzedStatement::sql).toList();
+  }
+
+  /** Returns the steps of a query's plan. */
+  List<String> plan(String sql) throws StatementException, SQLException {
+    return rows("EXPLAIN QUERY PLAN " + translate(sql).get(0));
+  }
+
   /** Returns what the SQL layer makes of a statement, one fact a line. Changes nothing. */
   List<String> answer(String sql) throws SQLException {
     facts.clear();

@@ -45,6 +45,7 @@ final class DifferentialRun {
     TypedSqlGenerator generator = new TypedSqlGenerator(seed);
     String columns = generator.columns();
     context = "seed " + seed + ", item " + columns;
+    onBoth(TypedSqlGenerator.ENUM);
     onBoth("CREATE TABLE item " + columns);
     onBoth("CREATE TABLE audit " + generator.columns());
     for (int id = 1; id <= 5; id++) {
@@ -64,25 +65,7 @@ final class DifferentialRun {
     }
     onBoth("DROP TABLE item");
     onBoth("DROP TABLE audit");
-  }
-
-  /**
-   * Runs one statement.
-   *
-   * @param outcome {@code same} if both systems must return the same rows; otherwise the SQLSTATE
-   *     with which Lockstep must refuse the statement
-   */
-  void expect(String outcome, String sql) {
-    Answer expected = answer(postgres, plain(sql));
-    Answer actual = answer(lockstep, plain(sql));
-    boolean holds =
-        actual.failure() == null
-            ? outcome.equals("same") && isEqual(expected.rows(), actual.rows())
-            : outcome.equals(actual.failure().getSQLState());
-    if (!holds) {
-      differences.add(
-          "%s %s%n  PostgreSQL: %s%n  Lockstep:   %s%n".formatted(outcome, sql, expected, actual));
-    }
+    onBoth("DROP TYPE mood");
   }
 
   private void compareView(TypedSqlGenerator generator) throws SQLException {
@@ -173,7 +156,8 @@ final class DifferentialRun {
       for (int i = 0; i < bound.parameters().size(); i++) {
         statement.setObject(i + 1, bound.parameters().get(i));
       }
-      return new Answer(statement.execute() ? rows(statement.getResultSet()) : List.of(), null);
+      return new Answer(
+          statement.execute() ? sorted(rows(statement.getResultSet())) : List.of(), null);
     } catch (SQLException e) {
       return new Answer(null, e);
     }
@@ -188,8 +172,11 @@ final class DifferentialRun {
       }
       rows.add(row);
     }
-    rows.sort(Comparator.comparing(Object::toString));
     return rows;
+  }
+
+  static List<List<Object>> sorted(List<List<Object>> rows) {
+    return rows.stream().sorted(Comparator.comparing(Object::toString)).toList();
   }
 
   private static Object value(ResultSet result, int column) throws SQLException {

@@ -78,8 +78,8 @@ final class FoldedBodiesIT {
                 body.replace("#", "concat(@a, '/', @b, '/', @c, '/', n, '/', d)").replace("@", "x"),
                 body.replace("#", "NEW").replace("@", "NEW."));
         for (String sql : script.lines().toList()) {
-          ComparedScript.Answer expected = ComparedScript.answer(postgres, sql);
-          ComparedScript.Answer actual = ComparedScript.answer(lockstep, sql);
+          Answer expected = Answer.of(postgres, sql);
+          Answer actual = Answer.of(lockstep, sql);
           assertThat(!expected.failed() || expected.value().equals("P0001"))
               .as("%s", expected)
               .isTrue();

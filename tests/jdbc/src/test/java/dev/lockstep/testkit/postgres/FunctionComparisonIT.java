@@ -49,6 +49,9 @@ final class FunctionComparisonIT {
   private static final String IS_STORED = "($call) IS NOT DISTINCT FROM as_$type";
   private static final String COPY = "; INSERT INTO u SELECT * FROM item RETURNING id";
 
+  /** The only query whose rows must come in the same order. An index on the call can supply it. */
+  private static final String ORDERED = "SELECT id, $call FROM item ORDER BY 2, id";
+
   private enum Place {
     QUERY("SELECT id, $call FROM item"),
     QUERY_WITH_JSON("SELECT id, $call FROM item WHERE doc ->> 0 = 'x'"),
@@ -67,7 +70,7 @@ final class FunctionComparisonIT {
             + ", g $type GENERATED ALWAYS AS ($call) STORED)"
             + COPY
             + ", g"),
-    INDEX("CREATE INDEX i ON item (($call)); SELECT id, $call FROM item ORDER BY 2");
+    INDEX("CREATE INDEX i ON item (($call)); " + ORDERED);
 
     final String script;
 
@@ -139,12 +142,12 @@ final class FunctionComparisonIT {
               (hasId ? place.script : place.script.replace("id, ", ""))
                   .replace("$type", hasColumn ? type : "text")
                   .replace("$call", value);
-          Object expected = outcome(postgres, script);
+          Object expected = outcome(postgres, script, place);
           if (expected instanceof SQLException e && e.getSQLState().equals("42P17")) {
             // PostgreSQL does not store the results of functions such as concat().
-            expected = outcome(postgres, Place.QUERY.script.replace("$call", value));
+            expected = outcome(postgres, ORDERED.replace("$call", value), place);
           }
-          judge(place, call, expected, outcome(lockstep, script));
+          judge(place, call, expected, outcome(lockstep, script, place));
         }
       }
     }
@@ -185,9 +188,11 @@ final class FunctionComparisonIT {
   }
 
   /** Returns the last rows of a script, or its exception. Changes nothing. */
-  private static Object outcome(Connection connection, String script) throws SQLException {
+  private static Object outcome(Connection connection, String script, Place place)
+      throws SQLException {
     try {
-      return run(connection, script);
+      List<List<Object>> rows = run(connection, script);
+      return place == Place.INDEX ? rows : DifferentialRun.sorted(rows);
     } catch (SQLException e) {
       return e;
     } finally {

@@ -3,7 +3,6 @@ package dev.lockstep.testkit.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.postgres.ComparedScript.Answer;
 import dev.lockstep.testkit.support.PostgresServer;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -35,10 +34,9 @@ final class GeneratedRoutinesIT {
         LocalCluster node = LocalCluster.start(directory, 1);
         Connection lockstep = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
         Connection postgres = server.connect()) {
-      ComparedScript both = new ComparedScript(postgres, lockstep);
-      assertThat(both.differences(RoutineGenerator.SCHEMA)).isEmpty();
+      define(RoutineGenerator.SCHEMA, postgres, lockstep);
       for (long seed = SEED; seed < SEED + CASES; seed++) {
-        compare(seed, both);
+        compare(seed, postgres, lockstep);
       }
     }
     System.out.println("Outcomes: " + outcomes);
@@ -48,10 +46,19 @@ final class GeneratedRoutinesIT {
         .isEmpty();
   }
 
-  private void compare(long seed, ComparedScript both) {
+  private static void define(String script, Connection... connections) {
+    for (Script.Case each : new Script("generated", script.lines().toList()).cases()) {
+      for (Connection connection : connections) {
+        Answer answer = Answer.of(connection, each);
+        assertThat(answer.failed()).as("%s%n%s", each.sql(), answer).isFalse();
+      }
+    }
+  }
+
+  private void compare(long seed, Connection postgres, Connection lockstep) {
     boolean isFoldable = seed % 3 == 0;
     String function = new RoutineGenerator(seed, isFoldable).function();
-    assertThat(both.differences(RoutineGenerator.RESET + "\n" + function)).isEmpty();
+    define(RoutineGenerator.RESET + "\n" + function, postgres, lockstep);
     List<String> queries = new ArrayList<>();
     for (int id : List.of(1, 2, 4)) {
       queries.add("SELECT generated(%s, %s)".formatted(id - 1, id == 2 ? "NULL" : "2"));
@@ -61,8 +68,8 @@ final class GeneratedRoutinesIT {
               : "SELECT * FROM t ORDER BY id");
     }
     for (String query : queries) {
-      Answer expected = ComparedScript.answer(both.postgres(), query);
-      Answer actual = ComparedScript.answer(both.lockstep(), query);
+      Answer expected = Answer.of(postgres, query);
+      Answer actual = Answer.of(lockstep, query);
       if (!expected.value().equals(actual.value())) {
         differences.add(
             "%nseed %s: %s%n%s%n  PostgreSQL: %s%n  Lockstep:   %s"

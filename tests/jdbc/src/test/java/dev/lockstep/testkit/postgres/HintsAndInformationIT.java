@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the compared scripts cannot show: JDBC's methods, rights and large schemas. */
+/** What the scripts cannot show: JDBC's methods, rights and large schemas. */
 final class HintsAndInformationIT {
   @TempDir private Path directory;
   private LocalCluster node;
@@ -66,7 +66,7 @@ final class HintsAndInformationIT {
     statement.execute("SET LOCAL lock_timeout = 0");
     statement.execute("INSERT INTO item VALUES ('a')");
     try (Connection second = DriverManager.getConnection(node.jdbcUrl())) {
-      assertThat(value(second, "INSERT INTO other VALUES (1)")).isEqualTo("count 1");
+      assertThat(value(second, "INSERT INTO other VALUES (1)")).isEqualTo("1 changed");
     }
     connection.commit();
   }
@@ -109,6 +109,6 @@ final class HintsAndInformationIT {
   }
 
   private static String value(Connection on, String sql) {
-    return ComparedScript.answer(on, sql).value();
+    return Answer.of(on, sql).value();
   }
 }

@@ -157,24 +157,6 @@ final class PostgresComparisonIT {
     }
   }
 
-  @Test
-  void functionsAndOperatorsOfBothSystemsAgreeOrAreRefused(@TempDir Path data) throws Exception {
-    try (PostgresServer server = PostgresServer.start(data);
-        Connection postgres = server.connect();
-        Connection lockstep = connect()) {
-      DifferentialRun run = new DifferentialRun(postgres, lockstep);
-      for (String line :
-          Files.readAllLines(Path.of("src/test/resources/postgres/edge-cases.txt"))) {
-        if (!line.isBlank() && !line.startsWith("#")) {
-          String[] parts = line.split(" +", 2);
-          run.expect(parts[0], parts[1]);
-        }
-      }
-
-      assertThat(run.differences).isEmpty();
-    }
-  }
-
   /** Returns the value of a condition for the only visit, or the SQLSTATE of the failure. */
   private static String evaluate(Connection connection, String condition, Object... values) {
     try (PreparedStatement query =

@@ -1,5 +1,7 @@
 package dev.lockstep.testkit.postgres;
 
+import static java.util.Map.entry;
+
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -17,72 +19,110 @@ import java.util.stream.Stream;
  * template, {@code $} and a letter stand for an expression, and {@code #} and a letter for a
  * literal or a parameter: an integer ({@code i}), exact decimal ({@code n}), quotient ({@code q}),
  * date ({@code d}), timestamp ({@code t}), interval ({@code v}), text ({@code s}), text with blanks
- * ({@code h}) or boolean ({@code b}). {@code #r} is a double.
+ * ({@code h}), boolean ({@code b}), array of integers ({@code a}), JSONB document ({@code j}) or
+ * enum ({@code e}). {@code #r} is a double, and {@code #k} a key of a document.
  */
 final class TypedSqlGenerator {
   /** A statement with its parameters. */
   record BoundSql(String sql, List<Object> parameters) {}
 
+  static final String ENUM = "CREATE TYPE mood AS ENUM ('sad', 'ok', 'glad', '10', '9')";
+
   private static final Pattern HOLE = Pattern.compile("[$#][a-z]");
   private static final Map<Character, String> COLUMNS =
-      Map.of('i', "i;k", 'n', "a;b;c", 'd', "d", 't', "t", 's', "s", 'b', "f", 'h', "h;g;w;e");
-  private static final Map<Character, String> CASTS = Map.of('b', "::boolean", 'd', "::date");
-  private static final String DOCUMENT = "'{\"n\": 1.50, \"b\": true}'";
-  private static final String ALTERNATIVES =
-      ";coalesce($_, $_);CASE WHEN $b THEN $_ ELSE $_ END;greatest($_, $_);least($_, $_, $_)"
-          + ";nullif($_, $_);(SELECT $_)";
-  private static final Map<Character, String> OPERATIONS =
       Map.of(
-          'i',
-          "($i + $i);($i - $i * $i);($i / $i);($i % $i);abs($i);(- $i);($d - $d);length($s)"
-              + ";CAST($n AS INTEGER);($q)::bigint;mod($i, $i);($d - #d)"
-              + ";CAST(CAST($n AS DOUBLE PRECISION) / $i AS BIGINT)"
-              + ALTERNATIVES,
-          'n',
-          "($n + $n);($n - $n);($n * $n);($n * $i);($i - $n);($n - $n * $n);($n % $n);(- $n)"
-              + ";abs($n);round($n);round($n, 1);round($n, -1);round($q, 2);trunc($n, 1);floor($n)"
-              + ";ceil($q);CAST($n AS DECIMAL(9,1));($i)::numeric;coalesce($n, $i);sign($n)"
-              + ";EXTRACT(YEAR FROM $d);EXTRACT(DOW FROM $t);EXTRACT(WEEK FROM $d)"
-              + ";EXTRACT(SECOND FROM $t);EXTRACT(HOUR FROM ($t - $t))"
-              + ";round(EXTRACT(EPOCH FROM ($t - $t)), 1)"
-              + ALTERNATIVES,
-          'q',
-          "($n / $n);($n / $i);($i / $n);($n / $i * $n);($n + $n / 3);EXTRACT(EPOCH FROM $t)",
-          'd',
-          "($d + #i);($d - i);(i + $d);($d - 30);CAST($t AS DATE);($t)::date;coalesce(#d, d)"
-              + ALTERNATIVES,
-          't',
-          "($t + $v);($t - $v);($d + $v);($v + $t);($t + ($t - $t));($d)::timestamp"
-              + ";coalesce($t, $d);date_trunc('month', $t);date_trunc('week', $t)"
-              + ";CAST($t AS TIMESTAMP(0));($d + CAST($t AS TIME))"
-              + ALTERNATIVES,
-          'v',
-          "INTERVAL '1' MONTH;INTERVAL '7 days';INTERVAL '1 year 2 months 03:04:05.5'"
-              + ";INTERVAL '-90' MINUTE;'36 hours'::interval;#i * INTERVAL '1 day'"
-              + ";INTERVAL '1 month' * i;INTERVAL '1 02:30' DAY TO MINUTE",
-          's',
-          "upper($s);lower($s);($s || $s);($s || a);($s || $i);CAST(t + $v AS TEXT)"
-              + ";($s || $b);($s || #n);($s || #b);CAST(#n AS TEXT);(h || '.')"
-              + ";CAST($s AS VARCHAR(2));CAST(a * b AS TEXT);concat($s, b, f, d)"
-              + ";concat(#n, #b);($h || '.');substr($s, i % 4);substring($s, #i)"
-              + ";substr($s, abs(i) % 3, 2);CAST(CAST($n AS DOUBLE PRECISION) / 8000 AS TEXT)"
-              + ALTERNATIVES,
-          'h',
-          "coalesce(h, $h);coalesce(g, $h);coalesce(w, $h);coalesce(e, $h);coalesce($h, h)"
-              + ";CASE WHEN f THEN $h ELSE h END;CASE WHEN f THEN g ELSE $h END;nullif(h, $h)"
-              + ";CAST($h AS VARCHAR);CAST($h AS CHAR(2));lower($h)",
-          'b',
-          "($n = $n);($n < $n);($i >= $n);(a + b - b = a);($n BETWEEN $n AND $n)"
-              + ";($n IN ($n, $i));($d = $t);($t >= $d);($d < $t);($t = $t)"
-              + ";($d BETWEEN $t AND $d);($t IN ($d, $t));($d IN (SELECT t FROM item))"
-              + ";($t IN (SELECT d FROM item));(($d, $n) < ($t, $i))"
-              + ";CASE $d WHEN $t THEN true ELSE false END;($t - $t > INTERVAL '1 day')"
-              + ";(t = '2024-02-29T00:00');(d >= '2024-02-29 10:00');(a > '0.1');(f = 'yes')"
-              + ";($s LIKE #p);($s NOT ILIKE #p);($s LIKE #p ESCAPE '!');($s ILIKE $s || '%')"
-              + ";(t >= #d);(#d BETWEEN d AND t);(d = #t);(f = #b);(#d = #t);(#d <= #d)"
-              + ";(#b = #b);($q > a);(a / 3 * 3 = a);(h = 'ab ');(h IN ('ab', ''))"
-              + ";(k * 4611686018427387904 > i);($s < $s);($b AND $b);(NOT $b OR $b)"
-              + ";($n IS DISTINCT FROM $n)");
+          'i', "i;k", 'n', "a;b;c", 'd', "d", 't', "t", 's', "s", 'b', "f", 'h', "h;g;w;e", 'a',
+          "list", 'j', "doc", 'e', "m");
+  private static final Map<Character, String> CASTS = Map.of('b', "::boolean", 'd', "::date");
+
+  /** Values of these types are always written or bound as texts, and then cast. */
+  private static final Map<Character, String> CASTS_OF_TEXTS =
+      Map.of('a', "::int[]", 'j', "::jsonb", 'e', "::mood");
+
+  private static final String DOCUMENT = "'{\"n\": 1.50, \"b\": true}'";
+  private static final String DOCUMENTS =
+      """
+      {};{"i": 7, "n": 1.5};{"s": "Zoe", "o": {"n": null}, "i": -2};{"n":1.5};[1, "s", {"n": 2}];"s"\
+      """;
+  private static final String CHOICES =
+      ";coalesce($_, $_);CASE WHEN $b THEN $_ ELSE $_ END;nullif($_, $_);(SELECT $_)";
+  private static final String ALTERNATIVES = CHOICES + ";greatest($_, $_);least($_, $_, $_)";
+  private static final Map<Character, String> OPERATIONS =
+      Map.ofEntries(
+          entry(
+              'a',
+              "($a || $a);array_append($a, i::int);array_prepend(3, $a);array_remove($a,"
+                  + " 1);ARRAY[id, 2];array_cat($a, $a);array_replace($a, 2, id);($a)[2:3]"
+                  + CHOICES),
+          entry(
+              'j',
+              "($j -> #k);($j -> 0);($j || $j);($j #>"
+                  + " '{o,n}');to_jsonb($a);to_jsonb($e);to_jsonb(s);jsonb_build_object('n', $i,"
+                  + " 'o', $j);jsonb_build_array($b, $e, d);jsonb_strip_nulls($j)"
+                  + CHOICES),
+          entry('e', "($e)::text::mood;(ARRAY[$e, m])[1]" + ALTERNATIVES),
+          entry(
+              'i',
+              "($i + $i);($i - $i * $i);($i / $i);($i % $i);abs($i);(- $i);($d - $d);length($s)"
+                  + ";CAST($n AS INTEGER);($q)::bigint;mod($i, $i);($d - #d)"
+                  + ";CAST(CAST($n AS DOUBLE PRECISION) / $i AS BIGINT)"
+                  + ";($a)[id];cardinality($a);array_position($a, 2);(doc ->> 'i')::int"
+                  + ALTERNATIVES),
+          entry(
+              'n',
+              "($n + $n);($n - $n);($n * $n);($n * $i);($i - $n);($n - $n * $n);($n % $n);(-"
+                  + " $n);abs($n);round($n);round($n, 1);round($n, -1);round($q, 2);trunc($n,"
+                  + " 1);floor($n);ceil($q);CAST($n AS DECIMAL(9,1));($i)::numeric;coalesce($n,"
+                  + " $i);sign($n);EXTRACT(YEAR FROM $d);EXTRACT(DOW FROM $t);EXTRACT(WEEK FROM"
+                  + " $d);EXTRACT(SECOND FROM $t);EXTRACT(HOUR FROM ($t - $t));round(EXTRACT(EPOCH"
+                  + " FROM ($t - $t)), 1)"
+                  + ALTERNATIVES),
+          entry(
+              'q',
+              "($n / $n);($n / $i);($i / $n);($n / $i * $n);($n + $n / 3);EXTRACT(EPOCH FROM $t)"),
+          entry(
+              'd',
+              "($d + #i);($d - i);(i + $d);($d - 30);CAST($t AS DATE);($t)::date;coalesce(#d, d)"
+                  + ALTERNATIVES),
+          entry(
+              't',
+              "($t + $v);($t - $v);($d + $v);($v + $t);($t + ($t - $t));($d)::timestamp"
+                  + ";coalesce($t, $d);date_trunc('month', $t);date_trunc('week', $t)"
+                  + ";CAST($t AS TIMESTAMP(0));($d + CAST($t AS TIME))"
+                  + ALTERNATIVES),
+          entry(
+              'v',
+              "INTERVAL '1' MONTH;INTERVAL '7 days';INTERVAL '1 year 2 months 03:04:05.5'"
+                  + ";INTERVAL '-90' MINUTE;'36 hours'::interval;#i * INTERVAL '1 day'"
+                  + ";INTERVAL '1 month' * i;INTERVAL '1 02:30' DAY TO MINUTE"),
+          entry(
+              's',
+              "upper($s);lower($s);($s || $s);($s || a);($s || $i);CAST(t + $v AS TEXT)"
+                  + ";($s || $b);($s || #n);($s || #b);CAST(#n AS TEXT);(h || '.')"
+                  + ";CAST($s AS VARCHAR(2));CAST(a * b AS TEXT);concat($s, b, f, d)"
+                  + ";concat(#n, #b);($h || '.');substr($s, i % 4);substring($s, #i)"
+                  + ";substr($s, abs(i) % 3, 2);CAST(CAST($n AS DOUBLE PRECISION) / 8000 AS TEXT)"
+                  + ";($j ->> #k);jsonb_typeof($j);($e)::text;array_to_string($a, '-');($a)::text"
+                  + ALTERNATIVES),
+          entry(
+              'h',
+              "coalesce(h, $h);coalesce(g, $h);coalesce(w, $h);coalesce(e, $h);coalesce($h, h)"
+                  + ";CASE WHEN f THEN $h ELSE h END;CASE WHEN f THEN g ELSE $h END;nullif(h, $h)"
+                  + ";CAST($h AS VARCHAR);CAST($h AS CHAR(2));lower($h)"),
+          entry(
+              'b',
+              "($n = $n);($n < $n);($i >= $n);(a + b - b = a);($n BETWEEN $n AND $n);($n IN ($n,"
+                  + " $i));($d = $t);($t >= $d);($d < $t);($t = $t);($d BETWEEN $t AND $d);($t IN"
+                  + " ($d, $t));($d IN (SELECT t FROM item));($t IN (SELECT d FROM item));(($d, $n)"
+                  + " < ($t, $i));CASE $d WHEN $t THEN true ELSE false END;($t - $t > INTERVAL '1"
+                  + " day');(t = '2024-02-29T00:00');(d >= '2024-02-29 10:00');(a > '0.1');(f ="
+                  + " 'yes');($s LIKE #p);($s NOT ILIKE #p);($s LIKE #p ESCAPE '!');($s ILIKE $s ||"
+                  + " '%');(t >= #d);(#d BETWEEN d AND t);(d = #t);(f = #b);(#d = #t);(#d <="
+                  + " #d);(#b = #b);($q > a);(a / 3 * 3 = a);(h = 'ab ');(h IN ('ab', ''));(k *"
+                  + " 4611686018427387904 > i);($s < $s);($b AND $b);(NOT $b OR $b);($n IS DISTINCT"
+                  + " FROM $n);($i = ANY ($a));($i < ALL ($a));($a @> $a);($a && $a);($a = $a);($j"
+                  + " @> $j);($j = $j);jsonb_exists($j, #k);($e < $e);($e = 'ok');($e BETWEEN 'ok'"
+                  + " AND $e);($e IN ($e, 'glad'))"));
 
   private static final List<String> QUERIES =
       List.of(
@@ -93,6 +133,13 @@ final class TypedSqlGenerator {
           "SELECT id, $s AS x FROM item",
           "SELECT id, $b AS x FROM item",
           "SELECT id FROM item WHERE $b",
+          "SELECT id, $a AS x, $e AS y FROM item",
+          "SELECT id, $j AS x FROM item",
+          "SELECT id, $e AS x FROM item ORDER BY x, id LIMIT 2",
+          "SELECT min($e) AS x, max(m) AS y, array_agg($e ORDER BY id) AS z FROM item",
+          "SELECT m, jsonb_agg($j ORDER BY id) AS x, array_agg(i ORDER BY id) AS y FROM item GROUP"
+              + " BY m",
+          "SELECT id, element / 2 AS x FROM item, unnest(list || #a) AS element",
           "SELECT id, $n * #r AS x, a - #r AS y, floor($i / #r) AS z FROM item",
           "SELECT id, a + #r > $n AS x, s || #r AS y, CAST(#r AS INTEGER) AS z FROM item",
           "SELECT id, right(s, #i % 4) AS x, left(s, i) AS y, lpad(s, i % 9, '*') AS z FROM item",
@@ -150,6 +197,7 @@ final class TypedSqlGenerator {
           "UPDATE item SET e = #n, w = #b, s = #r, i = #r, a = a * #r, b = b + #r",
           "UPDATE item SET e = CASE WHEN f THEN #n END, k = k * #r",
           "UPDATE item SET a = a - #n, b = b + #n, c = c - #n",
+          "UPDATE item SET list = $a, doc = $j, m = $e WHERE id > 1",
           "DELETE FROM item WHERE $b");
 
   private final Random random;
@@ -163,7 +211,8 @@ final class TypedSqlGenerator {
   /** The columns of a table, in parentheses. */
   String columns() {
     return ("(id INTEGER PRIMARY KEY, a %s, b %s, c %s, i %s, k BIGINT, d DATE, t %s, s %s,"
-            + " f BOOLEAN, h CHAR(4), g CHAR(1), w VARCHAR(9), e TEXT, j JSON)")
+            + " f BOOLEAN, h CHAR(4), g CHAR(1), w VARCHAR(9), e TEXT, j JSON,"
+            + " list INTEGER[], doc JSONB, m mood)")
         .formatted(
             pick("DECIMAL(10,2);NUMERIC(38,2);DECIMAL(6,1)"),
             pick("DECIMAL(19,4);DECIMAL(8,0);DECIMAL(9,3)"),
@@ -189,7 +238,10 @@ final class TypedSqlGenerator {
                 "#h::char(1)",
                 "#h",
                 "#h",
-                DOCUMENT)
+                DOCUMENT,
+                "#a",
+                "#j",
+                "#e")
             .map(value -> random.nextInt(9) == 0 ? "NULL" : value)
             .collect(Collectors.joining(", "));
     return statement("INSERT INTO item VALUES (" + id + ", " + values + ")", random.nextBoolean());
@@ -237,15 +289,16 @@ final class TypedSqlGenerator {
 
   private String constant(char type) {
     Object value = value(type);
+    String cast = CASTS_OF_TEXTS.getOrDefault(type, "");
     if (binds) {
       parameters.add(value);
-      return "?";
+      return "?" + cast;
     }
     return switch (type) {
       case 'r' -> "CAST(" + value + " AS DOUBLE PRECISION)";
       case 'd' -> "DATE '" + value + "'";
       case 't' -> "TIMESTAMP '" + value + "'";
-      case 's', 'p', 'h' -> "'" + value + "'";
+      case 's', 'p', 'h', 'k', 'a', 'j', 'e' -> "'" + value + "'" + cast;
       default -> value.toString();
     };
   }
@@ -265,6 +318,10 @@ final class TypedSqlGenerator {
       case 's' -> pick("Zoe;zoe;Ölmann;ИВАН;straße;a_b;a*b;[z];50%;ǅİ;");
       case 'h' -> pick("ab;ab ;ab     ; ab;; ");
       case 'p' -> pick("z%;Z__;öl%;%ан;a\\_b;a!_b;a*%;[z]%;%\\%;%;%e");
+      case 'a' -> pick("{};{1};{1,2,3};{2,NULL,-4};{10,9,2}");
+      case 'j' -> pick(DOCUMENTS);
+      case 'k' -> pick("n;i;o;s;none");
+      case 'e' -> pick("sad;ok;glad;10;9");
       default -> random.nextBoolean();
     };
   }

@@ -1,0 +1,59 @@
+package dev.lockstep.testkit.postgres;
+
+import java.math.BigDecimal;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.util.HexFormat;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The value of a parameter in a script, such as {@code decimal 1.50}. The type picks the setter.
+ */
+record BoundValue(String type, String text) {
+  static BoundValue parse(String line) {
+    String[] parts = line.split(" ", 2);
+    return new BoundValue(parts[0], parts.length == 1 ? "" : parts[1]);
+  }
+
+  void bind(PreparedStatement statement, int number) throws SQLException {
+    switch (type) {
+      case "null" -> statement.setNull(number, Types.NULL);
+      case "integer" -> statement.setInt(number, Integer.parseInt(text));
+      case "bigint" -> statement.setLong(number, Long.parseLong(text));
+      case "decimal" -> statement.setBigDecimal(number, new BigDecimal(text));
+      case "scaled" -> statement.setObject(number, new BigDecimal(text), Types.DECIMAL, 3);
+      case "double" -> statement.setDouble(number, Double.parseDouble(text));
+      case "float" -> statement.setFloat(number, Float.parseFloat(text));
+      case "boolean" -> statement.setBoolean(number, Boolean.parseBoolean(text));
+      case "bit" -> statement.setObject(number, text, Types.BIT);
+      case "text" -> statement.setString(number, text);
+      case "other" -> statement.setObject(number, text, Types.OTHER);
+      case "bytes" -> statement.setBytes(number, HexFormat.of().parseHex(text));
+      case "uuid" -> statement.setObject(number, UUID.fromString(text));
+      case "date" -> statement.setObject(number, LocalDate.parse(text));
+      case "time" -> statement.setObject(number, LocalTime.parse(text));
+      case "timestamp" -> statement.setObject(number, LocalDateTime.parse(text));
+      case "timestamptz" -> statement.setObject(number, OffsetDateTime.parse(text));
+      case "texts" -> bindArray(statement, number, "text", text.split(",", -1));
+      case "integers" ->
+          bindArray(
+              statement,
+              number,
+              "integer",
+              Stream.of(text.split(",", -1)).map(Integer::valueOf).toArray(Integer[]::new));
+      default -> throw new IllegalArgumentException("no such type of parameter: " + type);
+    }
+  }
+
+  private static void bindArray(
+      PreparedStatement statement, int number, String elementType, Object[] elements)
+      throws SQLException {
+    statement.setArray(number, statement.getConnection().createArrayOf(elementType, elements));
+  }
+}

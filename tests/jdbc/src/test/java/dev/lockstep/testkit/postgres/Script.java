@@ -1,0 +1,154 @@
+package dev.lockstep.testkit.postgres;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A file of statements for an empty database, with PostgreSQL's recorded answers:
+ *
+ * <pre>
+ * SELECT name, price * ? AS total
+ *   FROM item
+ * ? integer 2
+ * &gt; name text | total numeric
+ * &gt; pen | 3.00
+ * </pre>
+ *
+ * <p>Indented lines continue a statement. Each line with {@code ?} is a {@link BoundValue}. The
+ * lines with {@code >} are the record: labels and types and then the rows, or an update count. A
+ * statement may have one prefix:
+ *
+ * <ul>
+ *   <li>{@code fails 23505:} both systems fail with this SQLSTATE
+ *   <li>{@code refused 0AL01:} Lockstep fails with this SQLSTATE, and PostgreSQL is not asked
+ *   <li>{@code warns:} Lockstep also gives a warning
+ *   <li>{@code unordered:} the rows are sorted before they are compared
+ * </ul>
+ */
+record Script(String name, List<String> lines) {
+  static final Path FILES = Path.of("src/test/resources/postgres");
+
+  private static final String RECORD = "> ";
+  private static final String PARAMETER = "? ";
+  private static final int TITLE_CHARACTERS_MAX = 72;
+  private static final Pattern PREFIX =
+      Pattern.compile("(?:(fails|refused) (\\w{5})|(warns|unordered)):\\s+");
+
+  /**
+   * One statement of a script.
+   *
+   * @param title names the case in the {@link KnownDifferences}
+   * @param end the index of the line after the statement and its parameters
+   * @param prefix the first word of the prefix, or empty
+   */
+  record Case(
+      String title,
+      int end,
+      String prefix,
+      String sql,
+      List<BoundValue> parameters,
+      Answer expected) {}
+
+  /** Reads all scripts, or those that {@code -Dlockstep.scripts=enums,json} names. */
+  static List<Script> chosen() throws IOException {
+    String names = System.getProperty("lockstep.scripts");
+    return names == null ? all() : read(List.of(names.split(",", -1)));
+  }
+
+  static List<Script> all() throws IOException {
+    try (Stream<Path> files = Files.list(FILES.resolve("scripts"))) {
+      return read(
+          files.map(file -> file.getFileName().toString().replace(".sql", "")).sorted().toList());
+    }
+  }
+
+  private static List<Script> read(List<String> names) throws IOException {
+    List<Script> scripts = new ArrayList<>();
+    for (String name : names) {
+      scripts.add(new Script(name, Files.readAllLines(fileOf(name))));
+    }
+    return scripts;
+  }
+
+  static Path fileOf(String name) {
+    return FILES.resolve("scripts").resolve(name + ".sql");
+  }
+
+  List<Case> cases() {
+    List<Case> cases = new ArrayList<>();
+    Map<String, Integer> occurrences = new HashMap<>();
+    int next = 0;
+    while (next < lines.size()) {
+      String first = lines.get(next++);
+      if (first.isBlank() || first.startsWith("--")) {
+        continue;
+      }
+      List<String> rest = linesWith(" ", next);
+      List<String> parameters = linesWith(PARAMETER, next + rest.size());
+      int end = next + rest.size() + parameters.size();
+      List<String> record = linesWith(RECORD, end);
+      next = end + record.size();
+
+      String text = rest.isEmpty() ? first : first + "\n " + String.join("\n ", rest);
+      Matcher prefix = PREFIX.matcher(text);
+      boolean hasPrefix = prefix.lookingAt();
+      String sql = hasPrefix ? text.substring(prefix.end()) : text;
+      String title = titleOf(sql);
+      int occurrence = occurrences.merge(title, 1, Integer::sum);
+      String state = hasPrefix ? prefix.group(2) : null;
+      cases.add(
+          new Case(
+              occurrence == 1 ? title : title + " #" + occurrence,
+              end,
+              hasPrefix ? prefix.group(state == null ? 3 : 1) : "",
+              sql,
+              parameters.stream().map(BoundValue::parse).toList(),
+              state == null ? Answer.parse(record) : Answer.failure(state, "")));
+    }
+    return cases;
+  }
+
+  /** Returns the lines from an index on that have a given start, without that start. */
+  private List<String> linesWith(String start, int from) {
+    return lines.subList(from, lines.size()).stream()
+        .takeWhile(line -> line.startsWith(start))
+        .map(line -> line.substring(start.length()))
+        .toList();
+  }
+
+  private String titleOf(String sql) {
+    String line = sql.replaceAll("\\s+", " ");
+    int[] start = line.codePoints().limit(TITLE_CHARACTERS_MAX).toArray();
+    return name + ": " + new String(start, 0, start.length).strip();
+  }
+
+  /** Returns a copy with other records. Asks for the answers in the order of the cases. */
+  Script withRecords(Function<Case, Answer> answers) {
+    Map<Integer, Answer> byEnd = new HashMap<>();
+    cases().forEach(each -> byEnd.put(each.end(), answers.apply(each)));
+    List<String> renewed = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      if (!lines.get(i).startsWith(RECORD)) {
+        renewed.add(lines.get(i));
+      }
+      if (byEnd.containsKey(i + 1)) {
+        byEnd.get(i + 1).record().forEach(line -> renewed.add(RECORD + line));
+      }
+    }
+    return new Script(name, renewed);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}
