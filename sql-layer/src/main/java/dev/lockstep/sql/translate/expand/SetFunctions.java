@@ -13,10 +13,10 @@ final class SetFunctions {
       """
       WITH RECURSIVE lockstep_series (c1, ordinal, stop, step, rises) AS (\
       SELECT c1, CAST(1 AS BIGINT), stop, step, \
-      lockstep_operator('SERIES RISES', c1, c1 + step) \
-      FROM (SELECT lockstep_operator('SERIES START', $*) AS c1, \
-      lockstep_operator('SERIES STOP', $*) AS stop, \
-      lockstep_operator('SERIES STEP', $*) AS step) \
+      lockstep_series_rises(c1, c1 + step) \
+      FROM (SELECT lockstep_series_start($*) AS c1, \
+      lockstep_series_stop($*) AS stop, \
+      lockstep_series_step($*) AS step) \
       UNION ALL SELECT c1 + step, ordinal + 1, stop, step, rises FROM lockstep_series \
       WHERE rises AND c1 < stop OR NOT rises AND c1 > stop) \
       SELECT c1, ordinal FROM lockstep_series \
