@@ -3,6 +3,7 @@ package dev.lockstep.calcite.standard;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
@@ -276,7 +277,16 @@ final class GroupingSets {
     }
 
     private boolean contains(List<SqlNode> expressions, SqlNode wanted) {
-      return expressions.stream().anyMatch(each -> isSame(each, wanted));
+      return expressions.stream().anyMatch(each -> isSame(each, wanted) || isKeyOf(each, wanted));
+    }
+
+    /**
+     * Whether the standard mode groups by a key in place of a value, as by a CITEXT's lower case.
+     */
+    private boolean isKeyOf(SqlNode key, SqlNode value) {
+      return key instanceof SqlCall call
+          && EqualityKeys.FUNCTIONS.contains(SqlNames.lower(call.getOperator().getName()))
+          && isSame(call.operand(0), value);
     }
 
     private boolean isSame(SqlNode left, SqlNode right) {
@@ -300,12 +310,6 @@ final class GroupingSets {
       }
       List<SqlNode> these = Nodes.children(left);
       List<SqlNode> those = Nodes.children(right);
-      if (left instanceof SqlCall call && call.getOperator().isName("lockstep_extract", false)) {
-        // The standard mode passes the keyword of EXTRACT as a text, in the case that the user
-        // wrote.
-        return SqlNames.same(Casts.textOf(these.get(0)), Casts.textOf(those.get(0)))
-            && isSame(these.get(1), those.get(1));
-      }
       if (these.isEmpty() || left.isA(SqlKind.QUERY)) {
         return Objects.equals(Casts.textOf(left), Casts.textOf(right))
             && SqlNames.same(rewriter.write(left), rewriter.write(right));

@@ -7,7 +7,6 @@ import dev.lockstep.sql.ddl.plan.SchemaNames;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -284,7 +283,7 @@ final class MergeStatement {
     for (String key : keys) {
       same.append(same.isEmpty() ? "" : " AND ");
       same.append("lockstep_other.").append(quoted(key)).append(" = ");
-      same.append(asStored(key));
+      same.append(ROWS).append('.').append(quoted(key));
     }
     String unique = duplicateKeyMessage();
     return "CASE WHEN "
@@ -314,23 +313,6 @@ final class MergeStatement {
         + " ELSE "
         + first
         + " END";
-  }
-
-  /** Returns a key column of a new row, rounded or trimmed as the standard mode will store it. */
-  private String asStored(String key) {
-    String value = ROWS + "." + quoted(key);
-    String type =
-        columns.stream()
-            .filter(column -> column.name().equals(key) && rewriter.schema().convertsValues())
-            .map(CatalogTable.Column::declaration)
-            .findFirst()
-            .orElse("");
-    return switch (ColumnType.of(type).kind()) {
-      case INTEGER -> "CAST(" + value + " AS BIGINT)";
-      case DECIMAL, DATE, TIME, TIMESTAMP -> "CAST(" + value + " AS " + type + ")";
-      case TEXT -> type.contains("(") ? "CAST(" + value + " AS " + type + ")" : value;
-      default -> value;
-    };
   }
 
   private String ofNewRow(String name) {

@@ -15,6 +15,7 @@ import org.apache.calcite.sql.SqlPivot;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUnpivot;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
  * Translates PIVOT, which turns values into columns, and UNPIVOT, which turns columns into rows.
@@ -59,7 +60,17 @@ final class Pivots {
               condition,
               SqlStdOperatorTable.EQUALS.createCall(Nodes.POS, axes.get(i), values.get(i)));
     }
-    return SqlStdOperatorTable.FILTER.createCall(Nodes.POS, aggregate, condition);
+    SqlNode filter = condition;
+    // In the standard mode, the aggregate may stand inside a conversion or a check.
+    return aggregate.accept(
+        new SqlShuttle() {
+          @Override
+          public SqlNode visit(SqlCall call) {
+            return GroupingSets.isAggregate(call)
+                ? SqlStdOperatorTable.FILTER.createCall(Nodes.POS, call, filter)
+                : super.visit(call);
+          }
+        });
   }
 
   private List<SqlNode> remaining(SqlNode query, Set<String> used)

@@ -17,6 +17,11 @@ public enum Dialect {
    */
   EXTENDED_SQLITE,
   /**
+   * Lowered SQL that still has analytical forms: the syntax of {@link #EXTENDED_SQLITE} with
+   * SQLite's precedence.
+   */
+  LOWERED,
+  /**
    * Like {@link #EXTENDED}, with PostgreSQL's brackets, type names and reserved words. A clause of
    * a table, domain or sequence that has a syntax error becomes {@link Unparsed}, so that an import
    * can keep the rest. The text must have standard quoting, without dollar quotes or escapes.

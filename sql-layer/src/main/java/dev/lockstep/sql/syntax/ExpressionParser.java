@@ -233,11 +233,11 @@ final class ExpressionParser {
   }
 
   private int level(int inSqlite, int inExtended) {
-    return tokens.isExtended() ? inExtended : inSqlite;
+    return tokens.isExtended() && tokens.dialect != Dialect.LOWERED ? inExtended : inSqlite;
   }
 
   private boolean followsPostgres() {
-    return tokens.isExtended() && tokens.dialect != Dialect.EXTENDED_SQLITE;
+    return tokens.isStandardMode() || tokens.isDump();
   }
 
   private int predicateLevel() {

@@ -44,7 +44,9 @@ public final class Precedence {
      * like {@code =}.
      */
     int levelIn(Dialect dialect) {
-      if (dialect == Dialect.SQLITE || dialect == Dialect.UNAMBIGUOUS_SQLITE) {
+      if (dialect == Dialect.SQLITE
+          || dialect == Dialect.UNAMBIGUOUS_SQLITE
+          || dialect == Dialect.LOWERED) {
         return inSqlite;
       } else if (dialect != Dialect.EXTENDED_SQLITE) {
         return inExtended;

@@ -117,7 +117,7 @@ final class TokenCursor {
   }
 
   boolean isExtended() {
-    return dialect == Dialect.EXTENDED || dialect == Dialect.EXTENDED_SQLITE || isDump();
+    return dialect != Dialect.SQLITE && dialect != Dialect.UNAMBIGUOUS_SQLITE;
   }
 
   /** Whether the forms that only the standard mode translates are read. */

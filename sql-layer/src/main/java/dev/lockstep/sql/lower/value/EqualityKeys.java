@@ -1,22 +1,27 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.type.Typed;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.JsonType;
-import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.Typed;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of types whose equal values have several spellings, as 'É' and 'é' have in a CITEXT, or
  * 1 and 1.0 in a JSONB.
  */
 public final class EqualityKeys {
+  /** The functions that give the key of their first argument. */
+  public static final Set<String> FUNCTIONS =
+      Set.of("lockstep_lower", "lockstep_jsonb_key", "lockstep_array_key");
+
   private EqualityKeys() {}
 
   public static boolean isCitext(Typed value) {
@@ -49,9 +54,8 @@ public final class EqualityKeys {
   /** Whether an earlier rewriting has made this the key of its first operand. */
   public static boolean isKey(Bound node) {
     return !node.operands().isEmpty()
-        && (node.isCallOf("lockstep_lower")
-            || node.isCallOf("lockstep_jsonb_key")
-            || node.isCallOf("lockstep_array_key"));
+        && node.form() == Form.CALL
+        && FUNCTIONS.contains(node.name());
   }
 
   /** Returns the key of a value, or the value itself if that will do. */
