@@ -1,20 +1,14 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.RewrittenStatement;
 import dev.lockstep.sql.lower.StatementRewriter;
-import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.TwoPhaseUpdate;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The last stages of the standard mode: binds and lowers a statement in SQLite's dialect, and has
@@ -37,37 +31,6 @@ record Lowering(StatementCompiler compiler) {
     }
   }
 
-  /** Lowers the first statement of a definition's plan, and returns those to run in its place. */
-  List<AnalyzedStatement> ofPlanned(StatementShape shape) throws StatementException, SQLException {
-    if (shape.kind() != StatementKind.DDL) {
-      return List.of(ofStatement(ParsedStatement.of(shape.sql(), Dialect.SQLITE)));
-    }
-    AnalyzedStatement compiled = compiler.compileOrRefuse(shape);
-    try {
-      return definition(shape, compiled);
-    } catch (SQLException e) {
-      throw new StatementException(SqliteCompiler.statementError(e));
-    }
-  }
-
-  private List<AnalyzedStatement> definition(StatementShape shape, AnalyzedStatement compiled)
-      throws StatementException, SQLException {
-    compiler.mode().definitions().checkDependents(shape.sql(), TextRules.definedName(shape));
-    List<String> parts = compiler.mode().definitions().rewrite(shape.sql());
-    if (parts == null) {
-      return List.of(bound(ParsedStatement.of(shape.sql(), Dialect.UNAMBIGUOUS_SQLITE)));
-    }
-    if (compiled.parameterCount() > 0) {
-      throw Refusal.unsupported(
-          "in the standard mode, CREATE TABLE … AS takes no parameters; use INSERT … SELECT");
-    }
-    return Stream.concat(
-            Stream.of(
-                compiler.compile(StatementShape.of(parts.get(0))).withPlain(compiled.plain())),
-            parts.stream().skip(1).map(AnalyzedStatement::ofDefinition))
-        .toList();
-  }
-
   private AnalyzedStatement withSystem(ParsedStatement query)
       throws StatementException, SQLException {
     AnalyzedStatement compiled = compiler.compile(StatementShape.of(query.sql()));
@@ -76,8 +39,8 @@ record Lowering(StatementCompiler compiler) {
         : bound(query).withSystemRead(compiled.systemRead());
   }
 
-  private AnalyzedStatement bound(ParsedStatement statement)
-      throws StatementException, SQLException {
+  /** Lowers a statement that SQLite has compiled before, such as CREATE VIEW. */
+  AnalyzedStatement bound(ParsedStatement statement) throws StatementException, SQLException {
     StatementRewriter rewriter = compiler.mode().rewriter();
     SqliteCompiler sqlite = compiler.sqlite();
     RewrittenStatement lowered = rewriter.rewrite(statement);

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.ddl.dependency.Workspace;
-import dev.lockstep.sql.ddl.handler.WrittenSchema;
+import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;

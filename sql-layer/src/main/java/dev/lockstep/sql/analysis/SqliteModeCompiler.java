@@ -57,7 +57,7 @@ final class SqliteModeCompiler {
       AnalyzedStatement compiled = compiler.compile(shape);
       return SystemStatements.readsNothingElse(compiled)
           ? List.of(compiled)
-          : definitions.executable(List.of(withWarning(shape, compiled)));
+          : definitions.executable(shape, withWarning(shape, compiled));
     } catch (SQLException e) {
       return analyzeRejected(shape, SqliteCompiler.statementError(e));
     }

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.ddl.handler.CitextIndexes;
-import dev.lockstep.sql.ddl.handler.WrittenSchema;
+import dev.lockstep.sql.ddl.dependency.WrittenSchema;
+import dev.lockstep.sql.ddl.handler.Dispatcher;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.ddl.hint.MissingFeatures;
 import dev.lockstep.sql.ddl.source.SchemaQuery;
@@ -17,6 +17,7 @@ import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Respelling;
 import dev.lockstep.sql.syntax.SelectBy;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
@@ -58,6 +59,7 @@ public final class TextAnalysis implements AutoCloseable {
 
   private ScriptSchema schema;
   private WrittenSchema written;
+  private Dispatcher dispatcher;
   private TemporarySchema temporary;
 
   private TextAnalysis(
@@ -72,6 +74,7 @@ public final class TextAnalysis implements AutoCloseable {
     schema = new ScriptSchema(connection, present, cancellation);
     temporary = new TemporarySchema(connection, schema);
     written = new WrittenSchema(connection, schema);
+    dispatcher = new Dispatcher(written, schema);
   }
 
   /** Analyses all statements of an SQL string. Cannot be cancelled. */
@@ -251,8 +254,8 @@ public final class TextAnalysis implements AutoCloseable {
   private List<AnalyzedStatement> nextWithHints(String piece, boolean isLast)
       throws StatementException, SQLException {
     if (!schema.isStandard()) {
-      return nextOrRespelled(piece, isLast);
-    } else if (written.defineRoutine(piece)) {
+      return nextOrRespelled(piece, null, isLast);
+    } else if (dispatcher.defineRoutine(piece)) {
       RoutineCommand command = RoutineCommandParser.parse(piece);
       if (command instanceof RoutineCommand.Create create) {
         schema.checkBody(create.routine());
@@ -266,16 +269,18 @@ public final class TextAnalysis implements AutoCloseable {
             : new Hints(piece, List.of());
     String remainder = hints.remainder();
     try {
-      return hints.addedTo(remainder.isEmpty() ? List.of() : nextOrRespelled(remainder, isLast));
+      return hints.addedTo(
+          remainder.isEmpty() ? List.of() : nextOrRespelled(remainder, hints.tree(), isLast));
     } catch (StatementException e) {
       throw MissingFeatures.explain(remainder, e).tracedBack(remainder, piece);
     }
   }
 
-  private List<AnalyzedStatement> nextOrRespelled(String piece, boolean isLast)
+  /** Translates a statement, whose tree is null unless it has been parsed already. */
+  private List<AnalyzedStatement> nextOrRespelled(String piece, StatementTree tree, boolean isLast)
       throws StatementException, SQLException {
     try {
-      return nextPiece(piece, isLast);
+      return nextPiece(piece, tree, isLast);
     } catch (StatementException failure) {
       String respelled =
           failure.error().sqlState().equals(Refusal.SYNTAX) ? respelled(piece) : piece;
@@ -283,7 +288,7 @@ public final class TextAnalysis implements AutoCloseable {
         throw failure;
       }
       try {
-        return nextPiece(respelled, isLast);
+        return nextPiece(respelled, null, isLast);
       } catch (StatementException e) {
         throw e.tracedBack(respelled, piece);
       }
@@ -295,11 +300,11 @@ public final class TextAnalysis implements AutoCloseable {
     return schema.isStandard() ? Respelling.of(plain) : plain;
   }
 
-  private List<AnalyzedStatement> nextPiece(String piece, boolean isLast)
+  private List<AnalyzedStatement> nextPiece(String piece, StatementTree tree, boolean isLast)
       throws StatementException, SQLException {
     boolean needsEffect = schema.isCopied() || !isLast;
     if (schema.isStandard() && isDefinition(piece)) {
-      CitextIndexes.define(piece, written, schema);
+      dispatcher.define(piece, tree);
     } else {
       add(schema.compile(piece));
     }

@@ -6,6 +6,7 @@ import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Parses {@link Clause}s. In SQLite's dialect it finds none. */
 final class ClauseParser {
@@ -15,13 +16,23 @@ final class ClauseParser {
     this.tokens = tokens;
   }
 
-  /** Applies a rule until it returns null. */
-  List<Clause> repeated(TokenCursor.Rule<Clause> rule) throws StatementException {
+  /**
+   * Applies a rule until it returns null.
+   *
+   * @param topics gives the topic of a clause that is a hint in this place, and else null
+   * @return the clauses that have not been taken for hints
+   */
+  List<Clause> repeated(TokenCursor.Rule<Clause> rule, Function<Clause, Hint.Topic> topics)
+      throws StatementException {
     List<Clause> clauses = new ArrayList<>();
-    for (Clause next = tokens.isExtended() ? rule.parse() : null;
-        next != null;
-        next = rule.parse()) {
-      clauses.add(next);
+    while (tokens.isExtended()) {
+      int start = tokens.start();
+      Clause next = rule.parse();
+      if (next == null) {
+        break;
+      } else if (!tokens.hints.take(topics.apply(next), start)) {
+        clauses.add(next);
+      }
     }
     return clauses;
   }

@@ -20,10 +20,17 @@ final class ConstraintParser {
   private final ExpressionParser expressions;
   private final ClauseParser clauses;
 
+  /** A new table has no rows that could escape a constraint, so NOT VALID says nothing. */
+  private boolean isOfNewTable;
+
   ConstraintParser(TokenCursor tokens, ExpressionParser expressions) {
     this.tokens = tokens;
     this.expressions = expressions;
     this.clauses = new ClauseParser(tokens);
+  }
+
+  void beginNewTable() {
+    isOfNewTable = true;
   }
 
   boolean atTableConstraint() {
@@ -38,7 +45,7 @@ final class ConstraintParser {
     List<Clause> added = new ArrayList<>();
     Rule rule = rule(() -> tableRule(added), tokens::atEndOfItem);
     if (rule != null) {
-      added.addAll(clauses.repeated(this::tableClause));
+      added.addAll(clauses.repeated(this::tableClause, clause -> topic(rule, clause)));
     }
     return new Constraint(tokens.since(start), name, rule, added);
   }
@@ -52,9 +59,19 @@ final class ConstraintParser {
       if (name == null && rule == null) {
         return all;
       }
-      List<Clause> added = rule == null ? List.of() : clauses.repeated(this::clause);
+      List<Clause> added =
+          rule == null ? List.of() : clauses.repeated(this::clause, clause -> topic(rule, clause));
       all.add(new Constraint(tokens.since(start), name, rule, added));
     }
+  }
+
+  private Hint.Topic topic(Rule rule, Clause clause) {
+    if (clause == Flag.NOT_VALID) {
+      return isOfNewTable ? Hint.Topic.DEFAULT : null;
+    }
+    return rule instanceof Constraint.PrimaryKey || rule instanceof Constraint.Unique
+        ? HintParser.ofKey(clause)
+        : null;
   }
 
   private String name() throws StatementException {
@@ -96,7 +113,7 @@ final class ConstraintParser {
       tokens.expect(")");
       return new Constraint.PrimaryKey(keys, false, onConflict(), autoincrement);
     } else if (tokens.accept("UNIQUE")) {
-      added.addAll(clauses.repeated(clauses::nulls));
+      added.addAll(clauses.repeated(clauses::nulls, HintParser::ofKey));
       return new Constraint.Unique(tokens.listInParentheses(expressions::sortKey), onConflict());
     } else if (tokens.accept("FOREIGN")) {
       tokens.expect("KEY");

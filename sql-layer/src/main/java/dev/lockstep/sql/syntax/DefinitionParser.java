@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition.Head;
 import dev.lockstep.sql.syntax.Definition.ObjectKind;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,8 @@ final class DefinitionParser {
       return drop();
     } else if (tokens.acceptExtended("COMMENT", "ON")) {
       return comment();
+    } else if (tokens.hints.atAlteredRelation()) {
+      return alterWithHintsOnly();
     } else if (tokens.acceptExtended("ALTER", "SEQUENCE")) {
       return alterSequence();
     }
@@ -45,12 +48,21 @@ final class DefinitionParser {
     return tables.alter();
   }
 
+  private Definition alterWithHintsOnly() throws StatementException {
+    tokens.skip(2);
+    Definition.AlterTable alter = tables.alter();
+    tokens.require(alter.actions().isEmpty());
+    return alter;
+  }
+
   private Definition create() throws StatementException {
     boolean orReplace = tokens.acceptExtended("OR", "REPLACE");
     tokens.require(!orReplace || tokens.at("VIEW"));
     boolean temporary = tokens.acceptAny("TEMP", "TEMPORARY");
     List<Clause> added = new ArrayList<>();
-    if (Set.of("TABLE", "SEQUENCE").contains(tokens.peek(1)) && tokens.acceptExtended("UNLOGGED")) {
+    if (Set.of("TABLE", "SEQUENCE").contains(tokens.peek(1))
+        && !tokens.hints.accept(Hint.Topic.LOGGING, "UNLOGGED")
+        && tokens.acceptExtended("UNLOGGED")) {
       added.add(Clause.Flag.UNLOGGED);
     }
     boolean unique = tokens.at("UNIQUE", "INDEX") && tokens.accept("UNIQUE");
@@ -58,6 +70,7 @@ final class DefinitionParser {
     ObjectKind kind = objectKind();
     // For SQLite, CONCURRENTLY before ON is the name of the index.
     if (kind == ObjectKind.INDEX
+        && !tokens.hints.accept(Hint.Topic.CONCURRENTLY, "CONCURRENTLY")
         && (tokens.isDump() || tokens.isName(1))
         && tokens.acceptExtended("CONCURRENTLY")) {
       added.add(Clause.Flag.CONCURRENTLY);
@@ -112,6 +125,7 @@ final class DefinitionParser {
   }
 
   private Definition table(Head head, List<Clause> added) throws StatementException {
+    tokens.hints.optionsBeforeQuery(clauses);
     return added.isEmpty() && tokens.accept("AS")
         ? new Definition.CreateTableAs(head, queries.query())
         : tables.create(head, added);
@@ -137,30 +151,55 @@ final class DefinitionParser {
   private Definition index(Head head, boolean unique, List<Clause> added)
       throws StatementException {
     tokens.expect("ON");
-    if (tokens.isName(1) && tokens.acceptExtended("ONLY")) {
+    if (tokens.isName(1)
+        && !tokens.hints.accept(Hint.Topic.DEFAULT, "ONLY")
+        && tokens.acceptExtended("ONLY")) {
       added.add(Clause.Flag.ONLY);
     }
     ObjectName table = tokens.objectName();
-    String method = tokens.acceptExtended("USING") ? tokens.name() : null;
+    if (!unique && tokens.hints.searchIndex(table)) {
+      return new Definition.CreateIndex(
+          head, false, table, null, new IndexKey(List.of(), null), added);
+    }
+    String method = indexMethod();
     List<Expression> keys = new ArrayList<>();
     tokens.expect("(");
+    int start = tokens.start();
     do {
       keys.add(indexKey(keys.size(), added));
     } while (tokens.accept(","));
+    Span keySpan = tokens.since(start);
     tokens.expect(")");
-    added.addAll(clauses.repeated(clauses::ofIndex));
+    if (!unique) {
+      tokens.hints.include(keySpan);
+    }
+    added.addAll(clauses.repeated(clauses::ofIndex, HintParser::ofKey));
     IndexKey key = new IndexKey(keys, queries.expressions.conditionAfter("WHERE"));
     return new Definition.CreateIndex(head, unique, table, method, key, added);
+  }
+
+  private String indexMethod() throws StatementException {
+    if (tokens.hints.accept(Hint.Topic.INDEX_METHOD, "USING", "BRIN")
+        || tokens.hints.accept(Hint.Topic.INDEX_METHOD, "USING", "HASH")) {
+      return null;
+    }
+    return tokens.acceptExtended("USING") ? tokens.name() : null;
   }
 
   /** Parses a sort key that may have an operator class before its direction. */
   private Expression indexKey(int number, List<Clause> added) throws StatementException {
     Expression value = queries.expressions.expression();
-    if (tokens.isExtended() && tokens.isName(0) && !tokens.atAny("ASC", "DESC", "NULLS")) {
+    if (!tokens.hints.operatorClass()
+        && tokens.isExtended()
+        && tokens.isName(0)
+        && !tokens.atAny("ASC", "DESC", "NULLS")) {
       added.add(new Clause.OperatorClass(number, tokens.objectName()));
     }
     boolean descending = !tokens.accept("ASC") && tokens.accept("DESC");
-    Detail order = new Detail.Order(descending, tokens.acceptOneOf(Detail.Nulls.values()));
+    int start = tokens.start();
+    Detail.Nulls nulls = tokens.acceptOneOf(Detail.Nulls.values());
+    boolean isHint = nulls != null && tokens.hints.take(Hint.Topic.NULLS_ORDER, start);
+    Detail order = new Detail.Order(descending, isHint ? null : nulls);
     return queries.expressions.node(Form.SORT_KEY, value.span().start(), "", value).with(order);
   }
 
@@ -187,6 +226,9 @@ final class DefinitionParser {
 
   private Definition drop() throws StatementException {
     ObjectKind kind = objectKind();
+    if (kind == ObjectKind.INDEX && tokens.type(1) != null) {
+      tokens.hints.accept(Hint.Topic.CONCURRENTLY, "CONCURRENTLY");
+    }
     boolean ifExists = tokens.accept("IF", "EXISTS");
     List<ObjectName> names = new ArrayList<>();
     do {

@@ -68,7 +68,7 @@ public final class Respelling {
     String text = sql;
     for (int parsed = 0; text != null && parsed < PARSED_CHARS_MAX; parsed += sql.length()) {
       try {
-        ParsedStatement.of(text, Dialect.EXTENDED);
+        new SqlParser(text, Dialect.EXTENDED).readingHints().parseStatement();
         return text;
       } catch (StatementException e) {
         text = respelledAt(e.place().start(), new Words(text, ClientTokens.of(text)));

@@ -9,8 +9,8 @@ import java.util.Set;
 
 /**
  * Parses one statement, or a part of one, by recursive descent. It backtracks only to skip a clause
- * of a dump, so its time is linear in the text. It looks up no names, and accepts some texts that
- * SQLite then refuses. An instance parses once.
+ * of a dump or to try a hint, so its time is linear in the text. It looks up no names, and accepts
+ * some texts that SQLite then refuses. An instance parses once.
  */
 public final class SqlParser {
   private final TokenCursor tokens;
@@ -45,6 +45,27 @@ public final class SqlParser {
    */
   public StatementTree parseStatement() throws StatementException {
     return whole(this::statement);
+  }
+
+  /** Reads the text as one statement that may have {@link Hint}s. */
+  public HintedStatement parseWithHints() {
+    StatementTree tree;
+    try {
+      tree = readingHints().parseStatement();
+    } catch (StatementException e) {
+      tree = null;
+    }
+    return new HintedStatement(tokens.sql(), tree, tokens.hints.all());
+  }
+
+  SqlParser readingHints() {
+    tokens.hints.enable();
+    return this;
+  }
+
+  /** Reads the text as a {@link Utility}. If it is none, returns null, and can still parse it. */
+  public Utility parseUtility() throws StatementException {
+    return new UtilityParser(tokens).utility();
   }
 
   /** Reads the text as one expression. */

@@ -29,6 +29,7 @@ final class TableParser {
   Definition create(Definition.Head head, List<Clause> added) throws StatementException {
     List<Definition.Column> columns = new ArrayList<>();
     List<Constraint> ofTable = new ArrayList<>();
+    constraints.beginNewTable();
     ObjectName parent = tokens.acceptExtended("PARTITION", "OF") ? tokens.objectName() : null;
     boolean isEmpty =
         (tokens.isDump() || tokens.peek(2).equals("INHERITS")) && tokens.acceptExtended("(", ")");
@@ -38,7 +39,7 @@ final class TableParser {
     if (parent != null) {
       added.add(new Clause.PartitionOf(parent, clauses.partitionBound()));
     }
-    added.addAll(clauses.repeated(clauses::ofTable));
+    added.addAll(clauses.repeated(clauses::ofTable, HintParser::ofTable));
     if (tokens.isDump() && !tokens.atEnd() && !tokens.at("AS")) {
       added.add(tokens.skipUntil(() -> tokens.atAny("AS", "SELECT", "INHERITS")));
     }
@@ -103,7 +104,7 @@ final class TableParser {
   }
 
   /** Parses what follows ALTER TABLE. */
-  Definition alter() throws StatementException {
+  Definition.AlterTable alter() throws StatementException {
     boolean ifExists = tokens.acceptExtended("IF", "EXISTS");
     if (!ACTIONS.contains(tokens.peek(1))) {
       tokens.acceptExtended("ONLY");
@@ -113,8 +114,10 @@ final class TableParser {
     List<Span> spans = new ArrayList<>();
     do {
       int start = tokens.start();
-      actions.add(action());
-      spans.add(tokens.since(start));
+      if (!tokens.hints.action()) {
+        actions.add(action());
+        spans.add(tokens.since(start));
+      }
     } while (tokens.acceptExtended(","));
     return new Definition.AlterTable(ifExists, name, actions, spans);
   }

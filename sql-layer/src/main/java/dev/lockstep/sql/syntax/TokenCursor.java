@@ -38,6 +38,8 @@ final class TokenCursor {
   /** The spellings read so far that SQLite lacks, with SQLite's own. */
   final Map<Span, String> synonyms = new LinkedHashMap<>();
 
+  final HintParser hints = new HintParser(this);
+
   private final String sql;
   private final List<SqlToken> tokens = new ArrayList<>();
   private final String[] keywords;
@@ -157,6 +159,20 @@ final class TokenCursor {
   /** Returns the number of tokens consumed. */
   int position() {
     return position;
+  }
+
+  /** Goes back to an earlier {@link #position}. */
+  void rewind(int earlier) {
+    position = earlier;
+  }
+
+  String sql() {
+    return sql;
+  }
+
+  /** Whether the statement's last token is this word. */
+  boolean endsWith(String word) {
+    return keywords.length > 0 && keywords[keywords.length - 1].equals(word);
   }
 
   /** Whether the statement ends here. */

@@ -103,7 +103,9 @@ public final class StandardSql {
     if (DefinitionPlanner.plans(statement.tree())) {
       ExpressionTranslator expressions = (table, value) -> expression(table, value, schema);
       List<String> plan =
-          new DefinitionPlanner(schema, ColumnTyping.NONE, expressions).plan(statement);
+          new DefinitionPlanner(schema, ColumnTyping.NONE, expressions)
+              .plan(statement)
+              .statements();
       if (!plan.equals(List.of(called))) {
         return plan;
       }

@@ -9,6 +9,7 @@ import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
@@ -28,23 +29,24 @@ import java.util.stream.Collectors;
  * lower case, so it serves comparisons, and keeps 'É' and 'é' from both entering a key. Its name
  * ends in a hash of its definition.
  */
-public final class CitextIndexes {
+record CitextIndexes(Workspace workspace, Definer steps) {
 
-  private CitextIndexes() {}
+  /** Whether a definition, or the schema before it, mentions the type. */
+  boolean mayBeAffectedBy(String sql) throws StatementException, SQLException {
+    return SqlNames.lower(sql).contains("citext") || mentionsCitext();
+  }
 
-  /** Adds a definition, and then creates and drops the companions that it affects. */
-  public static void define(String sql, WrittenSchema written, Workspace workspace)
-      throws StatementException, SQLException {
-    if (!SqlNames.lower(sql).contains("citext") && !mentionsCitext(workspace)) {
-      written.define(sql);
-      return;
-    }
-    if (SqlParser.tryParse(sql) instanceof Definition.CreateIndex index
+  /** A dump lists the companions, which their table has already brought. */
+  void makeRoomFor(StatementTree definition) throws StatementException, SQLException {
+    if (definition instanceof Definition.CreateIndex index
+        && index.head().name() != null
         && GeneratedNames.isCitextIndex(index.head().name().name())) {
-      // A dump lists the companions, which their table has already brought.
-      written.define("DROP INDEX IF EXISTS " + Words.name(index.head().name().name()));
+      steps.define("DROP INDEX IF EXISTS " + Words.name(index.head().name().name()));
     }
-    written.define(sql);
+  }
+
+  /** Creates the missing companions, and drops those that serve nothing any more. */
+  void renew() throws StatementException, SQLException {
     List<StoredDefinition> objects = workspace.objects();
     Map<String, String> missing = new TreeMap<>();
     for (StoredDefinition table : objects) {
@@ -56,16 +58,15 @@ public final class CitextIndexes {
     }
     for (StoredDefinition object : objects) {
       if (isCompanion(object) && missing.remove(object.name()) == null) {
-        written.define(object.drop());
+        steps.define(object.drop());
       }
     }
     for (String companion : missing.values()) {
-      written.define(companion);
+      steps.define(companion);
     }
   }
 
-  private static boolean mentionsCitext(Workspace workspace)
-      throws StatementException, SQLException {
+  private boolean mentionsCitext() throws StatementException, SQLException {
     try (Statement statement = workspace.schema().createStatement();
         ResultSet row =
             statement.executeQuery(

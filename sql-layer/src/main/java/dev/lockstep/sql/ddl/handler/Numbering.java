@@ -7,25 +7,20 @@ import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.plan.IdentityColumn;
-import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.ddl.plan.Sequences;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
-import dev.lockstep.sql.syntax.ObjectName;
-import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -41,9 +36,9 @@ final class Numbering {
    *
    * @param steps takes the further definitions that one consists of
    */
-  Numbering(SchemaPatch patch, Definer steps) {
+  Numbering(SchemaPatch patch, SequenceChanges sequences, Definer steps) {
     this.patch = patch;
-    this.sequences = new SequenceChanges(patch, steps);
+    this.sequences = sequences;
     this.steps = steps;
   }
 
@@ -51,111 +46,60 @@ final class Numbering {
     return new Catalog(patch.workspace().schema());
   }
 
-  /**
-   * Carries out any definition.
-   *
-   * @param plain carries out a definition without regard to sequences
-   */
-  void define(String sql, Definition tree, Definer plain) throws StatementException, SQLException {
-    if (SqlNames.lower(sql).contains("next")) {
-      for (String name : SequenceCalls.usedBy(new ParsedStatement(sql, tree), catalog())) {
-        sequences.requireTable(name);
-      }
-    }
-    if (tree instanceof Definition.CreateSequence create) {
-      sequences.create(sql, create);
-    } else if (tree instanceof Definition.AlterSequence alter) {
-      sequences.alter(sql, alter);
-    } else if (tree instanceof Definition.RenameSequence rename) {
-      String name = rename.name().name();
-      if (rename.ifExists() && catalog().sequences().find(name) == null) {
-        patch.doNothing();
-      } else {
-        sequences.rename(Sequences.require(name, catalog()), rename.newName());
-      }
-    } else if (tree instanceof Definition.Drop drop
-        && drop.kind() == Definition.ObjectKind.SEQUENCE) {
-      for (ObjectName name : drop.names()) {
-        sequences.drop(sql, drop, name);
-      }
-    } else if (tree instanceof Definition.Drop drop && drop.kind() == Definition.ObjectKind.TABLE) {
-      List<Sequence> owned = new ArrayList<>();
-      for (ObjectName name : drop.names()) {
-        owned.addAll(ownedBy(name.name()));
-      }
-      plain.define(sql);
-      sequences.dropOrphans(owned);
-    } else if (tree instanceof Definition.AlterTable alter && alter.actions().size() == 1) {
-      alter(sql, alter, plain);
-    } else {
-      plain.define(sql);
-    }
-  }
-
-  private List<Sequence> ownedBy(String table) throws StatementException, SQLException {
-    return catalog().sequencesAround(table).ownedBy(table);
-  }
-
-  private void alter(String sql, Definition.AlterTable alter, Definer plain)
+  void restart(String table, Alteration.RestartIdentity restart)
       throws StatementException, SQLException {
-    String name = alter.name().name();
-    Alteration action = alter.actions().get(0);
-    StoredDefinition table = catalog().definition(name);
-    SourceText text = new SourceText(sql);
-    if (action instanceof Alteration.RenameTable rename
-        && (table == null || SequenceUpdate.isSequence(table.sql()))
-        && catalog().sequences().find(name) != null) {
-      sequences.rename(Sequences.require(name, catalog()), rename.newName());
-    } else if (table == null && alter.ifExists()) {
-      plain.define(sql);
-    } else if (action instanceof Alteration.AddIdentity add) {
-      addIdentity(name, add);
-    } else if (action instanceof Alteration.RestartIdentity restart) {
-      steps.define(
-          "ALTER SEQUENCE "
-              + Words.name(identity(name, restart.column(), true).name())
-              + spelled(List.of(restart.restart())));
-    } else if (action instanceof Alteration.DropIdentity drop) {
-      Sequence identity = identity(name, drop.column(), !drop.ifExists());
-      if (identity == null) {
-        patch.doNothing();
-      } else {
-        steps.define("DROP SEQUENCE " + Words.name(identity.name()) + " CASCADE");
-      }
-    } else if (table == null) {
-      plain.define(sql);
-    } else if (action instanceof Alteration.AddColumn add
-        && IdentityColumn.isIdentity(text, add.column(), true)
-        && catalog().table(name).column(add.column().name()) == null) {
-      addColumn(text, table.name(), add.column());
-    } else if (action instanceof Alteration.AddConstraint add
-        && add.constraint().rule() instanceof Constraint.PrimaryKey key
-        && hasImpliedKey(table)) {
-      replaceKey(text, table, add.constraint(), key);
+    steps.define(
+        "ALTER SEQUENCE "
+            + Words.name(identity(table, restart.column(), true).name())
+            + spelled(List.of(restart.restart())));
+  }
+
+  void dropIdentity(String table, Alteration.DropIdentity drop)
+      throws StatementException, SQLException {
+    Sequence identity = identity(table, drop.column(), !drop.ifExists());
+    if (identity == null) {
+      patch.doNothing();
     } else {
-      List<Sequence> owned = action instanceof Alteration.DropColumn ? ownedBy(name) : List.of();
-      prepareCounter(TableModel.of(table.sql()), action);
-      plain.define(sql);
-      sequences.dropOrphans(owned);
+      steps.define("DROP SEQUENCE " + Words.name(identity.name()) + " CASCADE");
     }
   }
 
-  /** Lets a table's counter survive a change to the names or the key that it depends on. */
-  private void prepareCounter(TableModel table, Alteration action)
-      throws StatementException, SQLException {
-    // An import renames its tables at the end, and their counters must follow.
-    if (!table.hasAutoincrement() || table.name().startsWith(GeneratedNames.IMPORT_PREFIX)) {
-      return;
-    }
-    String key = table.rowidAlias();
-    if (action instanceof Alteration.RenameTable
-        || (action instanceof Alteration.RenameColumn rename
-            && SqlNames.same(key, rename.column()))) {
+  /** Lets a counter keep its name when a column is renamed, or the table if the column is null. */
+  void beforeRename(String name, String column) throws StatementException, SQLException {
+    TableModel table = withCounter(name);
+    if (table != null && (column == null || SqlNames.same(table.rowidAlias(), column))) {
+      String key = table.rowidAlias();
       sequences.note(identity(table.name(), key, true).name(), table.name(), key);
-    } else if ((action instanceof Alteration.SetDefault set && SqlNames.same(key, set.column()))
-        || (action instanceof Alteration.DropConstraint drop && isPrimaryKey(table, drop.name()))) {
+    }
+  }
+
+  /** Lets a counter survive as a sequence when its column gets another default. */
+  void beforeSetDefault(String name, String column) throws StatementException, SQLException {
+    TableModel table = withCounter(name);
+    if (table != null && SqlNames.same(table.rowidAlias(), column)) {
       sequences.requireTable(catalog().sequences().counterOf(table.name()).name());
     }
+  }
+
+  /** Lets a counter survive as a sequence when the primary key is dropped. */
+  void beforeDropConstraint(String name, String constraint)
+      throws StatementException, SQLException {
+    TableModel table = withCounter(name);
+    if (table != null && isPrimaryKey(table, constraint)) {
+      sequences.requireTable(catalog().sequences().counterOf(table.name()).name());
+    }
+  }
+
+  /** Returns the table of this name if it has a counter to take care of, and else null. */
+  private TableModel withCounter(String name) throws StatementException, SQLException {
+    StoredDefinition stored = catalog().definition(name);
+    TableModel table = stored == null ? null : TableModel.of(stored.sql());
+    // An import renames its tables at the end, and their counters must follow.
+    return table != null
+            && table.hasAutoincrement()
+            && !table.name().startsWith(GeneratedNames.IMPORT_PREFIX)
+        ? table
+        : null;
   }
 
   private static boolean isPrimaryKey(TableModel table, String constraint) {
@@ -176,7 +120,7 @@ final class Numbering {
     return owned;
   }
 
-  private void addIdentity(String table, Alteration.AddIdentity add)
+  void addIdentity(String table, Alteration.AddIdentity add)
       throws StatementException, SQLException {
     Sequence owned = identity(table, add.column(), false);
     if ((owned != null && owned.isCounter())
@@ -194,10 +138,18 @@ final class Numbering {
     sequences.note(sequence, table, add.column());
   }
 
-  private void addColumn(SourceText text, String table, Definition.Column column)
+  /** Adds a numbered column with its sequence. Returns false for any other column. */
+  boolean addColumn(SourceText text, String name, Definition.Column column)
       throws StatementException, SQLException {
-    String sequence = createSequence(table, column.name(), IdentityColumn.identityOf(column));
+    StoredDefinition table =
+        IdentityColumn.isIdentity(text, column, true) ? catalog().definition(name) : null;
+    if (table == null || catalog().table(name).column(column.name()) != null) {
+      return false;
+    }
+    String sequence =
+        createSequence(table.name(), column.name(), IdentityColumn.identityOf(column));
     steps.define(text.replace(column.span(), IdentityColumn.withDefault(text, column, sequence)));
+    return true;
   }
 
   private String createSequence(String table, String column, Constraint.Identity identity)
@@ -216,6 +168,20 @@ final class Numbering {
                     + " "
                     + Objects.toString(option.value(), ""))
         .collect(Collectors.joining());
+  }
+
+  /** Adds a primary key in place of an implied one. Returns false for any other constraint. */
+  boolean replaceImpliedKey(SourceText text, String name, Constraint added)
+      throws StatementException, SQLException {
+    if (!(added.rule() instanceof Constraint.PrimaryKey key)) {
+      return false;
+    }
+    StoredDefinition table = catalog().definition(name);
+    if (table == null || !hasImpliedKey(table)) {
+      return false;
+    }
+    replaceKey(text, table, added, key);
+    return true;
   }
 
   /** Whether a serial column is the primary key only because the table was written without one. */

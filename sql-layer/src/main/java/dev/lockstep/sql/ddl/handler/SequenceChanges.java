@@ -20,6 +20,7 @@ import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Clause;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
@@ -44,6 +45,26 @@ final class SequenceChanges {
 
   private Catalog catalog() throws StatementException, SQLException {
     return new Catalog(workspace.schema());
+  }
+
+  /** Gives a table to each sequence from which a definition's expressions take values. */
+  void prepareCalls(String sql, Definition definition) throws StatementException, SQLException {
+    if (SqlNames.lower(sql).contains("next")) {
+      for (String name : SequenceCalls.usedBy(new ParsedStatement(sql, definition), catalog())) {
+        requireTable(name);
+      }
+    }
+  }
+
+  List<Sequence> ownedBy(String table) throws StatementException, SQLException {
+    return catalog().sequencesAround(table).ownedBy(table);
+  }
+
+  /** Whether a name is that of a sequence, and not of an ordinary table. */
+  boolean isSequence(String name) throws StatementException, SQLException {
+    StoredDefinition table = catalog().definition(name);
+    return (table == null || SequenceUpdate.isSequence(table.sql()))
+        && catalog().sequences().find(name) != null;
   }
 
   void create(String sql, Definition.CreateSequence create)
@@ -173,6 +194,15 @@ final class SequenceChanges {
 
   static String alterColumn(String table, String column) {
     return "ALTER TABLE " + SqlNames.quoted(table) + " ALTER COLUMN " + SqlNames.quoted(column);
+  }
+
+  void rename(Definition.RenameSequence rename) throws StatementException, SQLException {
+    String name = rename.name().name();
+    if (rename.ifExists() && catalog().sequences().find(name) == null) {
+      patch.doNothing();
+    } else {
+      rename(Sequences.require(name, catalog()), rename.newName());
+    }
   }
 
   /** Renames a sequence, also in the calls of {@code nextval()} in other definitions. */

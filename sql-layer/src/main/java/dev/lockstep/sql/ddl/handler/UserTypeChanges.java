@@ -37,22 +37,37 @@ final class UserTypeChanges {
     this.domains = new DomainChanges(store, patch.workspace(), steps);
   }
 
-  /** Carries out a definition, or returns false if it does not concern such a type. */
-  boolean define(String sql, Definition tree) throws StatementException, SQLException {
+  void createEnum(String sql, Definition.CreateEnum create)
+      throws StatementException, SQLException {
     try {
-      if (tree instanceof Definition.CreateEnum create) {
-        enums.create(new EnumType(newName(sql, create.name()), create.labels()));
-      } else if (tree instanceof Definition.CreateDomain create) {
-        domains.create(Domain.of(sql, create).withName(newName(sql, create.name())));
-      } else if (tree instanceof Definition.ChangeType change) {
-        change(sql, nameOf(change.name()), change.action());
-      } else {
-        return tree instanceof Definition.AlterTable alter
-            && alter.actions().size() == 1
-            && alter.actions().get(0) instanceof Alteration.OfColumn action
-            && domains.alterColumn(sql, alter.name().name(), action);
-      }
-      return true;
+      enums.create(new EnumType(newName(sql, create.name()), create.labels()));
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+  }
+
+  void createDomain(String sql, Definition.CreateDomain create)
+      throws StatementException, SQLException {
+    try {
+      domains.create(Domain.of(sql, create).withName(newName(sql, create.name())));
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+  }
+
+  void change(String sql, Definition.ChangeType change) throws StatementException, SQLException {
+    try {
+      change(sql, nameOf(change.name()), change.action());
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+  }
+
+  /** Carries out ALTER COLUMN, or returns false if no domain has a part in it. */
+  boolean alterColumn(String sql, String table, Alteration.OfColumn action)
+      throws StatementException, SQLException {
+    try {
+      return domains.alterColumn(sql, table, action);
     } catch (StatementException e) {
       throw e.withoutPlace();
     }
@@ -64,7 +79,7 @@ final class UserTypeChanges {
   }
 
   private static String nameOf(ObjectName type) throws StatementException {
-    if (type.schema() != null && !SqlNames.same("main", type.schema())) {
+    if (!type.isInMain()) {
       throw Refusal.of(SqlState.INVALID_SCHEMA_NAME, "no such schema: " + type.schema());
     }
     return type.name();

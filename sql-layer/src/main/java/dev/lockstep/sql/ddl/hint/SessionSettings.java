@@ -2,19 +2,19 @@ package dev.lockstep.sql.ddl.hint;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Utility;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * Handles SET, RESET and {@code set_config}. A connection has no such settings, so a value is
- * accepted only if it changes no result, or describes what Lockstep does anyway.
+ * Handles SET and {@code set_config}. A connection has no such settings, so a value is accepted
+ * only if it changes no result, or describes what Lockstep does anyway.
  */
 final class SessionSettings {
-  private static final String SET = "^SET (?:SESSION |LOCAL )?";
+
   private static final String ON = "on|true|yes|1";
   private static final String OFF = "off|false|no|0";
 
@@ -47,43 +47,12 @@ final class SessionSettings {
           "session_replication_role",
               new Fixed("origin|local", "use PRAGMA foreign_keys = OFF, and drop the triggers"));
 
-  /** The settings that also have a syntax of their own. */
-  private static final Map<String, String> KEYWORDS =
-      Map.of("TIME ZONE", "timezone", "NAMES", "client_encoding", "SCHEMA", "search_path");
-
   private SessionSettings() {}
 
-  static void remove(HintedStatement statement) throws StatementException {
-    Outline all = statement.outline;
-    Outline keyword = all.find(SET + "(TIME ZONE|NAMES|SCHEMA) \\S+$");
-    if (all.is("RESET (\\S+|TIME ZONE|SESSION AUTHORIZATION)")) {
-      statement.skip("RESET is ignored: every setting has its default");
-    } else if (all.is(
-        SET
-            + "(CHARACTERISTICS AS )?TRANSACTION ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ"
-            + " (UN)?COMMITTED)")) {
-      statement.skip("the isolation level is ignored: transactions are serializable");
-    } else if (keyword != null) {
-      statement.skip(warning(KEYWORDS.get(keyword.toString()), all.value()));
-    } else if (all.is(SET + "\\S+ (=|TO) .+")) {
-      String name = String.join(".", all.find("(\\S+) (?:=|TO)").names());
-      String value =
-          all.find("(?:=|TO) (.+)").items().stream()
-              .map(item -> item.is("\\S+") ? item.value() : item.sql())
-              .collect(Collectors.joining(","));
-      statement.skip(warning(SqlNames.lower(name), value));
-    } else if (all.is("SELECT (PG_CATALOG\\.)?SET_CONFIG <>")) {
-      setConfig(statement, all.find("(<>)").elements());
-    }
-  }
-
-  private static void setConfig(HintedStatement statement, List<Outline> arguments)
-      throws StatementException {
-    if (arguments.size() == 3 && arguments.stream().allMatch(each -> each.is("'|TRUE|FALSE"))) {
-      String value = arguments.get(1).value();
-      statement.warn(warning(SqlNames.lower(arguments.get(0).value()), value));
-      statement.replace(statement.outline, "SELECT " + Words.string(value) + " AS set_config");
-    }
+  static Hints translate(Utility.Setting setting) throws StatementException {
+    String query = "SELECT " + Words.string(setting.value()) + " AS set_config";
+    return new Hints(
+        setting.isQuery() ? query : "", List.of(warning(setting.name(), setting.value())));
   }
 
   /** Returns the warning for a harmless setting, and refuses any other. */

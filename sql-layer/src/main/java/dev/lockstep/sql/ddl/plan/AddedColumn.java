@@ -34,9 +34,15 @@ final class AddedColumn {
    * Returns the statements that add the column, or null if SQLite can run the statement itself.
    *
    * @param sql an ALTER TABLE that SQLite has compiled
+   * @param declaration the text of the column
    */
   static List<String> translate(
-      String sql, String table, Definition.Column column, Catalog catalog, ColumnTyping typing)
+      String sql,
+      String table,
+      String declaration,
+      Definition.Column column,
+      Catalog catalog,
+      ColumnTyping typing)
       throws InvalidStatementException, SQLException {
     boolean standard = catalog.convertsValues();
     List<Constraint.Rule> rules = column.constraints().stream().map(Constraint::rule).toList();
@@ -51,7 +57,7 @@ final class AddedColumn {
     List<String> statements = new ArrayList<>();
     if (rebuilds || (standard && !rules.isEmpty() && !catalog.table(table).strict())) {
       TableDefinition present = TableDefinition.of(catalog, table);
-      String changed = present.edit().withColumn(column.span().in(sql));
+      String changed = present.edit().withColumn(declaration);
       if (rebuilds) {
         return new TableRebuild(present, changed, catalog, typing)
             .checkForeignKeysOf(column.name())

@@ -40,7 +40,7 @@ final class AddedConstraint {
     this.rule = text.token(added.span(), added.name() == null ? 0 : 2).through(added.span());
   }
 
-  /** Returns the equivalent SQLite statements. */
+  /** Returns the statements that add a key, or null for any other constraint. */
   List<String> translate(ColumnTyping typing) throws UntranslatableException, SQLException {
     if (added.rule() instanceof Constraint.Unique key) {
       return List.of(unique(key));
@@ -52,24 +52,22 @@ final class AddedConstraint {
       }
       return new TableRebuild(present, changed, catalog, typing).requireKeyValues().statements();
     }
-    return added.rule() instanceof Constraint.ForeignKey key
-        ? foreignKey(key)
-        : List.of(text.sql());
+    return added.rule() instanceof Constraint.ForeignKey key ? foreignKey(key) : null;
   }
 
   /**
-   * Returns the statements that add a lowered check of the statement {@code sql}. SQLite's own
-   * ALTER cannot skip the old rows, and would not name the check in its error.
+   * Returns the statements that add a lowered check. SQLite's own ALTER cannot skip the old rows,
+   * and would not name the check in its error.
    */
-  static List<String> check(TableDefinition present, Constraint check, String sql, Catalog catalog)
+  static List<String> check(TableDefinition present, String name, String check, Catalog catalog)
       throws InvalidStatementException, SQLException {
-    if (check.name() != null && TableModel.of(present.sql()).constraint(check.name()) != null) {
+    if (name != null && TableModel.of(present.sql()).constraint(name) != null) {
       throw new InvalidStatementException(
-          SqlState.DUPLICATE_OBJECT.code(), "constraint " + check.name() + " already exists");
+          SqlState.DUPLICATE_OBJECT.code(), "constraint " + name + " already exists");
     }
-    TableModel changed = TableModel.of(present.edit().withConstraint(check.span().in(sql)));
+    TableModel changed = TableModel.of(present.edit().withConstraint(check));
     List<String> statements = new ArrayList<>(present.checkedAndReplacedBy(changed.sql(), catalog));
-    if (!NotValid.isMarked(sql)) {
+    if (!NotValid.isMarked(check)) {
       statements.addAll(
           new RowChecks(changed, catalog)
               .of(changed.clauses().get(changed.clauses().size() - 1), RowChecks.Rows.ALL));

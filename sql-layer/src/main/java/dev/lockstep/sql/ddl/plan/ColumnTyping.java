@@ -23,6 +23,12 @@ public interface ColumnTyping {
     return expression;
   }
 
+  /** Rewrites the condition of a new CHECK constraint of the table with this definition. */
+  default String condition(String createTable, String condition)
+      throws InvalidStatementException, SQLException {
+    return condition;
+  }
+
   /** Refuses to change a column's type if other parts of the schema depend on that type. */
   default void checkTypeChange(TableModel table, String column)
       throws InvalidStatementException, SQLException {}

@@ -33,8 +33,7 @@ final class DroppedConstraint {
     this.typing = typing;
   }
 
-  /** Returns the equivalent SQLite statements. */
-  static List<String> translate(
+  static Plan translate(
       String table, Alteration.DropConstraint drop, Catalog catalog, ColumnTyping typing)
       throws InvalidStatementException, SQLException {
     DroppedConstraint dropped =
@@ -42,7 +41,7 @@ final class DroppedConstraint {
     return drop.name() == null ? dropped.primaryKey() : dropped.named(drop.name(), drop.ifExists());
   }
 
-  private List<String> primaryKey() throws InvalidStatementException, SQLException {
+  private Plan primaryKey() throws InvalidStatementException, SQLException {
     List<Clause> keys = table.clauses(Kind.PRIMARY_KEY);
     if (keys.isEmpty()) {
       throw new InvalidStatementException(
@@ -51,8 +50,7 @@ final class DroppedConstraint {
     return drop(keys.get(0));
   }
 
-  private List<String> named(String name, boolean ifExists)
-      throws InvalidStatementException, SQLException {
+  private Plan named(String name, boolean ifExists) throws InvalidStatementException, SQLException {
     Clause declared = table.constraint(name);
     if (declared != null) {
       return drop(declared);
@@ -60,13 +58,15 @@ final class DroppedConstraint {
     List<String> indexed = catalog.uniqueIndexes(present.name()).get(name);
     if (indexed != null) {
       requireUnreferenced(indexed, false);
-      return List.of("DROP INDEX " + Words.name(name));
+      return new Plan.Script(List.of("DROP INDEX " + Words.name(name)));
     }
     Clause unnamed = catalog.convertsValues() ? generated(name, ifExists) : table.unnamedKey(name);
     if (unnamed != null) {
       return drop(unnamed);
     }
-    return ifExists ? List.of(AlterConditions.nothing(present.name())) : leftToSqlite(name);
+    return ifExists
+        ? new Plan.Script(List.of(AlterConditions.nothing(present.name())))
+        : leftToSqlite(name);
   }
 
   /**
@@ -91,14 +91,15 @@ final class DroppedConstraint {
     return ifExists ? null : present.constraint(name);
   }
 
-  private List<String> drop(Clause clause) throws InvalidStatementException, SQLException {
+  private Plan drop(Clause clause) throws InvalidStatementException, SQLException {
     if (clause.kind() == Kind.PRIMARY_KEY || clause.kind() == Kind.UNIQUE) {
       requireUnreferenced(clause.columns(), clause.kind() == Kind.PRIMARY_KEY);
-      return new TableRebuild(present, without(clause), catalog, typing).statements();
+      return new Plan.Script(
+          new TableRebuild(present, without(clause), catalog, typing).statements());
     }
     return clause.kind() == Kind.FOREIGN_KEY
             || (catalog.convertsValues() && clause.rule() instanceof Constraint.Check)
-        ? present.checkedAndReplacedBy(without(clause), catalog)
+        ? new Plan.Script(present.checkedAndReplacedBy(without(clause), catalog))
         : leftToSqlite(clause.name());
   }
 
@@ -110,9 +111,10 @@ final class DroppedConstraint {
     return new TableEditor(pinned).without(pinned.clauses().get(table.clauses().indexOf(clause)));
   }
 
-  private List<String> leftToSqlite(String name) {
-    return List.of(
-        "ALTER TABLE " + Words.name(present.name()) + " DROP CONSTRAINT " + Words.name(name));
+  private Plan leftToSqlite(String name) {
+    String sql =
+        "ALTER TABLE " + Words.name(present.name()) + " DROP CONSTRAINT " + Words.name(name);
+    return new Plan.Alter(sql, () -> new Plan.Completed(sql, List.of(sql)));
   }
 
   /**

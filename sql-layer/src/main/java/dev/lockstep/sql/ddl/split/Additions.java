@@ -20,20 +20,13 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The steps of {@code ALTER TABLE … ADD}. */
-record Additions(SourceText text, TableModel table, Catalog catalog) {
-  List<String> steps(Alteration action) throws StatementException, SQLException {
-    if (action instanceof Alteration.AddKeyUsingIndex add) {
-      return usingIndex(add);
-    } else if (action instanceof Alteration.AddConstraint add) {
-      return named(add.constraint().span(), List.of(add.constraint()));
-    } else if (action instanceof Alteration.AddColumn add) {
-      return ofColumn(add.column());
-    }
-    return List.of();
+public record Additions(SourceText text, TableModel table, Catalog catalog) {
+  public List<Step> ofConstraint(Constraint added) throws StatementException, SQLException {
+    return named(added.span(), List.of(added));
   }
 
   /** Adds a column's key after the column, because SQLite cannot add both at once. */
-  private List<String> ofColumn(Definition.Column column) throws StatementException, SQLException {
+  public List<Step> ofColumn(Definition.Column column) throws StatementException, SQLException {
     if (catalog.table(table.name()).column(column.name()) != null) {
       return List.of();
     }
@@ -43,7 +36,7 @@ record Additions(SourceText text, TableModel table, Catalog catalog) {
           && !SqlNames.same("DEFERRABLE", text.of(text.tokenAfter(constraint.span())))) {
         String rule = key + " (" + text.of(text.firstToken(column.span())) + ")";
         return List.of(
-            text.replace(text.withLeadingSpace(constraint.span()), ""),
+            new Step.Written(text.replace(text.withLeadingSpace(constraint.span()), "")),
             add(constraint.name(), rule));
       }
     }
@@ -64,7 +57,7 @@ record Additions(SourceText text, TableModel table, Catalog catalog) {
   }
 
   /** Numbers the names of a new element's constraints, where the plain names are taken. */
-  private List<String> named(Span element, List<Constraint> constraints)
+  private List<Step> named(Span element, List<Constraint> constraints)
       throws StatementException, SQLException {
     if (constraints.stream().allMatch(each -> each.name() != null)) {
       return List.of();
@@ -78,13 +71,15 @@ record Additions(SourceText text, TableModel table, Catalog catalog) {
     String named = NewTable.withUnusedNames(alone, catalog);
     return named.equals(alone.sql())
         ? List.of()
-        : List.of(text.replace(element, named.substring(head.length(), named.length() - 1)));
+        : List.of(
+            new Step.Written(
+                text.replace(element, named.substring(head.length(), named.length() - 1))));
   }
 
   /**
    * A unique key that ALTER TABLE adds is an index anyway, but a primary key replaces its index.
    */
-  private List<String> usingIndex(Alteration.AddKeyUsingIndex add)
+  public List<Step> usingIndex(Alteration.AddKeyUsingIndex add)
       throws StatementException, SQLException {
     List<String> columns = catalog.uniqueIndexes(table.name()).get(add.index());
     if (columns == null || columns.contains("")) {
@@ -96,13 +91,18 @@ record Additions(SourceText text, TableModel table, Catalog catalog) {
     String name = Objects.requireNonNullElse(add.name(), add.index());
     return add.primary()
         ? List.of(
-            "DROP INDEX " + Words.name(add.index()),
-            add(name, "PRIMARY KEY " + DefinitionSteps.list(columns)))
-        : List.of(DefinitionSteps.renameIndex(add.index(), name));
+            Step.Drop.of(Definition.ObjectKind.INDEX, add.index()),
+            add(name, "PRIMARY KEY " + list(columns)))
+        : List.of(new Step.RenameIndex(add.index(), name));
   }
 
-  private String add(String name, String rule) {
-    return DefinitionSteps.alter(
-        table.name(), "ADD " + (name == null ? rule : TableEditor.named(name, rule)));
+  private Step add(String name, String rule) {
+    String constraint = name == null ? rule : TableEditor.named(name, rule);
+    return new Step.Written("ALTER TABLE " + Words.name(table.name()) + " ADD " + constraint);
+  }
+
+  /** Returns the columns of a key, in parentheses. */
+  static String list(List<String> columns) {
+    return columns.stream().map(SqlNames::quoted).collect(Collectors.joining(", ", "(", ")"));
   }
 }

@@ -17,9 +17,7 @@ import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,11 +26,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** The steps that drop something: first what goes with it or depends on it, and then the thing. */
-final class Drops {
+public final class Drops {
   private final SchemaObjects schema;
   private final Catalog catalog;
   private final boolean cascades;
-  private final Set<String> steps = new LinkedHashSet<>();
+  private final Set<Step> steps = new LinkedHashSet<>();
 
   /**
    * The tables or views that the statement names. They may depend on each other without CASCADE.
@@ -41,17 +39,18 @@ final class Drops {
 
   private final Set<String> visitedViews = new TreeSet<>(SqlNames.ORDER);
 
-  Drops(SchemaObjects schema, Definition.DropBehavior behavior) {
+  public Drops(SchemaObjects schema, Definition.DropBehavior behavior) {
     this.schema = schema;
     this.catalog = schema.catalog();
     this.cascades = behavior == Definition.DropBehavior.CASCADE;
   }
 
   /** Splits a DROP that has several names, CASCADE or RESTRICT. */
-  List<String> ofObjects(SourceText text, Definition.Drop drop)
+  public List<Step> ofObjects(String sql, Definition.Drop drop)
       throws StatementException, SQLException {
-    boolean isSequence = drop.kind() == Definition.ObjectKind.SEQUENCE;
-    if (drop.names().size() == 1 && (drop.behavior() == null || isSequence)) {
+    if (!drop.names().stream().allMatch(ObjectName::isInMain)) {
+      return List.of();
+    } else if (drop.names().size() == 1 && drop.behavior() == null) {
       return drop.kind() == Definition.ObjectKind.INDEX
           ? ofFormerName(drop.name().name())
           : List.of();
@@ -70,18 +69,19 @@ final class Drops {
     for (ObjectName object : drop.names()) {
       if (!visitedViews.contains(object.name())) {
         steps.add(
-            "DROP "
-                + drop.kind()
-                + (drop.ifExists() ? " IF EXISTS " : " ")
-                + text.of(object.span())
-                + (isSequence && cascades ? " CASCADE" : ""));
+            new Step.Drop(
+                drop.kind(),
+                drop.ifExists(),
+                object.schema(),
+                object.name(),
+                object.span().in(sql)));
       }
     }
     return List.copyOf(steps);
   }
 
   /** Drops an unnamed index by the name that 0.2.0 gave it, as its migrations do. */
-  private List<String> ofFormerName(String name) throws SQLException {
+  private List<Step> ofFormerName(String name) throws SQLException {
     if (!name.endsWith("_idx") || catalog.isUsed(name)) {
       return List.of();
     }
@@ -92,14 +92,15 @@ final class Drops {
               stored.name(),
               GeneratedNames.of(
                   stored.table(), GeneratedNames.namesOf(index.key().sortKeys()), "idx", 0))) {
-        return List.of(stored.drop());
+        return List.of(Step.Drop.of(Definition.ObjectKind.INDEX, stored.name()));
       }
     }
     return List.of();
   }
 
   /** Splits DROP CONSTRAINT … CASCADE for a key that foreign keys need. */
-  List<String> ofConstraint(TableModel table, String name) throws StatementException, SQLException {
+  public List<Step> ofConstraint(TableModel table, String name)
+      throws StatementException, SQLException {
     if (!cascades || name == null) {
       return List.of();
     }
@@ -116,7 +117,7 @@ final class Drops {
   }
 
   /** Splits DROP COLUMN. The column's indexes and constraints go with it, even without CASCADE. */
-  List<String> ofColumn(TableModel table, Alteration.DropColumn drop)
+  public List<Step> ofColumn(TableModel table, Alteration.DropColumn drop)
       throws StatementException, SQLException {
     if (catalog.table(table.name()).column(drop.column()) != null) {
       dropUsersOfColumn(table, drop.column());
@@ -125,9 +126,7 @@ final class Drops {
     }
     if (!steps.isEmpty() || drop.behavior() != null) {
       steps.add(
-          DefinitionSteps.alter(
-              table.name(),
-              "DROP COLUMN " + (drop.ifExists() ? "IF EXISTS " : "") + Words.name(drop.column())));
+          new Step.DropColumn(table.name(), drop.column(), drop.ifExists(), /* cascades= */ false));
     }
     return List.copyOf(steps);
   }
@@ -153,7 +152,7 @@ final class Drops {
     for (Catalog.SchemaObject object : catalog.indexesAndTriggers(table.name())) {
       if (SqlParser.tryParse(object.sql()) instanceof Definition.CreateIndex index
           && index.key().expressions().stream().anyMatch(key -> TableModel.reads(key, column))) {
-        steps.add(object.drop());
+        steps.add(Step.Drop.of(Definition.ObjectKind.INDEX, object.name()));
       }
     }
     ConstraintNames names = new ConstraintNames(table);
@@ -179,8 +178,7 @@ final class Drops {
         String name = clause.columns().get(0);
         requireCascade(name, "the generated column", table.name() + "." + column);
         steps.add(
-            DefinitionSteps.alter(
-                table.name(), "DROP COLUMN IF EXISTS " + Words.name(name) + " CASCADE"));
+            new Step.DropColumn(table.name(), name, /* ifExists= */ true, /* cascades= */ true));
       }
     }
   }
@@ -198,7 +196,7 @@ final class Drops {
     requireCascade(view.name(), "view", used);
     if (visitedViews.add(view.name())) {
       dropViewsOn(view.name());
-      steps.add(view.drop());
+      steps.add(Step.Drop.of(Definition.ObjectKind.VIEW, view.name()));
     }
   }
 
@@ -239,7 +237,7 @@ final class Drops {
   }
 
   private void dropConstraint(TableModel table, String name) {
-    steps.add(DefinitionSteps.alter(table.name(), "DROP CONSTRAINT " + Words.name(name)));
+    steps.add(new Step.DropConstraint(table.name(), name));
   }
 
   private void requireCascade(String dependent, String kind, String dropped)

@@ -55,7 +55,7 @@ record LikeClause(
         Span span =
             text.tokenBefore(name)
                 .through(text.token(text.lastToken(name), 2 * like.options().size()));
-        String prefix = DefinitionSteps.isInMain(like.source()) ? "" : like.source().schema() + ".";
+        String prefix = like.source().isInMain() ? "" : like.source().schema() + ".";
         return new LikeClause(table, span, prefix + like.source().name(), like.options(), schema);
       }
     }
@@ -152,9 +152,9 @@ record LikeClause(
             TableEditor.named(
                 names.of(clause), "CHECK (" + written.text(check.condition().span()) + ")"));
       } else if (clause.kind() == Kind.PRIMARY_KEY && includes("INDEXES")) {
-        copied.add("PRIMARY KEY " + DefinitionSteps.list(clause.columns()));
+        copied.add("PRIMARY KEY " + Additions.list(clause.columns()));
       } else if (clause.kind() == Kind.UNIQUE && includes("INDEXES")) {
-        copied.add("UNIQUE " + DefinitionSteps.list(clause.columns()));
+        copied.add("UNIQUE " + Additions.list(clause.columns()));
       }
     }
     return copied;

@@ -17,16 +17,18 @@ import java.util.List;
 import java.util.Map;
 
 /** The steps of CREATE TABLE. Each respells the statement in one way. */
-record NewTable(TableModel table, SchemaObjects schema) {
-  /**
-   * Returns the steps.
-   *
-   * @param doesNothing whether IF NOT EXISTS has found the table
-   */
-  List<String> steps(boolean doesNothing) throws StatementException, SQLException {
+public record NewTable(TableModel table, SchemaObjects schema) {
+  /** Returns the steps, or none if the statement is simple enough. */
+  public List<Step> steps() throws StatementException, SQLException {
     LikeClause like = LikeClause.firstIn(table, schema);
     if (like != null) {
-      return doesNothing ? like.steps().subList(0, 1) : like.steps();
+      boolean doesNothing =
+          table.tree().head().ifNotExists() && schema.catalog().isUsed(table.name());
+      List<String> statements = like.steps();
+      return statements.stream()
+          .limit(doesNothing ? 1 : statements.size())
+          .<Step>map(Step.Written::new)
+          .toList();
     }
     String respelled = withColumnsFirst();
     if (respelled.equals(table.sql())
@@ -34,7 +36,7 @@ record NewTable(TableModel table, SchemaObjects schema) {
         && !table.name().startsWith(GeneratedNames.IMPORT_PREFIX)) {
       respelled = withUnusedNames(table, schema.catalog());
     }
-    return respelled.equals(table.sql()) ? List.of() : List.of(respelled);
+    return respelled.equals(table.sql()) ? List.of() : List.of(new Step.Written(respelled));
   }
 
   /** Moves the table's constraints behind its last column, where SQLite expects them. */

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.split;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
@@ -13,42 +14,43 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The steps of a TRUNCATE with several tables or options: one for each table, children first. */
-final class TruncatedTables {
+public final class TruncatedTables {
   private final Catalog catalog;
 
   /** The tables that are still to be emptied, each with the foreign keys that refer to it. */
   private final Map<String, List<Catalog.Reference>> remaining = new TreeMap<>(SqlNames.ORDER);
 
-  TruncatedTables(Catalog catalog) {
+  public TruncatedTables(Catalog catalog) {
     this.catalog = catalog;
   }
 
-  List<String> steps(StatementTree.Truncate truncate) throws SQLException {
-    if (truncate.tables().size() == 1 && !truncate.cascades() && !truncate.restartsIdentity()) {
+  /** Returns the steps, or none if the statement is simple enough. */
+  public List<Step> steps(StatementTree.Truncate truncate) throws SQLException {
+    boolean isSimple =
+        truncate.tables().size() == 1 && !truncate.cascades() && !truncate.restartsIdentity();
+    if (isSimple || !truncate.tables().stream().allMatch(ObjectName::isInMain)) {
       return List.of();
     }
     for (ObjectName table : truncate.tables()) {
       include(table.name(), truncate.cascades());
     }
-    List<String> steps = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     while (!remaining.isEmpty()) {
       String table = next();
       for (Catalog.Reference reference : obstacles(table)) {
         String column = nullableColumn(reference);
         if (column != null) {
           steps.add(
-              "UPDATE %s SET %s = NULL"
-                  .formatted(Words.name(reference.child()), Words.name(column)));
+              new Step.Written(
+                  "UPDATE %s SET %s = NULL"
+                      .formatted(Words.name(reference.child()), Words.name(column))));
         }
       }
-      steps.add("TRUNCATE " + Words.name(table));
+      steps.add(new Step.Truncate(table));
       if (truncate.restartsIdentity()) {
-        catalog
-            .sequencesAround(table)
-            .ownedBy(table)
-            .forEach(
-                sequence ->
-                    steps.add("ALTER SEQUENCE " + Words.name(sequence.name()) + " RESTART"));
+        for (Sequence sequence : catalog.sequencesAround(table).ownedBy(table)) {
+          steps.add(new Step.Written("ALTER SEQUENCE " + Words.name(sequence.name()) + " RESTART"));
+        }
       }
       remaining.remove(table);
     }

@@ -1,24 +1,11 @@
-package dev.lockstep.sql.ddl.handler;
+package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.ddl.dependency.HiddenRowChecks;
-import dev.lockstep.sql.ddl.dependency.KeptNames;
-import dev.lockstep.sql.ddl.dependency.NewColumn;
-import dev.lockstep.sql.ddl.dependency.Recompilation;
-import dev.lockstep.sql.ddl.dependency.Rename;
-import dev.lockstep.sql.ddl.dependency.RenamedObject;
-import dev.lockstep.sql.ddl.dependency.SchemaPatch;
-import dev.lockstep.sql.ddl.dependency.TypeChange;
-import dev.lockstep.sql.ddl.dependency.UpsertRepair;
-import dev.lockstep.sql.ddl.dependency.Workspace;
-import dev.lockstep.sql.ddl.dependency.WrittenObjects;
-import dev.lockstep.sql.ddl.plan.CompoundDefinition;
 import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TableMerge;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.source.TextChanges;
-import dev.lockstep.sql.ddl.split.DefinitionSteps;
+import dev.lockstep.sql.ddl.split.SchemaObjects;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -26,9 +13,7 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
-import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -40,17 +25,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Has the DDL of one request translated, and works out how it changes the written texts. CREATE
- * records its own text. After any other change, the stored forms before and after it show which
- * texts must follow.
+ * Adds the translation of a simple definition to the workspace, and works out how it changes the
+ * written texts. CREATE records its own text. After any other change, the stored forms before and
+ * after it show which texts must follow.
  */
 public final class WrittenSchema {
   private final Workspace workspace;
   private final TextChanges texts;
-  private final UserTypeChanges types;
-  private final Numbering numbering;
-  private final RoutineChanges routines;
-  private final RoutineDependencies dependencies;
 
   /**
    * Begins a request.
@@ -60,11 +41,6 @@ public final class WrittenSchema {
   public WrittenSchema(Connection database, Workspace workspace) {
     this.workspace = workspace;
     this.texts = new TextChanges(database);
-    SchemaPatch patch = new SchemaPatch(texts, workspace);
-    this.numbering = new Numbering(patch, this::define);
-    this.routines = new RoutineChanges(patch);
-    this.dependencies = new RoutineDependencies(new RoutineStore(workspace), this::defineRoutine);
-    this.types = new UserTypeChanges(patch, this::define, dependencies);
   }
 
   /** Returns an object's written text after the statements so far, or null. */
@@ -77,56 +53,13 @@ public final class WrittenSchema {
     return texts.takeUpdates();
   }
 
-  /** Adds a statement on routines or function triggers. Returns false for any other statement. */
-  public boolean defineRoutine(String sql) throws StatementException, SQLException {
-    try {
-      return routines.define(sql);
-    } catch (StatementException e) {
-      throw e.withoutPlace();
-    }
+  public TextChanges texts() {
+    return texts;
   }
 
-  /** Adds the translation of a DDL statement of the standard mode to the workspace. */
-  public void define(String sql) throws StatementException, SQLException {
-    StatementTree tree = SqlTexts.tryParse(sql, Dialect.EXTENDED);
-    if (!(tree instanceof Definition definition)) {
-      defineObject(sql, tree);
-      return;
-    }
-    texts.addOlderTables();
-    dependencies.before(definition);
-    Rename rename = dependencies.renameIn(definition, sql);
-    if (!types.define(sql, definition)) {
-      numbering.define(sql, definition, text -> defineObject(text, definition));
-    }
-    if (rename != null) {
-      dependencies.follow(rename);
-    }
-  }
-
-  private void defineObject(String sql, StatementTree tree)
-      throws StatementException, SQLException {
-    CreateText created = CreateText.of(sql, tree);
-    List<String> steps =
-        DefinitionSteps.of(sql, tree, new WrittenObjects(workspace.schema(), texts));
-    if (!steps.isEmpty()) {
-      defineAll(steps);
-    } else if (created != null && created.head().orReplace()) {
-      replaceView(sql, created);
-    } else if (created != null) {
-      create(sql, created, tree instanceof Definition.CreateTableAs);
-    } else if (tree instanceof Definition.AlterTable alter) {
-      alter(sql, alter);
-    } else if (tree instanceof StatementTree.Update) {
-      workspace.add(List.of(workspace.compileWithoutTriggers(sql)));
-    } else if (tree instanceof Definition.Comment) {
-      change(sql, null);
-    } else {
-      workspace.add(workspace.compile(sql));
-      if (tree instanceof Definition.Drop) {
-        texts.prune();
-      }
-    }
+  /** Returns the schema as the statements so far leave it. */
+  public SchemaObjects schema() throws StatementException, SQLException {
+    return new WrittenObjects(workspace.schema(), texts);
   }
 
   /** Adds the switch to the standard mode. The definitions from before it become the texts. */
@@ -149,28 +82,18 @@ public final class WrittenSchema {
             });
   }
 
-  private void create(String sql, CreateText written, boolean fromQuery)
-      throws StatementException, SQLException {
+  /** Adds the creation of a table, view, index or trigger. */
+  public void create(String sql, Definition tree) throws StatementException, SQLException {
+    CreateText written = CreateText.of(sql, tree);
     List<AnalyzedStatement> translation = workspace.compile(sql);
     if (!written.head().ifNotExists() || written.name().isEmpty() || !exists(written)) {
-      CreateText text = fromQuery ? written.translationIn(translation) : written;
+      CreateText text =
+          tree instanceof Definition.CreateTableAs ? written.translationIn(translation) : written;
       if (text != null) {
         texts.record(text, translation);
       }
     }
     workspace.add(translation);
-  }
-
-  private void replaceView(String sql, CreateText written) throws StatementException, SQLException {
-    String view = written.head().name().name();
-    Recompilation triggers = new Recompilation("replace view " + view, texts, workspace);
-    Recompilation users = new Recompilation("replace view " + view, texts, workspace);
-    triggers.dropTriggersOf(view);
-    users.dropUsersOf(view);
-    create(sql, written, false);
-    triggers.create();
-    users.create();
-    texts.prune();
   }
 
   private boolean exists(CreateText object) throws StatementException, SQLException {
@@ -188,34 +111,8 @@ public final class WrittenSchema {
     }
   }
 
-  private void alter(String sql, Definition.AlterTable alter)
-      throws StatementException, SQLException {
-    Alteration action = alter.actions().get(0);
-    if (alter.actions().size() > 1) {
-      defineAll(
-          CompoundDefinition.split(
-              new ParsedStatement(sql, alter), new Catalog(workspace.schema())));
-    } else if (action instanceof Alteration.SetType type) {
-      changeType(sql, alter, type);
-    } else if (!(action instanceof Alteration.RenameTable)
-        || !new RenamedObject(Rename.of(alter, sql), texts, workspace).run()) {
-      change(sql, alter);
-    }
-  }
-
-  private void defineAll(List<String> steps) throws StatementException, SQLException {
-    try {
-      for (String step : steps) {
-        define(step);
-        // Reports a step that fails even on empty tables.
-        workspace.schema();
-      }
-    } catch (StatementException e) {
-      throw e.withoutPlace();
-    }
-  }
-
-  private void changeType(String sql, Definition.AlterTable alter, Alteration.SetType action)
+  /** Adds ALTER COLUMN … TYPE, and recompiles what relies on the old type. */
+  public void changeType(String sql, Definition.AlterTable alter, Alteration.SetType action)
       throws StatementException, SQLException {
     String table = alter.name().name();
     StoredDefinition old = objects().get(key("table", table));
@@ -232,9 +129,9 @@ public final class WrittenSchema {
   }
 
   /** Adds an ALTER TABLE with one action, or a COMMENT ON if {@code alter} is null. */
-  private void change(String sql, Definition.AlterTable alter)
+  public void change(String sql, Definition.AlterTable alter)
       throws StatementException, SQLException {
-    Alteration action = alter == null ? null : alter.actions().get(0);
+    Alteration action = alter == null ? null : alter.action();
     Rename rename = alter == null ? null : Rename.of(alter, sql);
     if (rename != null) {
       new KeptNames(rename, texts, workspace).pin();
@@ -288,7 +185,7 @@ public final class WrittenSchema {
 
   /** Whether an ALTER may give a table another text with the same stored form. */
   private static boolean respells(Definition.AlterTable alter, StoredDefinition object) {
-    Alteration action = alter == null ? null : alter.actions().get(0);
+    Alteration action = alter == null ? null : alter.action();
     return (action instanceof Alteration.SetDefault || action instanceof Alteration.Redefine)
         && key("table", alter.name().name()).equals(key(object.type(), object.name()));
   }

@@ -1,0 +1,364 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Utility.Plain;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+
+/**
+ * Parses a {@link Utility}. Many begin like other statements, so a text that does not fit is no
+ * error here: each rule then returns null.
+ */
+final class UtilityParser {
+
+  /** The kinds of object that cannot be created. */
+  private static final List<String> ABSENT =
+      List.of(
+          "AGGREGATE",
+          "CAST",
+          "COLLATION",
+          "EVENT TRIGGER",
+          "FOREIGN TABLE",
+          "MATERIALIZED VIEW",
+          "OPERATOR",
+          "POLICY",
+          "PUBLICATION",
+          "RULE",
+          "TEXT SEARCH CONFIGURATION",
+          "TEXT SEARCH DICTIONARY",
+          "TEXT SEARCH PARSER",
+          "TEXT SEARCH TEMPLATE");
+
+  private static final List<String> LOCK_MODES =
+      List.of(
+          "ACCESS SHARE",
+          "ACCESS EXCLUSIVE",
+          "ROW SHARE",
+          "ROW EXCLUSIVE",
+          "SHARE UPDATE EXCLUSIVE",
+          "SHARE ROW EXCLUSIVE",
+          "SHARE",
+          "EXCLUSIVE");
+
+  private static final List<String> ISOLATION_LEVELS =
+      List.of("SERIALIZABLE", "REPEATABLE READ", "READ COMMITTED", "READ UNCOMMITTED");
+
+  private final TokenCursor tokens;
+
+  UtilityParser(TokenCursor tokens) {
+    this.tokens = tokens;
+  }
+
+  /** Returns null, and consumes nothing, if another statement is next. */
+  Utility utility() throws StatementException {
+    String verb = tokens.peek();
+    tokens.skip(1);
+    Utility utility =
+        switch (verb) {
+          case "CREATE" -> create();
+          case "ALTER" -> alter();
+          case "DROP" -> drop();
+          case "COMMENT" -> tokens.accept("ON") ? comment() : null;
+          case "GRANT" ->
+              withRest(tokens.accept("USAGE", "ON", "SCHEMA", "PUBLIC", "TO"), Plain.GRANT_USAGE);
+          case "LOCK" -> lock();
+          case "CLUSTER" -> cluster();
+          case "REINDEX" -> reindex();
+          case "VACUUM", "ANALYZE", "ANALYSE" -> maintain(verb);
+          case "SET" -> set();
+          case "RESET" -> reset();
+          case "SELECT" -> setConfig();
+          default -> null;
+        };
+    if (utility != null && tokens.atEnd()) {
+      return utility;
+    }
+    tokens.rewind(0);
+    return null;
+  }
+
+  private Utility create() throws StatementException {
+    if (tokens.accept("EXTENSION")) {
+      tokens.accept("IF", "NOT", "EXISTS");
+      ObjectName name = operand();
+      skipRest();
+      return name == null ? null : new Utility.CreateExtension(name);
+    } else if (tokens.accept("SCHEMA")) {
+      tokens.accept("IF", "NOT", "EXISTS");
+      ObjectName name = operand();
+      return name == null || (tokens.accept("AUTHORIZATION") && operand() == null)
+          ? null
+          : new Utility.CreateSchema(name.name());
+    }
+    return withRest(tokens.accept("STATISTICS"), Plain.STATISTICS);
+  }
+
+  private Utility alter() throws StatementException {
+    if (tokens.accept("EXTENSION")) {
+      boolean updates = operand() != null && tokens.accept("UPDATE");
+      skipRest();
+      return updates ? Plain.CHANGE_EXTENSION : null;
+    } else if (tokens.acceptAny("SCHEMA", "DATABASE", "TYPE", "DOMAIN")) {
+      return operand() != null && tokens.accept("OWNER", "TO") && operand() != null
+          ? Plain.SET_OWNER
+          : null;
+    }
+    return withRest(tokens.accept("STATISTICS"), Plain.STATISTICS);
+  }
+
+  private Utility drop() throws StatementException {
+    if (tokens.accept("EXTENSION")) {
+      return withRest(true, Plain.CHANGE_EXTENSION);
+    } else if (tokens.accept("STATISTICS")) {
+      return withRest(true, Plain.STATISTICS);
+    } else if (tokens.accept("SCHEMA", "IF", "EXISTS")) {
+      ObjectName name = operand();
+      tokens.acceptAny("CASCADE", "RESTRICT");
+      return name == null ? null : new Utility.DropSchema(name.name());
+    } else if (tokens.accept("TRIGGER")) {
+      return dropTrigger();
+    }
+    String kind = phrase(ABSENT);
+    return withRest(kind != null && tokens.accept("IF", "EXISTS"), new Utility.DropAbsent(kind));
+  }
+
+  private Utility dropTrigger() throws StatementException {
+    boolean ifExists = tokens.accept("IF", "EXISTS");
+    ObjectName trigger = operand();
+    ObjectName table = tokens.accept("ON") ? operand() : null;
+    tokens.acceptAny("CASCADE", "RESTRICT");
+    return table == null ? null : new Utility.DropTrigger(ifExists, trigger, table);
+  }
+
+  private Utility comment() throws StatementException {
+    Utility comment = Plain.COMMENT;
+    if (tokens.acceptAny("INDEX", "SEQUENCE")) {
+      comment = new Utility.CommentOnRelation(operand());
+    } else if (atDiscardingObject()) {
+      while (!tokens.atEnd() && !tokens.at("IS")) {
+        operand();
+      }
+    } else {
+      return null;
+    }
+    return tokens.accept("IS") && (tokens.accept("NULL") || strings()) ? comment : null;
+  }
+
+  /** Whether an object is next for which no comment is kept. */
+  private boolean atDiscardingObject() throws StatementException {
+    if (tokens.accept("CONSTRAINT")) {
+      return operand() != null && tokens.accept("ON", "DOMAIN") && !tokens.at("IS");
+    }
+    return phrase(ABSENT) != null
+        || tokens.acceptAny(
+            "SCHEMA",
+            "DATABASE",
+            "EXTENSION",
+            "TYPE",
+            "DOMAIN",
+            "ROLE",
+            "STATISTICS",
+            "LANGUAGE",
+            "TABLESPACE");
+  }
+
+  private boolean strings() {
+    tokens.accept("E");
+    int position = tokens.position();
+    while (tokens.type() == SqlToken.Type.STRING) {
+      tokens.skip(1);
+    }
+    return tokens.position() > position;
+  }
+
+  private Utility lock() throws StatementException {
+    if (tokens.endsWith("NOWAIT") && tokens.type(1) != null) {
+      throw Refusal.unsupported("LOCK TABLE … NOWAIT is not supported; use lockstep_lock(name, 0)");
+    }
+    tokens.accept("TABLE");
+    if (tokens.atEnd()) {
+      return null;
+    }
+    int start = tokens.start();
+    List<ObjectName> tables = tokens.list(this::table);
+    boolean isValid = !tokens.accept("IN") || (phrase(LOCK_MODES) != null && tokens.accept("MODE"));
+    return new Utility.Lock(checked(tables, isValid, start));
+  }
+
+  private Utility cluster() throws StatementException {
+    tokens.accept("VERBOSE");
+    operand();
+    return tokens.acceptAny("USING", "ON") && operand() == null ? null : Plain.CLUSTER;
+  }
+
+  private Utility reindex() throws StatementException {
+    tokens.skip(tokens.afterGroup(0));
+    boolean isTable = tokens.at("TABLE");
+    if (!tokens.acceptAny("INDEX", "TABLE", "SCHEMA", "DATABASE", "SYSTEM")) {
+      return null;
+    }
+    tokens.skip(tokens.at("CONCURRENTLY") && tokens.type(1) != null ? 1 : 0);
+    ObjectName name = operand();
+    return name == null ? null : new Utility.Reindex(isTable ? List.of(name) : List.of());
+  }
+
+  private Utility maintain(String verb) throws StatementException {
+    if (verb.equals("ANALYZE") && tokens.type(1) == null && tokens.accept("VERBOSE")) {
+      return new Utility.AnalyzeVerbose();
+    } else if (isOfSqlite(verb)) {
+      return null;
+    }
+    boolean analyzes = !verb.equals("VACUUM");
+    while (tokens.atAny("(", "FULL", "FREEZE", "VERBOSE", "ANALYZE", "ANALYSE")) {
+      for (int rest = Math.max(1, tokens.afterGroup(0)); rest > 0; rest--) {
+        analyzes |= tokens.atAny("ANALYZE", "ANALYSE");
+        tokens.skip(1);
+      }
+    }
+    int start = tokens.start();
+    List<ObjectName> tables = tokens.atEnd() ? List.of() : tokens.list(this::table);
+    return new Utility.Maintain(verb.equals("VACUUM"), analyzes, checked(tables, true, start));
+  }
+
+  /** Whether the rest of VACUUM or ANALYZE is in SQLite's dialect. Consumes nothing. */
+  private boolean isOfSqlite(String verb) throws StatementException {
+    int position = tokens.position();
+    ObjectName name = tokens.atAny("(", "INTO") ? null : operand();
+    boolean isSchema = name == null || SqlNames.lower(name.name()).matches("main|temp");
+    boolean fits =
+        tokens.at("INTO")
+            || (tokens.atEnd() && (verb.equals("ANALYZE") || (verb.equals("VACUUM") && isSchema)));
+    tokens.rewind(position);
+    return fits;
+  }
+
+  /** Parses {@code [ONLY] name [(columns)]}. */
+  private ObjectName table() throws StatementException {
+    tokens.skip(tokens.at("ONLY") && tokens.isName(1) ? 1 : 0);
+    ObjectName name = tokens.at(",") ? null : operand();
+    tokens.skip(tokens.afterGroup(0));
+    return name;
+  }
+
+  private List<ObjectName> checked(List<ObjectName> tables, boolean isValid, int start)
+      throws StatementException {
+    if (!isValid || !tokens.atEnd() || tables.stream().anyMatch(Objects::isNull)) {
+      skipRest();
+      throw Refusal.of(Refusal.SYNTAX, "expected a list of tables").at(tokens.since(start));
+    }
+    return tables;
+  }
+
+  private Utility reset() throws StatementException {
+    return tokens.accept("TIME", "ZONE")
+            || tokens.accept("SESSION", "AUTHORIZATION")
+            || operand() != null
+        ? Plain.RESET
+        : null;
+  }
+
+  private Utility set() throws StatementException {
+    if (!atAssignment(1)) {
+      tokens.acceptAny("SESSION", "LOCAL");
+    }
+    if (tokens.accept("TRANSACTION", "ISOLATION", "LEVEL")
+        || tokens.accept("CHARACTERISTICS", "AS", "TRANSACTION", "ISOLATION", "LEVEL")) {
+      return phrase(ISOLATION_LEVELS) == null ? null : Plain.SET_ISOLATION;
+    } else if (tokens.accept("TIME", "ZONE")) {
+      return setting("timezone");
+    } else if (!atAssignment(1) && tokens.accept("NAMES")) {
+      return setting("client_encoding");
+    } else if (!atAssignment(1) && tokens.accept("SCHEMA")) {
+      return setting("search_path");
+    }
+    ObjectName name = operand();
+    if (!tokens.acceptAny("=", "TO") || tokens.atEnd()) {
+      return null;
+    }
+    String schema = name.schema() == null ? "" : name.schema() + ".";
+    return new Utility.Setting(SqlNames.lower(schema + name.name()), values(), false);
+  }
+
+  private boolean atAssignment(int ahead) {
+    return tokens.peek(ahead).equals("=") || tokens.peek(ahead).equals("TO");
+  }
+
+  private Utility setting(String name) throws StatementException {
+    ObjectName value = operand();
+    return value == null ? null : new Utility.Setting(name, value.name(), false);
+  }
+
+  private String values() throws StatementException {
+    StringJoiner values = new StringJoiner(",");
+    do {
+      int start = tokens.start();
+      List<ObjectName> parts = new ArrayList<>();
+      while (!tokens.atEnd() && !tokens.at(",")) {
+        parts.add(operand());
+      }
+      values.add(parts.size() == 1 ? parts.get(0).name() : tokens.textSince(start));
+    } while (tokens.accept(","));
+    return values.toString();
+  }
+
+  private Utility setConfig() throws StatementException {
+    tokens.accept("PG_CATALOG", ".");
+    if (!tokens.accept("SET_CONFIG", "(")) {
+      return null;
+    }
+    List<String> arguments = new ArrayList<>();
+    do {
+      if (tokens.type() != SqlToken.Type.STRING && !tokens.atAny("TRUE", "FALSE")) {
+        return null;
+      }
+      arguments.add(tokens.next());
+    } while (tokens.accept(","));
+    return arguments.size() == 3 && tokens.accept(")")
+        ? new Utility.Setting(SqlNames.lower(arguments.get(0)), arguments.get(1), true)
+        : null;
+  }
+
+  /** Consumes and returns the first of the phrases that is next, or returns null. */
+  private String phrase(List<String> phrases) {
+    for (String phrase : phrases) {
+      if (tokens.accept(phrase.split(" "))) {
+        return phrase;
+      }
+    }
+    return null;
+  }
+
+  /** Reads a name, a value or a pair of parentheses. Returns null at the end of the statement. */
+  private ObjectName operand() throws StatementException {
+    if (tokens.atEnd()) {
+      return null;
+    }
+    int start = tokens.start();
+    if (tokens.at("(")) {
+      tokens.skip(tokens.afterGroup(0));
+      return new ObjectName(tokens.since(start), null, tokens.textSince(start));
+    }
+    String schema = tokens.peek(1).equals(".") && tokens.type(2) != null ? tokens.next() : null;
+    tokens.skip(schema == null ? 0 : 1);
+    String name = tokens.next();
+    return new ObjectName(tokens.since(start), schema, name);
+  }
+
+  /** Returns the statement if its beginning fits and operands follow, which are skipped. */
+  private Utility withRest(boolean fits, Utility utility) {
+    boolean isComplete = fits && !tokens.atEnd();
+    skipRest();
+    return isComplete ? utility : null;
+  }
+
+  private void skipRest() {
+    while (!tokens.atEnd()) {
+      tokens.skip(1);
+    }
+  }
+}
