@@ -8,6 +8,7 @@ import dev.lockstep.sql.file.PlainFile;
 import dev.lockstep.sql.file.PlainFileMode;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,24 @@ final class DefinitionStepsTest {
         .singleElement()
         .asString()
         .contains("no unique key");
+  }
+
+  @Test
+  void foreignKeyToAMissingTableGetsAWarning() throws Exception {
+    db.run("CREATE TABLE t (id INT PRIMARY KEY)");
+
+    for (String sql :
+        List.of("CREATE TABLE c (p INT REFERENCES p)", "ALTER TABLE t ADD p INT REFERENCES p")) {
+      assertThat(warningsOf(sql))
+          .singleElement()
+          .asString()
+          .contains("table p, which does not exist");
+    }
+    assertThat(warningsOf("CREATE TABLE c (id INT PRIMARY KEY, up INT REFERENCES C)")).isEmpty();
+  }
+
+  private List<String> warningsOf(String sql) throws Exception {
+    return db.analyze(sql).statements().get(0).mode().warnings();
   }
 
   @Test

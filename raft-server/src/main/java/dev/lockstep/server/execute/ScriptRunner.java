@@ -494,6 +494,8 @@ public final class ScriptRunner {
     } catch (StatementException e) {
       run.advance();
       throw new StatementRefused(e.error());
+    } catch (SQLException e) {
+      throw connection.hasAgreedOn(RestrictedKeys.FORMAT) ? RestrictedKeys.corrected(e) : e;
     }
   }
 

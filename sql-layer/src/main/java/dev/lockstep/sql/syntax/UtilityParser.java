@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.StringJoiner;
 
 /**
- * Parses a {@link Utility}. Many begin like other statements, so a text that does not fit is no
- * error here: each rule then returns null.
+ * Parses a {@link Utility}. Many begin like other statements, so a rule returns null if the text
+ * does not fit. Only a text that can be nothing else is refused.
  */
 final class UtilityParser {
 
@@ -215,10 +215,10 @@ final class UtilityParser {
     }
     boolean analyzes = !verb.equals("VACUUM");
     while (tokens.atAny("(", "FULL", "FREEZE", "VERBOSE", "ANALYZE", "ANALYSE")) {
-      for (int rest = Math.max(1, tokens.afterGroup(0)); rest > 0; rest--) {
-        analyzes |= tokens.atAny("ANALYZE", "ANALYSE");
-        tokens.skip(1);
+      for (int i = 0; i < Math.max(1, tokens.afterGroup(0)); i++) {
+        analyzes |= tokens.peek(i).matches("ANALY[SZ]E");
       }
+      operand();
     }
     int start = tokens.start();
     List<ObjectName> tables = tokens.atEnd() ? List.of() : tokens.list(this::table);
@@ -241,7 +241,9 @@ final class UtilityParser {
   private ObjectName table() throws StatementException {
     tokens.skip(tokens.at("ONLY") && tokens.isName(1) ? 1 : 0);
     ObjectName name = tokens.at(",") ? null : operand();
-    tokens.skip(tokens.afterGroup(0));
+    if (tokens.at("(")) {
+      operand();
+    }
     return name;
   }
 
@@ -340,7 +342,8 @@ final class UtilityParser {
     }
     int start = tokens.start();
     if (tokens.at("(")) {
-      tokens.skip(tokens.afterGroup(0));
+      tokens.skip(tokens.afterGroup(0) - 1);
+      tokens.expect(")");
       return new ObjectName(tokens.since(start), null, tokens.textSince(start));
     }
     String schema = tokens.peek(1).equals(".") && tokens.type(2) != null ? tokens.next() : null;

@@ -47,11 +47,19 @@ final class DefinitionHints {
         leaveEmpty((Hint.SearchIndex) hint);
       }
     }
-    String remainder =
-        !actions.isEmpty() && statement.tree() instanceof Definition.AlterTable alter
-            ? withoutActions(alter, actions)
-            : text.current();
-    return new Hints(remainder, List.copyOf(warnings));
+    if (!actions.isEmpty() && statement.tree() instanceof Definition.AlterTable alter) {
+      return new Hints(withoutActions(alter, actions), List.copyOf(warnings));
+    }
+    // A syntax error follows. Without these actions, the next stage finds that one.
+    actions.forEach(this::cutWithComma);
+    return new Hints(text.current(), List.copyOf(warnings));
+  }
+
+  private void cutWithComma(Span action) {
+    int next = action.endToken(words.tokens());
+    if (words.isSymbol(next, ',')) {
+      text.replace(new Span(action.start(), words.tokens().get(next).end()), "");
+    }
   }
 
   /** Removes a clause and the white space before it. */

@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
@@ -23,19 +24,29 @@ public record ParentKeys(TableModel table, Catalog catalog) {
   }
 
   /**
-   * Warns of the foreign keys of a definition whose parent lacks the key. They are not refused,
-   * because migrations for SQLite may create the unique index afterwards.
+   * Warns of the foreign keys of a definition whose parent is missing or lacks the key. They are
+   * not refused, because migrations for SQLite may create either afterwards.
    */
   public static List<String> warnings(StatementTree definition, Catalog catalog)
       throws SQLException {
+    String created =
+        definition instanceof Definition.CreateTable table ? table.head().name().name() : "";
     List<String> warnings = new ArrayList<>();
     new TreeWalker<SQLException>() {
       @Override
       protected void constraint(Constraint constraint) throws SQLException {
-        if (constraint.rule() instanceof Constraint.ForeignKey key && lacksKey(key, catalog)) {
+        if (!(constraint.rule() instanceof Constraint.ForeignKey key)) {
+          return;
+        }
+        String parent = key.parent().name();
+        if (!SqlNames.same(created, parent) && !catalog.isUsed(parent)) {
+          warnings.add(
+              "the foreign key refers to table %s, which does not exist; writes fail until it does"
+                  .formatted(parent));
+        } else if (lacksKey(key, catalog)) {
           warnings.add(
               "table %s has no unique key that matches the foreign key; writes fail until it has one"
-                  .formatted(key.parent().name()));
+                  .formatted(parent));
         }
       }
     }.statement(definition);

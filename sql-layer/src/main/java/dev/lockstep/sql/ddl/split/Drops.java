@@ -92,7 +92,7 @@ public final class Drops {
               stored.name(),
               GeneratedNames.of(
                   stored.table(), GeneratedNames.namesOf(index.key().sortKeys()), "idx", 0))) {
-        return List.of(Step.Drop.of(Definition.ObjectKind.INDEX, stored.name()));
+        return List.of(new Step.DropStored(stored));
       }
     }
     return List.of();
@@ -196,7 +196,7 @@ public final class Drops {
     requireCascade(view.name(), "view", used);
     if (visitedViews.add(view.name())) {
       dropViewsOn(view.name());
-      steps.add(Step.Drop.of(Definition.ObjectKind.VIEW, view.name()));
+      steps.add(new Step.DropStored(view));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.ddl.split;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Definition.DropBehavior;
@@ -10,6 +11,7 @@ import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.List;
 
@@ -50,6 +52,15 @@ public sealed interface Step {
       ObjectName object = new ObjectName(after(head, spelling), schema, name);
       return new ParsedStatement(
           head + spelling, new Definition.Drop(kind, ifExists, List.of(object), null));
+    }
+  }
+
+  /** DROP for an object of the schema. */
+  record DropStored(StoredDefinition object) implements Step {
+    @Override
+    public ParsedStatement statement() {
+      ObjectKind kind = ObjectKind.valueOf(SqlNames.upper(object.type()));
+      return new ParsedStatement(object.drop(), Drop.of(kind, object.name()).statement().tree());
     }
   }
 

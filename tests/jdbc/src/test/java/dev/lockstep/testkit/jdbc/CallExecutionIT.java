@@ -34,6 +34,12 @@ final class CallExecutionIT {
       CREATE TABLE account (id int PRIMARY KEY, balance int NOT NULL);
       CREATE TABLE item (id serial PRIMARY KEY, v bigint);
       CREATE SEQUENCE ticket;
+      CREATE TABLE parent (id int PRIMARY KEY);
+      CREATE TABLE child (parent int REFERENCES parent ON DELETE RESTRICT);
+      CREATE PROCEDURE purge(OUT outcome text) LANGUAGE plpgsql AS $$ BEGIN
+        DELETE FROM parent;
+      EXCEPTION WHEN foreign_key_violation THEN outcome := 'in use';
+      END $$;
       CREATE PROCEDURE pay(who int, amount int, OUT rest int) LANGUAGE plpgsql AS $$ BEGIN
         UPDATE account SET balance = balance - amount WHERE id = who RETURNING balance INTO rest;
         IF rest < 0 THEN RAISE 'overdrawn'; END IF;
@@ -96,6 +102,16 @@ final class CallExecutionIT {
   void disconnect() throws SQLException {
     threads.shutdownNow();
     clients.close();
+  }
+
+  @Test
+  void restrictIsAForeignKeyViolationForClientsAndHandlers() throws SQLException {
+    run(autocommit, "INSERT INTO parent VALUES (1); INSERT INTO child VALUES (1)");
+
+    for (Connection connection : List.of(autocommit, clients.begin())) {
+      assertThat(run(connection, "CALL purge(NULL)")).containsExactly("in use");
+      assertFails(connection, "DELETE FROM parent", "23503");
+    }
   }
 
   @Test

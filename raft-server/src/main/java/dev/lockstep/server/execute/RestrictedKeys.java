@@ -1,0 +1,28 @@
+package dev.lockstep.server.execute;
+
+import java.sql.SQLException;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * Gives a violated ON DELETE or ON UPDATE RESTRICT the code of a foreign key. SQLite implements
+ * both as triggers, and reports them as such.
+ */
+final class RestrictedKeys {
+
+  /** The code decides which handler of a routine runs, so older entries keep the old one. */
+  static final int FORMAT = 5;
+
+  private static final String MESSAGE = "FOREIGN KEY constraint failed";
+
+  private RestrictedKeys() {}
+
+  /** Returns the error of a foreign key for such a violation, and any other failure unchanged. */
+  static SQLException corrected(SQLException failure) {
+    return failure instanceof SQLiteException sqlite
+            && sqlite.getResultCode() == SQLiteErrorCode.SQLITE_CONSTRAINT_TRIGGER
+            && failure.getMessage().endsWith("(" + MESSAGE + ")")
+        ? new SQLiteException(MESSAGE, SQLiteErrorCode.SQLITE_CONSTRAINT_FOREIGNKEY)
+        : failure;
+  }
+}
