@@ -1,27 +1,30 @@
 package dev.lockstep.sql.function;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
-import java.util.Collections;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Conversions;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.function.IntFunction;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Padding;
-import java.util.regex.Pattern;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.lower.value.Splice;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** A bound call of an {@link Overload} that is being lowered. */
 public final class Call {
   /** Lowers the call's children. */
@@ -52,7 +55,11 @@ public final class Call {
   /** Returns the lowered call. */
   public Operand lower() throws StatementException {
     Operand result = overload.lower(this);
-    return result.at(node, result.sql()).withType(type().narrowedTo(result.type()));
+    SqlType lowered = result.type();
+    // The binder's type may already count on the check that the parent adds.
+    return result
+        .at(node, result.sql())
+        .withType(lowered.mayOverflow() ? lowered : node.type().narrowedTo(lowered));
   }
 
   Bound node() {
@@ -88,9 +95,17 @@ public final class Call {
         Operand value = lower(operand);
         values.add(checks ? conversions().withoutOverflow(value) : value);
       }
+      if (size() == 1 && node.detail() instanceof Detail.Call options && options.distinct()) {
+        values.set(0, distinct(values.get(0)));
+      }
       arguments = Collections.unmodifiableList(values);
     }
     return arguments;
+  }
+
+  /** Returns an aggregate's argument such that DISTINCT finds equal values in other spellings. */
+  private Operand distinct(Operand value) {
+    return node.isCallOf("count") ? EqualityKeys.orValue(value) : EqualityKeys.guarded(value);
   }
 
   Operand argument(int index) throws StatementException {
@@ -113,7 +128,10 @@ public final class Call {
     return clauses;
   }
 
-  /** Lowers a part of the call that is neither taken from {@link #arguments} nor from {@link #clauses}. */
+  /**
+   * Lowers a part of the call that is neither taken from {@link #arguments} nor from {@link
+   * #clauses}.
+   */
   Operand lower(Bound part) throws StatementException {
     return children.lower(part);
   }
@@ -124,12 +142,15 @@ public final class Call {
         name(), node.syntax(), node.operands(), node.clauses(), arguments(), site());
   }
 
-  /** Returns the binder's type. Where run-time checks bound the operands, it is narrowed to match. */
+  /**
+   * Returns the binder's type. Where run-time checks bound the operands, it is narrowed to match.
+   */
   SqlType type() throws StatementException {
     if (type == null) {
       boolean isNarrowed = false;
       for (int i = 0; arguments != null && i < size(); i++) {
-        isNarrowed |= !arguments.get(i).type().magnitude().equals(node.operand(i).type().magnitude());
+        isNarrowed |=
+            !arguments.get(i).type().magnitude().equals(node.operand(i).type().magnitude());
       }
       type = isNarrowed ? node.type().narrowedTo(overload.type(application())) : node.type();
     }
@@ -251,7 +272,9 @@ public final class Call {
     return markedBriefly(fill(template, index -> enclosed(values.get(index))));
   }
 
-  /** Like {@link #marked}. Stored definitions have the markers of templates without {@code (32)}. */
+  /**
+   * Like {@link #marked}. Stored definitions have the markers of templates without {@code (32)}.
+   */
   Operand markedBriefly(String sql) throws StatementException {
     return type().equals(SqlType.INTEGER)
         ? result("CAST(" + sql + " AS LOCKSTEP_INTEGER)")

@@ -1,19 +1,20 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.type.Casts;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
+import static dev.lockstep.sql.function.ParameterType.ANY;
+
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.Casts;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeFamily;
 import dev.lockstep.sql.type.TypeNames;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-import static dev.lockstep.sql.function.ParameterType.ANY;
+import java.util.List;
 
 /** The overloads of CAST, COLLATE, CASE and the logical operators. */
 final class SpecialForms {
@@ -30,6 +31,8 @@ final class SpecialForms {
           Overload.of("CAST", ANY)
               .returns(SpecialForms::uncheckedType)
               .loweredBy(SpecialForms::castToUnchecked),
+          Choices.SEARCHED_CASE,
+          Choices.SIMPLE_CASE,
           Overload.of("COLLATE", ANY)
               .returns(call -> call.type(0).withCollation(call.syntax().name())),
           Overload.of("CONDITION", ANY)
@@ -38,8 +41,18 @@ final class SpecialForms {
           Overload.takes(ANY)
               .variadic()
               .named(
-                  "AND", "OR", "NOT", "ISNULL", "NOTNULL", "NOT NULL", "GLOB", "NOT GLOB", "MATCH",
-                  "NOT MATCH", "REGEXP", "NOT REGEXP")
+                  "AND",
+                  "OR",
+                  "NOT",
+                  "ISNULL",
+                  "NOTNULL",
+                  "NOT NULL",
+                  "GLOB",
+                  "NOT GLOB",
+                  "MATCH",
+                  "NOT MATCH",
+                  "REGEXP",
+                  "NOT REGEXP")
               .returns(SqlType.BOOLEAN));
 
   private SpecialForms() {}
@@ -72,7 +85,10 @@ final class SpecialForms {
     Operand value = call.argument(0);
     SqlType type = call.type();
     String sql =
-        call.context().representation(type).convert(value, type.toColumnType(), Use.CAST, null).sql();
+        call.context()
+            .representation(type)
+            .convert(value, type.toColumnType(), Use.CAST, null)
+            .sql();
     return call.marked(sql).withConstant(value.adapts() ? sql : null);
   }
 

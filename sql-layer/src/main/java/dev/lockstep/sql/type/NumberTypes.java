@@ -1,12 +1,14 @@
 package dev.lockstep.sql.type;
 
-import java.math.BigDecimal;
 import dev.lockstep.sql.runtime.value.Decimals;
-import dev.lockstep.sql.type.SqlType.Kind;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** The types of numeric literals and of arithmetic. */
 public final class NumberTypes {
   public static final int SCALE_MAX = 300;
@@ -52,6 +54,21 @@ public final class NumberTypes {
     return SqlType.integer(
         number.longValue() == number.intValue() ? Integer.SIZE : Long.SIZE,
         BigDecimal.valueOf(number.longValue()).abs());
+  }
+
+  /** Returns the type of a value in exact arithmetic, which reads all digits of a literal. */
+  public static SqlType ofTerm(Typed value) {
+    if (value.literal() instanceof Number number) {
+      return of(number);
+    }
+    return value.type().isNumber() ? value.type() : SqlType.DYNAMIC;
+  }
+
+  /** Returns the type of a number that is rounded or truncated to so many decimal places. */
+  public static SqlType rounded(SqlType type, long digits) {
+    return digits < 0 || digits > SCALE_MAX
+        ? SqlType.NUMERIC
+        : SqlType.decimal((int) digits, type.magnitude().setScale((int) digits, RoundingMode.UP));
   }
 
   /** Returns the type of {@code + - * / %} on numbers and dynamic values. */

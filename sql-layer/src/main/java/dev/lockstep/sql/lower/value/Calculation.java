@@ -1,18 +1,16 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.type.NumberTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
-import dev.lockstep.sql.runtime.value.Decimals;
-import dev.lockstep.sql.syntax.Expression;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An arithmetic expression that must be computed exactly, without floating-point errors. It is kept
@@ -52,7 +50,6 @@ public record Calculation(
   public static final String OVERFLOW = "abs(-9223372036854775808)";
 
   private static final int UNITS_SCALE_MAX = 12;
-  
 
   /**
    * The maximum number of arguments in a lockstep_number() call that may still be merged with
@@ -159,7 +156,6 @@ public record Calculation(
     return then(right, operator, result, combined);
   }
 
-
   /**
    * Returns whether this is a constant by which division cannot fail. That excludes 0, and also -1,
    * which can cause an overflow.
@@ -192,8 +188,7 @@ public record Calculation(
           "((%1$s + CASE WHEN %1$s < 0 THEN -%2$s ELSE %2$s END) / %3$s)"
               .formatted(units, half, powerOfTen(type.scale() - scale));
     }
-    BigDecimal magnitude = type.magnitude().setScale(scale, RoundingMode.UP);
-    return then(constant(digits), step, SqlType.decimal(scale, magnitude), rounded);
+    return then(constant(digits), step, NumberTypes.rounded(type, digits), rounded);
   }
 
   /**
@@ -202,7 +197,8 @@ public record Calculation(
    *
    * @param resultUnits SQL for the result as a scaled integer, or null if there is none
    */
-  public Calculation then(Calculation right, String step, SqlType result, @Nullable String resultUnits) {
+  public Calculation then(
+      Calculation right, String step, SqlType result, @Nullable String resultUnits) {
     return new Calculation(
         result,
         formula + " " + right.formula + " " + step,
@@ -290,9 +286,7 @@ public record Calculation(
   }
 
   private static BigDecimal representable(int scale) {
-    return scale == 0
-        ? SqlType.LONG_MAGNITUDE
-        : SqlType.largest(Decimals.DIGITS_MAX, scale);
+    return scale == 0 ? SqlType.LONG_MAGNITUDE : SqlType.largest(Decimals.DIGITS_MAX, scale);
   }
 
   private static String powerOfTen(int exponent) {

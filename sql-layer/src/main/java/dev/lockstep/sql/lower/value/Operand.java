@@ -1,15 +1,16 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.type.SqlType.Kind;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
-import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.Typed;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A lowered expression: SQLite's SQL for a value of a type.
  *
@@ -106,7 +107,15 @@ public record Operand(
         && calculation.formula().contains("/");
   }
 
-  /** Whether the SQL may be written twice: it is short, and has no parameter, subquery or volatile function. */
+  /** Returns a quotient without its rounding to 15 digits, whose errors would add up. */
+  public Operand withAllDigits() {
+    return calculation != null && isQuotient() ? with(calculation.unrounded("digits"), type) : this;
+  }
+
+  /**
+   * Whether the SQL may be written twice: it is short, and has no parameter, subquery or volatile
+   * function.
+   */
   public boolean isRepeatable() {
     return sql.length() <= REPEATED_CHARACTERS_MAX && (node == null || isRepeatable(node));
   }

@@ -1,0 +1,83 @@
+package dev.lockstep.sql.function;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.runtime.compute.ValueRange;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Types and lowers {@code sum} and {@code avg}. Decimals are added exactly. */
+final class Sums {
+  private Sums() {}
+
+  /** As in PostgreSQL, the sum of BIGINTs is a decimal, and that of smaller integers a BIGINT. */
+  static SqlType typeOfSum(Application call) throws StatementException {
+    Arithmetic.refuseBooleans(call);
+    SqlType term = call.type(0);
+    SqlType sum =
+        switch (term.kind()) {
+          case REAL -> SqlType.REAL;
+          case DECIMAL -> term.withMagnitude(SqlType.UNBOUNDED);
+          case INTEGER ->
+              term.size() == Long.SIZE
+                  ? SqlType.decimal(0, SqlType.LONG_MAGNITUDE)
+                  : SqlType.BIGINT.withMagnitude(term.magnitude().max(SqlType.LONG_MAGNITUDE));
+          default -> SqlType.DYNAMIC;
+        };
+    return sum.dependingOn(call.arguments());
+  }
+
+  static Operand sum(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    SqlType type = typeOfSum(call.application());
+    if (term.is(Kind.REAL)) {
+      return RuntimeCheck.within(call.keep(), ValueRange.FINITE);
+    } else if (term.is(Kind.INTEGER) && (type.isInteger() || !term.type().mayOverflow())) {
+      // SQLite's sum() fails on overflow.
+      return call.keep().withType(type);
+    }
+    Operand units = overUnits(call);
+    if (units == null) {
+      return call.renamed("lockstep_sum", List.of(term.withAllDigits())).marked();
+    }
+    // Other programs can evaluate the form that repeats the sum. The other one is shorter.
+    boolean repeatable = call.site().isPortable() && units.isRepeatable();
+    return Arithmetic.write(call, Calculation.ofUnits(units.sql(), term.type(), repeatable));
+  }
+
+  static SqlType typeOfAverage(Application call) throws StatementException {
+    Arithmetic.refuseBooleans(call);
+    return call.type(0).is(Kind.REAL)
+        ? SqlType.REAL
+        : SqlType.NUMERIC.dependingOn(call.arguments());
+  }
+
+  static Operand average(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    if (term.is(Kind.REAL)) {
+      return RuntimeCheck.within(call.keep(), ValueRange.FINITE);
+    } else if (term.is(Kind.INTEGER)) {
+      return call.keep();
+    }
+    Operand units = overUnits(call);
+    if (units == null) {
+      return call.renamed("lockstep_avg", List.of(term.withAllDigits()));
+    }
+    Calculation unit = Calculation.constant(BigDecimal.ONE.movePointLeft(term.type().scale()));
+    return Arithmetic.write(call, Calculation.of(units).apply("*", unit));
+  }
+
+  /** Returns the aggregate of its argument's units, such as cents, or null if there are none. */
+  private static @Nullable Operand overUnits(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    String units = term.type().scale() < 0 ? null : Calculation.of(term).units();
+    return units == null
+        ? null
+        : call.keep(List.of(term.with(units, SqlType.BIGINT))).withType(SqlType.NUMERIC);
+  }
+}
