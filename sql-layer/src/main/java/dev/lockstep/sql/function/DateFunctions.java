@@ -1,7 +1,294 @@
 package dev.lockstep.sql.function;
 
+import static dev.lockstep.sql.function.Overload.takes;
+import static dev.lockstep.sql.function.ParameterType.ANY;
+import static dev.lockstep.sql.function.ParameterType.INTEGER;
+import static dev.lockstep.sql.function.ParameterType.REAL;
+import static dev.lockstep.sql.function.ParameterType.TEXT;
+import static dev.lockstep.sql.function.ParameterType.TIMESTAMP;
+import static dev.lockstep.sql.function.SqlFunction.internal;
+import static dev.lockstep.sql.function.SqlFunction.scalar;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.SqlFunction.Volatility;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.SqlType.Trait;
+import dev.lockstep.sql.type.Typed;
 import java.util.List;
 
+/** The functions of dates and times. */
 final class DateFunctions {
-  static final List<SqlFunction> ALL = List.of();
+  private static final String TIMESTAMP_TEXT = clockText("%Y-%m-%d %H:%M:%f", 20);
+
+  /** SQLite's functions also read a date from a text or a number. */
+  static final ParameterType MOMENT = TIMESTAMP.unchecked();
+
+  static final List<SqlFunction> ALL =
+      List.of(
+          scalar(
+                  "age(a[, b])",
+                  "a minus b, or today minus a, in years, months and days",
+                  "extract(YEAR FROM age(seen, due))")
+              .with(takes(TIMESTAMP).definedAs("lockstep_age(CURRENT_DATE, ?1)"))
+              .inJava(takes(TIMESTAMP, TIMESTAMP).returns(Intervals.AGE)),
+          scalar("current_date()", "Today in UTC", "due < CURRENT_DATE")
+              .template("CURRENT_DATE")
+              .with(takes().definedBy(Application::template))
+              .with(Volatility.STABLE),
+          scalar(
+                  "current_time localtime([digits])",
+                  "The time of `now()`; with digits, as a text",
+                  "CURRENT_TIME(0) IS NULL")
+              .template("CURRENT_TIME", clockText("%H:%M:%f", 9))
+              .with(takes(INTEGER.unchecked()).optional(1).definedBy(Application::template))
+              .with(Volatility.STABLE),
+          scalar(
+                  "date([value, ...])",
+                  "The date, after SQLite's modifiers",
+                  "date(seen)",
+                  "date(due, '+1 day')")
+              .with(
+                  takes(MOMENT).returns(SqlType.DATE).loweredBy(DateFunctions::date),
+                  withModifiers().returns(SqlType.DATE)),
+          scalar(
+                  "date_part(field, value)",
+                  "Like `extract`",
+                  "date_part('month', due)",
+                  "date_part('second', seen)")
+              .prefixed()
+              .with(
+                  takes(TEXT.unchecked(), ANY)
+                      .returns(DateFields::realType)
+                      .loweredBy(DateFields::real))
+              .partlyPortable(),
+          scalar(
+                  "date_trunc(unit, value)",
+                  "The start of the year, week, hour or other unit",
+                  "date_trunc('week', seen)")
+              .prefixed()
+              .with(
+                  takes(TEXT.unchecked(), MOMENT)
+                      .returns(DateFunctions::truncatedType)
+                      .loweredBy(call -> call.renamed(call.javaName(), call.arguments())))
+              .nodesOnly(),
+          scalar(
+                  "datetime([value, ...])",
+                  "The timestamp, after SQLite's modifiers",
+                  "datetime(seen, '+1 hour')")
+              .with(withModifiers().returns(call -> inSeconds(call, SqlType.TIMESTAMP))),
+          field("dayofmonth", "The day, from 1 to 31", "strftime('%d', ?1)"),
+          scalar(
+                  "extract(field, value)",
+                  "A field such as `YEAR`, `DOW` or `EPOCH`",
+                  "extract(YEAR FROM due)",
+                  "extract(DOW FROM due)",
+                  "extract(EPOCH FROM seen)")
+              .prefixed()
+              .with(
+                  takes(TEXT.unchecked(), ANY)
+                      .returns(DateFields::decimalType)
+                      .loweredBy(DateFields::decimal))
+              .partlyPortable(),
+          field("hour", "The hour, from 0 to 23", "strftime('%H', ?1)"),
+          scalar("julianday([value, ...])", "The Julian day", "julianday(due)")
+              .with(withModifiers().returns(SqlType.REAL)),
+          scalar(
+                  "localtimestamp([digits])",
+                  "`now()` without a time zone",
+                  "seen < LOCALTIMESTAMP(3)")
+              .template("CURRENT_TIMESTAMP", TIMESTAMP_TEXT)
+              .with(clock("TIMESTAMP"))
+              .with(Volatility.STABLE)
+              .partlyPortable(),
+          scalar(
+                  "make_date(year, month, day)",
+                  "The date with these fields",
+                  "make_date(2026, 1, id)")
+              .inJava(takes(INTEGER, INTEGER, INTEGER).returns(SqlType.DATE)),
+          scalar(
+                  "make_interval([years, months, weeks, days, hours, mins, secs])",
+                  "The sum of these units",
+                  "seen + make_interval(days => qty)")
+              .with(takes(ANY).optional(1).variadic().definedBy(IntervalConstructor::define))
+              .nodesOnly(),
+          scalar(
+                  "make_time(hour, minute, second)",
+                  "The time with these fields",
+                  "due + make_time(id, 30, 0)")
+              .inJava(takes(INTEGER, INTEGER, REAL).returns(SqlType.TIME)),
+          scalar(
+                  "make_timestamp(year, month, day, hour, minute, second)",
+                  "The timestamp with these fields",
+                  "make_timestamp(2026, 1, id, 12, 0, 0.5)")
+              .inJava(
+                  takes(INTEGER, INTEGER, INTEGER, INTEGER, INTEGER, REAL)
+                      .returns(SqlType.TIMESTAMP)),
+          field("minute", "The minute, from 0 to 59", "strftime('%M', ?1)"),
+          field("month", "The month, from 1 to 12", "strftime('%m', ?1)"),
+          scalar(
+                  "now current_timestamp([digits])",
+                  "The start of the transaction, in UTC",
+                  "seen < now()",
+                  "seen < CURRENT_TIMESTAMP(0)")
+              .template("CURRENT_TIMESTAMP", TIMESTAMP_TEXT)
+              .with(clock("TIMESTAMPTZ"))
+              .with(Volatility.STABLE)
+              .partlyPortable(),
+          field("quarter", "The quarter, from 1 to 4", "(strftime('%m', ?1) + 2) / 3"),
+          scalar("second(value)", "The second, with milliseconds", "second(seen)")
+              .with(
+                  takes(MOMENT)
+                      .returns(SqlType.REAL)
+                      .loweredBy(call -> call.verbatim("strftime('%f', ?1)"))),
+          scalar("strftime([pattern, ...])", "Formats a date or time", "strftime('%d.%m.%Y', due)")
+              .with(withModifiers().returns(SqlType.TEXT)),
+          scalar("time([value, ...])", "The time, after SQLite's modifiers", "time(seen)")
+              .with(withModifiers().returns(call -> inSeconds(call, SqlType.TIME))),
+          scalar("timediff(a, b)", "a minus b, as a modifier", "timediff(seen, due)")
+              .with(takes(MOMENT, MOMENT)),
+          scalar(
+                  "timestampadd(unit, n, value)",
+                  "Adds n units, to the millisecond",
+                  "timestampadd(MONTH, 1, due)",
+                  "timestampadd(HOUR, qty, seen)")
+              .with(
+                  takes(ANY, INTEGER.unchecked(), MOMENT)
+                      .returns(SqlType.TEXT)
+                      .loweredBy(DateUnits::add)),
+          scalar(
+                  "timestampdiff(unit, a, b)",
+                  "The whole units from a to b",
+                  "timestampdiff(DAY, due, seen)",
+                  "timestampdiff(YEAR, due, seen)")
+              .with(
+                  takes(ANY, MOMENT, MOMENT)
+                      .returns(SqlType.BIGINT)
+                      .loweredBy(DateUnits::difference)),
+          scalar(
+                  "timezone(zone, value)",
+                  "`value AT TIME ZONE zone`",
+                  "timezone('Asia/Tokyo', seen AT TIME ZONE 'UTC')")
+              .with(
+                  takes(ANY, ANY)
+                      .returns(call -> TimeZones.type(call.argument(1)))
+                      .loweredBy(call -> TimeZones.lower(call, call.argument(1), call.argument(0))))
+              .partlyPortable(),
+          scalar(
+                  "transaction_timestamp statement_timestamp clock_timestamp()",
+                  "All three are `now()`",
+                  "seen < transaction_timestamp()")
+              .with(takes().definedAs("CURRENT_TIMESTAMP"))
+              .with(Volatility.STABLE),
+          scalar("unixepoch([value, ...])", "The seconds since 1970", "unixepoch(seen)")
+              .with(withModifiers().returns(DateFunctions::epochType)),
+          scalar("utc_timestamp(digits)", "`now()` as a text", "utc_timestamp(3) IS NULL")
+              .template(TIMESTAMP_TEXT)
+              .with(takes(INTEGER.unchecked()).definedBy(Application::template))
+              .with(Volatility.STABLE),
+          field("week", "The ISO week, from 1 to 53", "strftime('%V', ?1)"),
+          field("year", "The year", "strftime('%Y', ?1)"));
+
+  /** The functions that only definitions call. */
+  static final List<SqlFunction> UNLISTED =
+      List.of(
+          internal("lockstep_interval(s)")
+              .with(
+                  takes(ANY)
+                      .returns(call -> Intervals.type(call.argument(0)))
+                      .loweredBy(call -> Intervals.cast(call, call.argument(0)))),
+          internal("lockstep_series_start([value, ...])").with(Series.argument(Series.START)),
+          internal("lockstep_series_stop([value, ...])").with(Series.argument(Series.STOP)),
+          internal("lockstep_series_step([value, ...])").with(Series.argument(Series.STEP)),
+          internal("lockstep_series_rises(first, second)")
+              .with(takes(ANY, ANY).returns(SqlType.BOOLEAN).loweredBy(Series::rises)));
+
+  private DateFunctions() {}
+
+  /**
+   * Returns an entry such as that of {@code year(x)}, which SQLite's mode translates as EXTRACT.
+   */
+  private static SqlFunction field(String name, String description, String template) {
+    return scalar(name + "(value)", description, name + "(seen)")
+        .with(takes(MOMENT).returns(SqlType.INTEGER).loweredBy(call -> call.verbatim(template)));
+  }
+
+  /**
+   * Returns a template that formats the current time with {@code ?1} decimal places, at most three.
+   *
+   * @param point the length of the formatted time up to and including the decimal point
+   */
+  private static String clockText(String format, int point) {
+    return "substr(strftime('%s', 'now'), 1, CASE WHEN ?1 > 0 THEN %s + ?1 ELSE %s END)"
+        .formatted(format, point, point - 1);
+  }
+
+  /** Returns the overload of a clock, whose digits round it if they are a constant. */
+  private static Overload clock(String type) {
+    return takes(INTEGER.unchecked())
+        .optional(1)
+        .definedBy(
+            call ->
+                call.size() == 1
+                        && call.operand(0).form() == Form.NUMBER
+                        && !call.operand(0).name().startsWith("-")
+                    ? "CAST(CURRENT_TIMESTAMP AS " + type + "(" + call.operand(0).name() + "))"
+                    : call.template());
+  }
+
+  /** Begins the overload of one of SQLite's functions, which take any number of modifiers. */
+  private static Overload withModifiers() {
+    return takes(TEXT.unchecked()).optional(1).variadic();
+  }
+
+  /** A fraction may be ".000", unlike that of any stored TIME or TIMESTAMP. */
+  private static SqlType inSeconds(Application call, SqlType type) {
+    return call.has(DateFunctions::asksForFraction) ? SqlType.TEXT : type.withScale(0);
+  }
+
+  private static SqlType epochType(Application call) {
+    return call.size() > 1 || call.has(DateFunctions::asksForFraction)
+        ? SqlType.DYNAMIC
+        : SqlType.COUNT;
+  }
+
+  private static boolean asksForFraction(Typed modifier) {
+    return modifier.literal() instanceof String text && SqlNames.lower(text).startsWith("subsec");
+  }
+
+  private static SqlType truncatedType(Application call) {
+    return SqlType.TIMESTAMP.with(
+        Trait.ZONED, call.type(1).hasZone() || call.type(1).is(Kind.DATE));
+  }
+
+  /**
+   * Lowers {@code date(value)}. SQLite's function gives NULL or another day for an invalid text.
+   */
+  private static Operand date(Call call) throws StatementException {
+    Operand value = call.argument(0);
+    if (value.is(Form.PARAMETER)) {
+      return call.marked(call.conversions().convert(value, ColumnType.DATE, Use.CAST, null));
+    }
+    call.context().parameters().useAsDate(value.node());
+    Operand date = call.keep();
+    if (!value.is(Kind.TEXT)
+        || (value.literal() instanceof String text && SqlNames.same("now", text))) {
+      return date;
+    } else if (!date.isRepeatable()) {
+      return call.callOf("lockstep_cast", value.sql(), "'DATE'");
+    }
+    InvalidValueException error =
+        new InvalidValueException(
+            InvalidValueException.DATETIME_FORMAT,
+            "the argument of date() is no valid date in UTC; cast it to DATE or TIMESTAMPTZ");
+    String violation = date.sql() + " IS NOT substr(" + value.sql() + ", 1, 10)";
+    return call.marked(RuntimeCheck.around(date.sql(), violation, error));
+  }
 }

@@ -1,18 +1,17 @@
 package dev.lockstep.sql.function;
 
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.AggregateNames;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Every SQL function that a statement can call. To add one, add an entry to its section. */
 public final class FunctionTable {
@@ -42,7 +41,9 @@ public final class FunctionTable {
           new Section("Sessions and triggers", OtherFunctions.SESSIONS),
           new Section("Full-text search", OtherFunctions.FULL_TEXT));
 
-  /** The operators, and the overloads that a type adds to other functions. Special ones come first. */
+  /**
+   * The operators, and the overloads that a type adds to other functions. Special ones come first.
+   */
   private static final List<List<Overload>> OPERATORS =
       List.of(
           JsonOperators.ALL,
@@ -60,6 +61,7 @@ public final class FunctionTable {
     SECTIONS.forEach(section -> all.addAll(section.functions()));
     all.addAll(OtherFunctions.UNLISTED);
     all.addAll(RegexFunctions.UNLISTED);
+    all.addAll(DateFunctions.UNLISTED);
     all.forEach(FunctionTable::add);
     for (String name : FunctionFamilies.NAMES) {
       BY_NAME.computeIfAbsent(name, FunctionTable::helper);
@@ -120,7 +122,6 @@ public final class FunctionTable {
     SqlFunction function = node.form() == Form.CALL ? find(node.name()) : null;
     return function != null && test.test(function);
   }
-
 
   /** Whether the node calls an aggregate, with or without OVER. */
   public static boolean isAggregateCall(Expression node) {

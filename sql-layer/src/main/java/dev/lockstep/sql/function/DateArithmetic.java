@@ -1,0 +1,231 @@
+package dev.lockstep.sql.function;
+
+import static dev.lockstep.sql.function.ParameterType.ANY;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.Casts.Fit;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.SqlType.Trait;
+import dev.lockstep.sql.type.TypeErrors;
+import dev.lockstep.sql.type.Typed;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The arithmetic of dates, times and intervals. A text or a value of unknown type takes the first
+ * place in which it fits, so the parameter in {@code due + ?} is a number of days.
+ */
+final class DateArithmetic {
+  /** Gives the type of a result from those of the operands. */
+  private interface Result {
+    SqlType of(SqlType left, SqlType right);
+  }
+
+  private static final ParameterType DATE = only(SqlType.DATE);
+  private static final ParameterType TIME = only(SqlType.TIME);
+  private static final ParameterType TIMESTAMP = only(SqlType.TIMESTAMP);
+  private static final ParameterType DURATION = only(SqlType.DURATION);
+  private static final ParameterType INTERVAL = only(SqlType.PERIOD, SqlType::isInterval);
+  private static final ParameterType DATED = only(SqlType.TIMESTAMP, SqlType::hasDate);
+  private static final ParameterType FACTOR =
+      orUntyped(only(SqlType.NUMERIC, DateArithmetic::isNumber));
+  private static final ParameterType DAYS =
+      only(SqlType.INTEGER, type -> isNumber(type) && type.scale() == 0);
+
+  /** In {@code due - ?}, the parameter may be a date or a number of days. */
+  private static final ParameterType DATE_OR_DAYS =
+      only(SqlType.DYNAMIC, type -> false).or(value -> isUntyped(value) && !value.is(Form.STRING));
+
+  static final List<Overload> ALL =
+      Stream.of(
+              commutative(DATE, "+", orUntyped(DAYS), (date, days) -> SqlType.DATE),
+              commutative(DATE, "+", TIME, DateArithmetic::timestamp),
+              commutative(DATE, "+", INTERVAL, DateArithmetic::timestamp),
+              commutative(
+                  orUntyped(TIMESTAMP), "+", orUntyped(INTERVAL), DateArithmetic::timestamp),
+              // In "time + ?", the parameter could be a date or an interval.
+              commutative(TIME, "+", orString(INTERVAL), DateArithmetic::time),
+              operation(DATE, "-", DAYS, (date, days) -> SqlType.DATE),
+              operation(DATE, "-", DATE_OR_DAYS, (date, other) -> SqlType.DYNAMIC),
+              operation(DATE_OR_DAYS, "-", DATE, (other, date) -> SqlType.INTEGER),
+              operation(orString(DATE), "-", orString(DATE), (later, earlier) -> SqlType.INTEGER),
+              operation(
+                  orUntyped(DATED),
+                  "-",
+                  orUntyped(DATED),
+                  (later, earlier) -> Intervals.DIFFERENCE),
+              operation(
+                  orUntyped(TIME), "-", orUntyped(TIME), (later, earlier) -> Intervals.DIFFERENCE),
+              operation(orUntyped(DATED), "-", INTERVAL, DateArithmetic::timestamp),
+              operation(TIME, "-", INTERVAL, DateArithmetic::time),
+              operation(DURATION, "+", DURATION, (left, right) -> SqlType.DURATION),
+              operation(DURATION, "-", DURATION, (left, right) -> SqlType.DURATION),
+              commutative(DURATION, "*", FACTOR, (interval, factor) -> SqlType.DURATION),
+              operation(INTERVAL, "+", INTERVAL, (left, right) -> SqlType.PERIOD),
+              operation(INTERVAL, "-", INTERVAL, (left, right) -> SqlType.PERIOD),
+              commutative(INTERVAL, "*", FACTOR, (interval, factor) -> SqlType.PERIOD),
+              List.of(
+                  Overload.of("-", INTERVAL)
+                      .returns(call -> call.type(0))
+                      .loweredBy(DateArithmetic::negate),
+                  Overload.takes(ANY, ANY)
+                      .named("+", "-", "*", "/", "%")
+                      .when(DateArithmetic::isTemporal)
+                      .returns(DateArithmetic::nullOrRefusal)))
+          .flatMap(List::stream)
+          .toList();
+
+  private DateArithmetic() {}
+
+  /** Takes the values of one kind, and none whose type is still open. */
+  static ParameterType only(SqlType type) {
+    return only(type, given -> given.is(type.kind()));
+  }
+
+  private static ParameterType only(SqlType typical, Predicate<SqlType> isMember) {
+    return new ParameterType(
+        typical.description(),
+        typical,
+        value -> isMember.test(value.type()) ? Fit.EXACT : Fit.NONE);
+  }
+
+  private static ParameterType orUntyped(ParameterType type) {
+    return type.or(DateArithmetic::isUntyped);
+  }
+
+  private static ParameterType orString(ParameterType type) {
+    return type.or(value -> value.is(Form.STRING));
+  }
+
+  private static boolean isUntyped(Typed value) {
+    return value.is(Kind.TEXT) || value.is(Kind.DYNAMIC);
+  }
+
+  private static boolean isNumber(SqlType type) {
+    return type.isNumber() && !type.is(Kind.BOOLEAN);
+  }
+
+  static boolean isTemporal(Application call) {
+    return call.has(value -> value.type().isMoment() || value.type().isInterval());
+  }
+
+  private static List<Overload> commutative(
+      ParameterType left, String operator, ParameterType right, Result result) {
+    return Stream.of(
+            operation(left, operator, right, result),
+            operation(right, operator, left, (first, second) -> result.of(second, first)))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Overload> operation(
+      ParameterType left, String operator, ParameterType right, Result result) {
+    return List.of(
+        Overload.of(operator, left, right)
+            .when(DateArithmetic::isTemporal)
+            .returns(
+                call -> result.of(typeIn(left, call.argument(0)), typeIn(right, call.argument(1))))
+            .loweredBy(call -> lower(call, operand(call, 0, left), operand(call, 1, right))));
+  }
+
+  private static SqlType typeIn(ParameterType place, Typed value) {
+    return isUntyped(value) ? place.type() : value.type();
+  }
+
+  private static SqlType timestamp(SqlType moment, SqlType added) {
+    return SqlType.TIMESTAMP.withScale(scale(moment, added)).with(Trait.ZONED, moment.hasZone());
+  }
+
+  private static SqlType time(SqlType time, SqlType added) {
+    return time.withScale(scale(time, added));
+  }
+
+  private static int scale(SqlType left, SqlType right) {
+    return Math.max(SqlType.TIMESTAMP.scale(), Math.max(left.scale(), right.scale()));
+  }
+
+  private static SqlType nullOrRefusal(Application call) throws StatementException {
+    for (Typed value : call.arguments()) {
+      if (value.is(Kind.BOOLEAN)) {
+        throw TypeErrors.mismatch(value, "a number; cast it to INTEGER");
+      }
+    }
+    if (!call.has(value -> value.is(Kind.NULL))) {
+      throw TypeErrors.noOperator(call.argument(0), call.name(), call.argument(1));
+    }
+    return SqlType.NULL;
+  }
+
+  /** Gives an untyped operand the type of its place. Only dates and times need a conversion. */
+  private static Operand operand(Call call, int index, ParameterType place)
+      throws StatementException {
+    Operand value = call.argument(index);
+    SqlType type = place.type();
+    if (!isUntyped(value)) {
+      return value;
+    } else if (!type.isMoment()) {
+      return value.with(value.sql(), type);
+    }
+    // A parameter may be a string with a UTC offset, which is how jOOQ binds an OffsetDateTime.
+    boolean isZoned = call.argument(1 - index).type().hasZone() || !value.is(Form.STRING);
+    ColumnType target = type.with(Trait.ZONED, isZoned).toConversionTarget();
+    return value.with(call.conversions().convert(value, target, Use.CAST, null), type);
+  }
+
+  private static Operand lower(Call call, Operand left, Operand right) throws StatementException {
+    String sql = call.site().isPortable() ? inPlainSqlite(left, call.name(), right) : null;
+    return sql != null
+        ? call.marked(sql)
+        : inJava(call, letter(left) + call.name() + letter(right), left.sql(), right.sql());
+  }
+
+  private static Operand negate(Call call) throws StatementException {
+    return inJava(call, letter(call.argument(0)) + "*n", call.sql(0), "-1");
+  }
+
+  private static Operand inJava(Call call, String operation, String left, String right)
+      throws StatementException {
+    return call.callOf("lockstep_datetime", "'" + operation + "'", left, right);
+  }
+
+  /** Returns the letter by which {@code lockstep_datetime} knows an operand's type. */
+  private static String letter(Operand operand) {
+    return switch (operand.type().kind()) {
+      case DATE, TIME, TIMESTAMP -> "m";
+      case INTEGER, DECIMAL, REAL -> "n";
+      case DURATION -> "u";
+      case PERIOD -> "p";
+      default -> "x";
+    };
+  }
+
+  /**
+   * Returns SQL for date - date or date ± days that uses only SQLite's built-in functions, or null
+   * for other operations. This form is slower, but other programs can evaluate it.
+   */
+  private static @Nullable String inPlainSqlite(Operand left, String operator, Operand right) {
+    if (left.is(Kind.DATE) && right.is(Kind.DATE)) {
+      return "julianday(" + left.sql() + ") - julianday(" + right.sql() + ")";
+    } else if (left.is(Kind.DATE)
+        && right.is(Kind.INTEGER)
+        && left.isRepeatable()
+        && right.isRepeatable()) {
+      // The bounds are the Julian days of 0001-01-01 and 9999-12-31.
+      return ("CASE WHEN %1$s NOT BETWEEN 1721425.5 AND 5373483.5 OR typeof(%2$s) IN ('real',"
+              + " 'text') THEN %3$s ELSE date(%1$s) END")
+          .formatted(
+              "julianday(" + left.sql() + ") " + operator + " (" + right.sql() + ")",
+              right.sql(),
+              Calculation.OVERFLOW);
+    }
+    return null;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.lockstep.sql.function;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
+import java.math.BigDecimal;
+import java.util.Map;
+
+/** EXTRACT, which gives a decimal as in PostgreSQL, and {@code date_part}, which gives a REAL. */
+final class DateFields {
+  /** The position and length of each field in a date, which is stored as YYYY-MM-DD. */
+  private static final Map<String, String> OF_DATE =
+      Map.of("year", "1, 4", "month", "6, 2", "day", "9, 2");
+
+  /** The fields that can have a fraction, with the lengths of their units in microseconds. */
+  private static final Map<String, Long> FRACTIONAL =
+      Map.of("epoch", 1_000_000L, "second", 1_000_000L, "millisecond", 1_000L);
+
+  /** The SQL that follows a number of microseconds to give each field. */
+  private static final Map<String, String> OF_DURATION =
+      Map.of(
+          "epoch", "",
+          "day", " / 86400000000",
+          "hour", " / 3600000000 % 24",
+          "minute", " / 60000000 % 60",
+          "microsecond", " % 60000000");
+
+  private static final SqlType WHOLE = SqlType.decimal(0, SqlType.largest(8, 0));
+
+  private DateFields() {}
+
+  static SqlType decimalType(Application call) throws StatementException {
+    String field = field(call);
+    SqlType source = call.type(1);
+    if (!isPlainDuration(whole(field), source) && !source.equals(Intervals.AGE)) {
+      TypeErrors.refuseInterval(source);
+      if (!source.isMoment() && !source.isUntyped()) {
+        throw TypeErrors.noFunction("EXTRACT", call.argument(1));
+      }
+    }
+    return FRACTIONAL.containsKey(field) ? SqlType.NUMERIC : WHOLE;
+  }
+
+  static SqlType realType(Application call) throws StatementException {
+    decimalType(call);
+    return SqlType.REAL;
+  }
+
+  static Operand decimal(Call call) throws StatementException {
+    String field = field(call.application());
+    String whole = wholeField(whole(field), call.argument(1));
+    Long unitMicros = FRACTIONAL.get(field);
+    if (unitMicros == null) {
+      return new Operand(call.node(), whole, WHOLE).marked();
+    }
+    // Only a quotient may be rounded. The seconds since 1970 have 16 digits, and a decimal has 15.
+    return Calculation.of(new Operand(call.node(), whole, SqlType.BIGINT))
+        .apply("/", Calculation.constant(BigDecimal.valueOf(unitMicros).setScale(6)))
+        .write(call.node(), call.site().isPortable());
+  }
+
+  static Operand real(Call call) throws StatementException {
+    return call.marked(decimal(call).sql());
+  }
+
+  /** Returns the field in lower case and in the singular. */
+  private static String field(Application call) throws StatementException {
+    if (call.name().equals("extract")) {
+      call.requireSeparators("FROM");
+    } else if (!(call.argument(0).literal() instanceof String)) {
+      throw Refusal.unsupported("the field of date_part must be a literal");
+    }
+    return SqlNames.lower(call.operand(0).ungrouped().name()).replaceFirst("s$", "");
+  }
+
+  /** Returns the field without a fraction from which a field is computed. */
+  private static String whole(String field) {
+    return FRACTIONAL.containsKey(field) && !field.equals("epoch") ? "microsecond" : field;
+  }
+
+  /** Whether a number of microseconds tells the field. */
+  private static boolean isPlainDuration(String field, SqlType source) {
+    return source.is(Kind.DURATION)
+        && OF_DURATION.containsKey(field)
+        && (field.equals("epoch") || source.equals(Intervals.DIFFERENCE));
+  }
+
+  private static String wholeField(String field, Operand source) {
+    if (isPlainDuration(field, source.type())) {
+      return "(" + source.sql() + ")" + OF_DURATION.get(field);
+    } else if (source.type().equals(Intervals.AGE)) {
+      return "lockstep_period_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
+    }
+    return source.type().hasDate() && OF_DATE.containsKey(field)
+        ? "substr(" + source.sql() + ", " + OF_DATE.get(field) + ")"
+        : "lockstep_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
+  }
+}
