@@ -1,7 +1,22 @@
 package dev.lockstep.sql.lower.value;
 
+import java.util.ArrayList;
 import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.type.ArrayTypes;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.type.TypeErrors;
+import dev.lockstep.sql.type.TypeFamily;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+/** An array is held as its {@link ArrayText}. */
 public final class ArrayValues extends Representation {
   ArrayValues(Context context) {
     super(context);
@@ -10,5 +25,94 @@ public final class ArrayValues extends Representation {
   @Override
   boolean owns(SqlType type) {
     return type.custom() instanceof ArrayType;
+  }
+
+  @Override
+  public Operand convert(Operand operand, ColumnType target, Use use, @Nullable String column)
+      throws StatementException {
+    ArrayType source = ArrayTypes.typeOf(operand);
+    if (source == null || !operand.is(Kind.CUSTOM)) {
+      return super.convert(operand, target, use, column);
+    }
+    ColumnType element = ((ArrayType) target.custom()).element();
+    SqlType from = SqlType.of(source.element());
+    SqlType to = SqlType.of(element);
+    String sql = Objects.requireNonNullElse(operand.constant(), operand.sql());
+    if (to.is(Kind.INTEGER) && from.isNumber() && !from.is(Kind.INTEGER)) {
+      sql = call("round", source, sql);
+    } else if (from.is(Kind.BOOLEAN) && to.is(Kind.TEXT)) {
+      sql = "replace(replace(" + sql + ", 't', 'true'), 'f', 'false')";
+    }
+    boolean fits =
+        source.element().sql().equals(element.sql())
+            || element.equals(ColumnType.TEXT)
+            || (from.is(Kind.INTEGER) && element.equals(ColumnType.BIGINT));
+    return operand.with(
+        fits ? sql : converted(context, sql, target, use, column), SqlType.of(target));
+  }
+
+  /** Converts a literal now, and any other SQL when it runs. */
+  public static String converted(
+      Context context, String sql, ColumnType type, Use use, @Nullable String column)
+      throws StatementException {
+    ColumnType target = context.site().catalog().types().withLabels(type);
+    String literal = stringIn(sql);
+    try {
+      return literal == null
+          ? Coercion.call(sql, target.custom(), use, column)
+          : Coercion.literal(use.convert(literal, target, column));
+    } catch (InvalidValueException e) {
+      throw TypeErrors.invalid(e);
+    }
+  }
+
+  /** Returns the content of the SQL if it is one string literal, or else null. */
+  public static @Nullable String stringIn(@Nullable String sql) {
+    if (sql == null || !sql.startsWith("'") || !sql.endsWith("'")) {
+      return null;
+    }
+    String content = sql.substring(1, sql.length() - 1);
+    return content.replace("''", "").contains("'") ? null : content.replace("''", "'");
+  }
+
+  /** Returns a call of {@code lockstep_array_name} that also passes the type of the elements. */
+  public static String call(String name, ArrayType type, String... arguments) {
+    return "lockstep_array_%s(%s, %s)"
+        .formatted(name, String.join(", ", arguments), Coercion.literal(type.element().sql()));
+  }
+
+  @Override
+  public String sortKey(Operand operand) throws StatementException {
+    ArrayType type = (ArrayType) operand.type().custom();
+    requireOrder(type);
+    return call("key", type, operand.sql());
+  }
+
+  public static void requireOrder(ArrayType type) throws StatementException {
+    if (type.element().custom() != null
+        && !type.holdsBytes()
+        && !type.ignoresCase()
+        && !type.holdsJsonb()) {
+      throw Refusal.unsupported(
+          "the order of " + type.name() + " is not supported; compare single elements");
+    }
+  }
+
+  @Override
+  public List<Operand> compare(String operator, List<Operand> operands, SqlType first)
+      throws StatementException {
+    if (operands.stream().filter(operand -> !operand.is(Kind.NULL)).count() == 1) {
+      return operands;
+    }
+    ArrayType type = ArrayTypes.common(operator, operands, List.of(), Use.COMPARE);
+    // Equal arrays of the other types have the same text, so that an index can find them.
+    boolean byKey = TypeFamily.isOrdering(operator) || EqualityKeys.hasSeveralSpellings(type);
+    List<Operand> compared = new ArrayList<>();
+    for (Operand operand : operands) {
+      String sql = convert(operand, ColumnType.of(type), Use.COMPARE, null).sql();
+      Operand array = operand.with(sql, SqlType.of(type));
+      compared.add(byKey ? array.with(sortKey(array), SqlType.DYNAMIC) : array);
+    }
+    return compared;
   }
 }
