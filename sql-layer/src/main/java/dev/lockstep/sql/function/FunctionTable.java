@@ -48,6 +48,9 @@ public final class FunctionTable {
       List.of(
           JsonOperators.ALL,
           ArrayOperators.ALL,
+          EnumOverloads.ALL,
+          BytesOverloads.ALL,
+          CitextOverloads.ALL,
           DateOperators.ALL,
           TextOperators.ALL,
           NumberOperators.ALL,
@@ -59,7 +62,7 @@ public final class FunctionTable {
   static {
     List<SqlFunction> all = new ArrayList<>();
     SECTIONS.forEach(section -> all.addAll(section.functions()));
-    all.addAll(OtherFunctions.UNLISTED);
+    all.addAll(UnlistedFunctions.ALL);
     all.addAll(RegexFunctions.UNLISTED);
     all.addAll(DateFunctions.UNLISTED);
     all.forEach(FunctionTable::add);

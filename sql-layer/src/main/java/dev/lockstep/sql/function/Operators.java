@@ -1,17 +1,28 @@
 package dev.lockstep.sql.function;
 
-import java.util.stream.Collectors;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.Map;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.TypeErrors;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /** The names under which the catalog lists operators and special forms. */
 public final class Operators {
   private static final Map<String, String> SYNONYMS =
       Map.of(
-          "~~", "LIKE", "!~~", "NOT LIKE", "~~*", "ILIKE", "!~~*", "NOT ILIKE", "!=", "<>", "==",
+          "~~",
+          "LIKE",
+          "!~~",
+          "NOT LIKE",
+          "~~*",
+          "ILIKE",
+          "!~~*",
+          "NOT ILIKE",
+          "!=",
+          "<>",
+          "==",
           "=");
 
   private Operators() {}
@@ -38,7 +49,9 @@ public final class Operators {
     return SYNONYMS.getOrDefault(operator.name(), operator.name().replace("??", "?"));
   }
 
-  /** Whether the overflow of an integer operand still shows in the result, as in {@code a * b + c}. */
+  /**
+   * Whether the overflow of an integer operand still shows in the result, as in {@code a * b + c}.
+   */
   public static boolean passesOverflowOn(Expression node) {
     return switch (node.form()) {
       case ARITHMETIC, SIGN, GROUP -> true;
@@ -47,7 +60,8 @@ public final class Operators {
   }
 
   static StatementException undefined(Application call) {
-    return switch (call.syntax().form()) {
+    boolean takesPattern = call.name().matches("!?~\\*?|(NOT )?SIMILAR TO");
+    return switch (takesPattern ? Form.LIKE : call.syntax().form()) {
       case SIGN, BITWISE, ARITHMETIC, CONCATENATION, LIKE ->
           call.size() == 1
               ? TypeErrors.noFunction(call.name(), call.argument(0))

@@ -1,10 +1,108 @@
 package dev.lockstep.sql.function;
 
+import static dev.lockstep.sql.function.Overload.takes;
+import static dev.lockstep.sql.function.ParameterType.REAL;
+import static dev.lockstep.sql.function.SqlFunction.scalar;
+import static dev.lockstep.sql.function.TextParameters.STRING;
+import static dev.lockstep.sql.function.TextParameters.VALUE;
+import static dev.lockstep.sql.function.TextParameters.WHOLE;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.SqlFunction.Volatility;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.type.SqlType;
 import java.util.List;
 
+/** The small sections of the function table. */
 final class OtherFunctions {
-  static final List<SqlFunction> BYTES = List.of();
-  static final List<SqlFunction> SESSIONS = List.of();
-  static final List<SqlFunction> FULL_TEXT = List.of();
-  static final List<SqlFunction> UNLISTED = List.of();
+  static final List<SqlFunction> BYTES =
+      List.of(
+          scalar(
+                  "gen_random_uuid uuid_generate_v4 uuidv4()",
+                  "A random UUID of version 4",
+                  "length(gen_random_uuid()::text)")
+              .with(Volatility.RANDOM)
+              .nodesOnly()
+              .with(
+                  takes().named("gen_random_uuid").returns(SqlType.UUID),
+                  takes().named("uuid_generate_v4", "uuidv4").definedAs("gen_random_uuid()")),
+          scalar("hex(value)", "The bytes as hexadecimal digits", "hex(name)")
+              .with(takes(VALUE).returns(SqlType.TEXT).loweredBy(OtherFunctions::hex)),
+          scalar("randomblob(n)", "n random bytes", "length(randomblob(16))")
+              .with(Volatility.RANDOM)
+              .with(takes(WHOLE).returns(SqlType.BLOB)),
+          scalar("unhex(s[, ignored])", "The bytes for hexadecimal digits", "unhex('4869')")
+              .with(takes(STRING, STRING).optional(1).returns(SqlType.BLOB)),
+          scalar("zeroblob(n)", "n bytes of zero", "zeroblob(4)")
+              .with(takes(WHOLE).returns(SqlType.BLOB)));
+
+  static final List<SqlFunction> SESSIONS =
+      List.of(
+          scalar("changes()", "The rows that the last write changed", "changes()")
+              .with(Volatility.STABLE)
+              .with(takes().returns(SqlType.COUNT)),
+          scalar("current_schema()", "Always `public`", "current_schema()::text")
+              .with(Volatility.STABLE)
+              .with(takes().definedAs("CAST('public' AS TEXT)")),
+          scalar("last_insert_rowid()", "The rowid of the last inserted row", "last_insert_rowid()")
+              .with(Volatility.STABLE)
+              .with(takes().returns(SqlType.BIGINT)),
+          scalar(
+                  "lockstep_lock(name, seconds)",
+                  "Takes a named lock",
+                  "lockstep_lock('report', 30)")
+              .with(Volatility.SIDE_EFFECT)
+              .nodesOnly()
+              .with(takes(STRING, REAL.unchecked()).returns(SqlType.DYNAMIC)),
+          scalar("lockstep_unlock(name)", "Releases a named lock", "lockstep_unlock('report')")
+              .with(Volatility.SIDE_EFFECT)
+              .nodesOnly()
+              .with(takes(STRING).returns(SqlType.DYNAMIC)),
+          scalar("nextval(sequence)", "The next number of a sequence", "nextval('numbers')")
+              .with(Volatility.SIDE_EFFECT)
+              .nodesOnly()
+              .with(takes(STRING).returns(SqlType.BIGINT)),
+          scalar("raise([message])", "Ends a trigger", "RAISE(ABORT, 'sold out')")
+              .with(Volatility.SIDE_EFFECT)
+              .with(takes(STRING).optional(1).returns(SqlType.NULL)),
+          scalar(
+                  "sqlite_version()",
+                  "The node's version of SQLite; not in writes",
+                  "sqlite_version()")
+              .with(Volatility.STABLE)
+              .with(takes().returns(SqlType.DYNAMIC)),
+          scalar("total_changes()", "The rows that the session changed", "total_changes()")
+              .with(Volatility.STABLE)
+              .with(takes().returns(SqlType.COUNT)));
+
+  static final List<SqlFunction> FULL_TEXT =
+      List.of(
+          scalar("bm25(table, ...)", "The rank of a match; not in writes", "bm25(notes)")
+              .with(Volatility.STABLE)
+              .with(takes(VALUE).variadic().returns(SqlType.REAL)),
+          scalar(
+                  "highlight(table, ...)",
+                  "A column with its matches marked",
+                  "highlight(notes, 0, '[', ']')")
+              .with(Volatility.STABLE)
+              .with(takes(VALUE).variadic().returns(SqlType.DYNAMIC)),
+          scalar("matchinfo(table[, format])", "Statistics of a match in FTS4", "matchinfo(notes)")
+              .with(Volatility.STABLE)
+              .with(takes(VALUE, STRING).optional(1).returns(SqlType.BLOB)),
+          scalar("offsets(table)", "The places of the matches in FTS4", "offsets(notes)")
+              .with(Volatility.STABLE)
+              .with(takes(VALUE).returns(SqlType.DYNAMIC)),
+          scalar(
+                  "snippet(table, ...)",
+                  "An excerpt with its matches marked",
+                  "snippet(notes, 0, '[', ']', '…', 8)")
+              .with(Volatility.STABLE)
+              .with(takes(VALUE).variadic().returns(SqlType.DYNAMIC)));
+
+  private OtherFunctions() {}
+
+  private static Operand hex(Call call) throws StatementException {
+    call.argument(0).refuseRandomAsInteger();
+    return call.keep();
+  }
 }

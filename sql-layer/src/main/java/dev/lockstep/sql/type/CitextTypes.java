@@ -1,9 +1,58 @@
 package dev.lockstep.sql.type;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of CITEXT. Where it meets a TEXT, PostgreSQL converts it to one. */
 public final class CitextTypes extends TypeFamily {
+  public static final SqlType CITEXT = SqlType.of(CitextType.CITEXT);
+
+  public static boolean isCitext(Typed value) {
+    return value.type().matches(CITEXT);
+  }
+
+  /** Whether a value has the type TEXT. A string literal has not. */
+  public static boolean hasText(List<? extends Typed> values) {
+    return values.stream().anyMatch(value -> value.is(Kind.TEXT) && !value.adapts());
+  }
+
   @Override
   boolean owns(SqlType type) {
     return type.custom() instanceof CitextType;
+  }
+
+  @Override
+  Casts.Fit fit(SqlType given, SqlType wanted) {
+    return wanted.is(Kind.TEXT) ? Casts.Fit.WIDENED : super.fit(given, wanted);
+  }
+
+  /** Takes every value that has a text. */
+  @Override
+  public void checkConversion(Typed value, ColumnType target, Use use, @Nullable String column)
+      throws StatementException {
+    TypeErrors.refuseInterval(value.type());
+  }
+
+  @Override
+  boolean castsTo(SqlType source, ColumnType target) {
+    return true;
+  }
+
+  @Override
+  void checkComparison(String operator, List<? extends Typed> operands, SqlType type)
+      throws StatementException {
+    if (!hasText(operands)) {
+      super.checkComparison(operator, operands, type);
+    }
+  }
+
+  @Override
+  SqlType commonType(List<? extends Typed> alternatives, SqlType first) throws StatementException {
+    return hasText(alternatives) ? SqlType.TEXT : super.commonType(alternatives, first);
   }
 }
