@@ -1,32 +1,37 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.function.Application;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
 import dev.lockstep.sql.bind.tree.Meaning;
-import dev.lockstep.sql.type.NumberTypes;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.function.Operators;
 import dev.lockstep.sql.function.Overload;
 import dev.lockstep.sql.function.Overloads;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Precedence;
-import dev.lockstep.sql.error.Refusal;
-import java.sql.SQLException;
-import java.util.Set;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.type.NumberTypes;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
 /** Binds expressions from the leaves up. Operators and functions are looked up in the catalog. */
 final class ExpressionBinder {
-  /** Bounds the recursion of all later stages. A chain such as {@code a + b + c} is as high as it is long. */
+  /**
+   * Bounds the recursion of all later stages. A chain such as {@code a + b + c} is as high as it is
+   * long.
+   */
   private static final int HEIGHT_MAX = 2_500;
 
   private final QueryBinder queries;
@@ -169,7 +174,12 @@ final class ExpressionBinder {
     try {
       BoundQuery query = queries.subquery(node.query(), scope);
       return new Bound(
-          node, source(), query.result().type(0), List.of(), List.of(), new Subquery(query, role, roots));
+          node,
+          source(),
+          query.result().type(0),
+          List.of(),
+          List.of(),
+          new Subquery(query, role, roots));
     } finally {
       roots = outer;
     }
@@ -237,7 +247,7 @@ final class ExpressionBinder {
     Bound left = operands.get(0);
     if (node.form() == Form.ARITHMETIC
         && operands.stream().anyMatch(side -> side.form() == Form.CONCATENATION)) {
-      throw otherPrecedence("||", node.name());
+      throw TypeErrors.otherPrecedence("||", node.name());
     }
     boolean differs =
         switch (node.form()) {
@@ -249,13 +259,8 @@ final class ExpressionBinder {
           default -> false;
         };
     if (differs) {
-      throw otherPrecedence(left.name(), node.name());
+      throw TypeErrors.otherPrecedence(left.name(), node.name());
     }
-  }
-
-  static StatementException otherPrecedence(String first, String second) {
-    return Refusal.unsupported(
-        "SQLite computes " + first + " before " + second + ", and PostgreSQL after; add parentheses");
   }
 
   QueryBinder queries() {

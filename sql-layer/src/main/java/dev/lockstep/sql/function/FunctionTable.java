@@ -65,6 +65,8 @@ public final class FunctionTable {
     all.addAll(UnlistedFunctions.ALL);
     all.addAll(RegexFunctions.UNLISTED);
     all.addAll(DateFunctions.UNLISTED);
+    all.addAll(JsonbFunctions.UNLISTED);
+    all.addAll(ArrayFunctions.UNLISTED);
     all.forEach(FunctionTable::add);
     for (String name : FunctionFamilies.NAMES) {
       BY_NAME.computeIfAbsent(name, FunctionTable::helper);

@@ -1,57 +1,133 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.type.ArrayTypes;
-import dev.lockstep.sql.runtime.value.JsonType;
-import dev.lockstep.sql.type.JsonTypes;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.lower.value.RuntimeCheck;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.Typed;
-import dev.lockstep.sql.runtime.compute.ValueRange;
 import static dev.lockstep.sql.function.JsonSignature.DOCUMENT;
 import static dev.lockstep.sql.function.JsonSignature.FLAG;
 import static dev.lockstep.sql.function.JsonSignature.PATH;
 import static dev.lockstep.sql.function.SqlFunction.aggregate;
 import static dev.lockstep.sql.function.SqlFunction.scalar;
 
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.runtime.compute.ValueRange;
+import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.type.ArrayTypes;
+import dev.lockstep.sql.type.Casts.Fit;
+import dev.lockstep.sql.type.JsonTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.Typed;
+import java.util.List;
+
 /** SQLite's functions of JSON. Those that begin with {@code jsonb} return SQLite's binary form. */
 final class JsonFunctions {
   /** Any value that SQLite can hold. */
-  private static final ParameterType VALUE = new ParameterType("value", SqlType.DYNAMIC, value -> value.type().isInterval() || value.is(Kind.ROW) ? Fit.NONE : Fit.DYNAMIC);
+  private static final ParameterType VALUE =
+      new ParameterType(
+          "value",
+          SqlType.DYNAMIC,
+          value -> value.type().isInterval() || value.is(Kind.ROW) ? Fit.NONE : Fit.DYNAMIC);
 
   static final List<SqlFunction> ALL =
       List.of(
-          scalar("json jsonb(doc)", "Checks a document, and removes its blanks", "json(doc)").with(document().named("json").loweredBy(Call::keep), document().named("jsonb")),
-          scalar("json_array jsonb_array([value, ...])", "An array of the values", "json_array(name, qty)").with(document()),
-          scalar("json_array_insert jsonb_array_insert([doc, ...])", "Inserts elements at paths", "json_array_insert(doc, '$[0]', qty)").with(document()),
-          scalar("json_array_length(doc[, path])", "The number of elements", "json_array_length(doc)").with(Overload.takes(VALUE).returns(SqlType.INTEGER).loweredBy(JsonFunctions::arrayLength), giving(SqlType.INTEGER)),
-          scalar("json_error_position(s)", "Where the first syntax error is, or 0", "json_error_position(name)").with(giving(SqlType.DYNAMIC)),
-          scalar("json_extract jsonb_extract([doc, ...])", "The values at paths", "json_extract(doc, '$[0]')").with(giving(SqlType.DYNAMIC)),
-          aggregate("json_group_array jsonb_group_array(value)", "Aggregates rows to an array", "json_group_array(name)").with(document()),
-          aggregate("json_group_object jsonb_group_object(key, value)", "Aggregates rows to an object", "json_group_object(id, name)").with(document()),
-          scalar("json_insert jsonb_insert([doc, ...])", "Sets values at paths that are missing", "json_insert(doc, '$[#]', qty)").with(postgres("jsonb_insert", "0"), document().when(call -> !hasPostgresPath(call))),
-          scalar("json_object jsonb_object([key, value, ...])", "An object of the pairs", "json_object('qty', qty)").with(Overload.refusal("json_object() takes no arrays; list each key before its value", JsonFunctions::hasArrayOfKeys), document()),
-          scalar("json_patch jsonb_patch(doc, patch)", "Merges objects, as RFC 7396 says", "json_patch(doc, '{\"a\":1}')").with(document()),
-          scalar("json_pretty(doc[, indent])", "The document on indented lines", "json_pretty(doc)").with(document()),
+          scalar("json jsonb(doc)", "Checks a document, and removes its blanks", "json(doc)")
+              .with(document().named("json").loweredBy(Call::keep), document().named("jsonb")),
+          scalar(
+                  "json_array jsonb_array([value, ...])",
+                  "An array of the values",
+                  "json_array(name, qty)")
+              .with(document()),
+          scalar(
+                  "json_array_insert jsonb_array_insert([doc, ...])",
+                  "Inserts elements at paths",
+                  "json_array_insert(doc, '$[0]', qty)")
+              .with(document()),
+          scalar(
+                  "json_array_length(doc[, path])",
+                  "The number of elements",
+                  "json_array_length(doc)")
+              .with(
+                  Overload.takes(VALUE)
+                      .returns(SqlType.INTEGER)
+                      .loweredBy(JsonFunctions::arrayLength),
+                  giving(SqlType.INTEGER)),
+          scalar(
+                  "json_error_position(s)",
+                  "Where the first syntax error is, or 0",
+                  "json_error_position(name)")
+              .with(giving(SqlType.DYNAMIC)),
+          scalar(
+                  "json_extract jsonb_extract([doc, ...])",
+                  "The values at paths",
+                  "json_extract(doc, '$[0]')")
+              .with(giving(SqlType.DYNAMIC)),
+          aggregate(
+                  "json_group_array jsonb_group_array(value)",
+                  "Aggregates rows to an array",
+                  "json_group_array(name)")
+              .with(document()),
+          aggregate(
+                  "json_group_object jsonb_group_object(key, value)",
+                  "Aggregates rows to an object",
+                  "json_group_object(id, name)")
+              .with(document()),
+          scalar(
+                  "json_insert jsonb_insert([doc, ...])",
+                  "Sets values at paths that are missing",
+                  "json_insert(doc, '$[#]', qty)")
+              .with(postgres("jsonb_insert", "0"), document().when(call -> !hasPostgresPath(call))),
+          scalar(
+                  "json_object jsonb_object([key, value, ...])",
+                  "An object of the pairs",
+                  "json_object('qty', qty)")
+              .with(
+                  Overload.refusal(
+                      "json_object() takes no arrays; list each key before its value",
+                      JsonFunctions::hasArrayOfKeys),
+                  document()),
+          scalar(
+                  "json_patch jsonb_patch(doc, patch)",
+                  "Merges objects, as RFC 7396 says",
+                  "json_patch(doc, '{\"a\":1}')")
+              .with(document()),
+          scalar("json_pretty(doc[, indent])", "The document on indented lines", "json_pretty(doc)")
+              .with(document()),
           scalar("json_quote(value)", "The value as JSON", "json_quote(name)").with(document()),
-          scalar("json_remove jsonb_remove([doc, ...])", "Removes the values at paths", "json_remove(doc, '$[0]')").with(document()),
-          scalar("json_replace jsonb_replace([doc, ...])", "Sets values at paths that exist", "json_replace(doc, '$[0]', qty)").with(document()),
-          scalar("json_set jsonb_set([doc, ...])", "Sets values at paths", "json_set(doc, '$[0]', qty)").with(postgres("jsonb_set", "1"), document().when(call -> !hasPostgresPath(call))),
-          scalar("json_type(doc[, path])", "The type's name, such as `array`", "json_type(doc)").with(giving(SqlType.DYNAMIC)),
-          scalar("json_valid(s[, flags])", "Whether the text is JSON", "json_valid(name)").with(giving(SqlType.BOOLEAN)));
+          scalar(
+                  "json_remove jsonb_remove([doc, ...])",
+                  "Removes the values at paths",
+                  "json_remove(doc, '$[0]')")
+              .with(document()),
+          scalar(
+                  "json_replace jsonb_replace([doc, ...])",
+                  "Sets values at paths that exist",
+                  "json_replace(doc, '$[0]', qty)")
+              .with(document()),
+          scalar(
+                  "json_set jsonb_set([doc, ...])",
+                  "Sets values at paths",
+                  "json_set(doc, '$[0]', qty)")
+              .with(postgres("jsonb_set", "1"), document().when(call -> !hasPostgresPath(call))),
+          scalar("json_type(doc[, path])", "The type's name, such as `array`", "json_type(doc)")
+              .with(giving(SqlType.DYNAMIC)),
+          scalar("json_valid(s[, flags])", "Whether the text is JSON", "json_valid(name)")
+              .with(giving(SqlType.BOOLEAN)));
 
   private JsonFunctions() {}
 
   private static Overload document() {
-    return giving(SqlType.DYNAMIC).returns(call -> JsonTypes.unchecked(call.name().startsWith("jsonb")));
+    return giving(SqlType.DYNAMIC)
+        .returns(call -> JsonTypes.unchecked(call.name().startsWith("jsonb")));
   }
 
   /** Takes as many arguments as the entry says. */
   private static Overload giving(SqlType result) {
-    return Overload.takes(VALUE).optional(1).variadic().returns(result).loweredBy(call -> call.keep(call.arguments().stream().map(JsonFunctions::embedded).toList()));
+    return Overload.takes(VALUE)
+        .optional(1)
+        .variadic()
+        .returns(result)
+        .loweredBy(
+            call -> call.keep(call.arguments().stream().map(JsonFunctions::embedded).toList()));
   }
 
   /** SQLite's functions embed a document only if it comes straight from one of them. */
@@ -69,20 +145,27 @@ final class JsonFunctions {
   }
 
   private static boolean hasArrayOfKeys(Application call) {
-    return call.size() == 2 && call.argument(0).literal() instanceof String key && key.startsWith("{");
+    return call.size() == 2
+        && call.argument(0).literal() instanceof String key
+        && key.startsWith("{");
   }
 
   /** Returns PostgreSQL's function of this name, whose last argument has a default. */
   private static Overload postgres(String name, String flag) {
     JsonSignature signature = JsonSignature.of(DOCUMENT, PATH, DOCUMENT, FLAG);
-    return signature.givesDocument().named(name).optional(1).when(JsonFunctions::hasPostgresPath)
-        .loweredBy(call -> {
-          List<String> values = signature.arguments(call);
-          if (values.size() == 3) {
-            values.add(flag);
-          }
-          return call.callOf(signature.javaName(call), values);
-        });
+    return signature
+        .givesDocument()
+        .named(name)
+        .optional(1)
+        .when(JsonFunctions::hasPostgresPath)
+        .loweredBy(
+            call -> {
+              List<String> values = signature.arguments(call);
+              if (values.size() == 3) {
+                values.add(flag);
+              }
+              return call.callOf(signature.javaName(call), values);
+            });
   }
 
   /** The paths of SQLite's functions begin with a dollar sign. */
@@ -91,6 +174,8 @@ final class JsonFunctions {
       return false;
     }
     Typed path = call.argument(1);
-    return call.size() == 4 || ArrayTypes.isArray(path) || (path.literal() instanceof String text && !text.startsWith("$"));
+    return call.size() == 4
+        || ArrayTypes.isArray(path)
+        || (path.literal() instanceof String text && !text.startsWith("$"));
   }
 }

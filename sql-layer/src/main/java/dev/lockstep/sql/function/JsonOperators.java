@@ -1,20 +1,25 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.type.ArrayTypes;
-import dev.lockstep.sql.type.CommonTypes;
-import dev.lockstep.sql.lower.value.JsonForms;
-import dev.lockstep.sql.type.JsonTypes;
-import dev.lockstep.sql.lower.value.JsonValues;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.Typed;
 import static dev.lockstep.sql.function.JsonSignature.DOCUMENT;
 import static dev.lockstep.sql.function.JsonSignature.PATH;
 import static dev.lockstep.sql.function.ParameterType.ANY;
+
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.JsonForms;
+import dev.lockstep.sql.lower.value.JsonValues;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.ArrayTypes;
+import dev.lockstep.sql.type.Casts.Fit;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.JsonTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
+import dev.lockstep.sql.type.Typed;
+import java.util.List;
 
 /** The overloads of the casts and operators of JSON and JSONB. */
 final class JsonOperators {
@@ -75,6 +80,13 @@ final class JsonOperators {
               .givesDocument()
               .named("-")
               .when(JsonOperators::deletes),
+          Overload.takes(ParameterType.EVERYTHING, ParameterType.EVERYTHING)
+              .when(JsonOperators::followsComputedIndex)
+              .named("+", "-", "*", "/", "%")
+              .returns(
+                  call -> {
+                    throw TypeErrors.otherPrecedence(call.operand(0).name(), call.name());
+                  }),
           JsonSignature.of("jsonb_concat", DOCUMENT, DOCUMENT)
               .givesDocument()
               .named("||")
@@ -83,9 +95,6 @@ final class JsonOperators {
                   "jsonpath is not supported; use @>, #> or jsonb_array_elements()",
                   call -> call.name().equals("@?") || hasJson(call))
               .named("@?", "@@"),
-          Overload.refusal(
-                  "text search with @@ is not supported; use an FTS5 table and MATCH", call -> true)
-              .named("@@"),
           Overload.refusal(
                   "greatest() and least() are not supported for JSONB; use CASE",
                   call -> call.has(value -> value.type().matches(JsonTypes.JSONB)))
@@ -138,6 +147,16 @@ final class JsonOperators {
         && (document.is(Kind.CUSTOM)
             || (!call.site().isStored()
                 && (key.is(Kind.TEXT) || ArrayTypes.isArray(key) || document.column() != null)));
+  }
+
+  /** Both readings of {@code list -> n - 1} make sense. */
+  private static boolean followsComputedIndex(Application call) {
+    Bound left = call.operand(0);
+    return left.form() == Form.JSON_PATH
+        && left.operand(1).is(Kind.INTEGER)
+        && left.operand(1).literal() == null
+        && !call.site().isStored()
+        && !(call.name().equals("-") && deletes(call));
   }
 
   /** Whether {@code ||} merges documents. With a text on one side, it joins texts. */

@@ -1,18 +1,20 @@
 package dev.lockstep.sql.function;
 
-import java.util.ArrayList;
-import dev.lockstep.sql.type.Casts;
-import dev.lockstep.sql.type.JsonTypes;
-import dev.lockstep.sql.lower.value.JsonValues;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.JsonValues;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.type.Casts;
+import dev.lockstep.sql.type.Casts.Fit;
+import dev.lockstep.sql.type.JsonTypes;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeFamily;
 import dev.lockstep.sql.type.Typed;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+
 /**
  * The parameters of one of the Java functions on JSON. Each kind of parameter has its conversion.
  *

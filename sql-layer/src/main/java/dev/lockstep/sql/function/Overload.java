@@ -1,13 +1,15 @@
 package dev.lockstep.sql.function;
 
-import java.util.List;
 import dev.lockstep.sql.bind.tree.Meaning;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Operand;
-import java.util.function.Predicate;
-import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.type.SqlType;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One meaning of an operator or a function. Unless it says otherwise, SQLite evaluates it as
  * written. An overload is changed only while the catalog is built, so threads can share it.
@@ -55,6 +57,19 @@ public final class Overload implements Meaning {
     return takes(parameters).named(name);
   }
 
+  /**
+   * Returns an overload that fits any arguments exactly, and refuses the calls that pass a test.
+   */
+  static Overload refusal(String message, Predicate<Application> test) {
+    return takes(ParameterType.EVERYTHING)
+        .variadic()
+        .when(test)
+        .returns(
+            call -> {
+              throw Refusal.unsupported(message);
+            });
+  }
+
   /** Gives the overload these names, instead of all names of its entry. */
   Overload named(String... all) {
     names = List.of(all);
@@ -96,7 +111,10 @@ public final class Overload implements Meaning {
     return this;
   }
 
-  /** Defines the overload in SQL, which gives it its type. Takes a template for each number of arguments. */
+  /**
+   * Defines the overload in SQL, which gives it its type. Takes a template for each number of
+   * arguments.
+   */
   Overload definedAs(String... templates) {
     return definedBy(call -> templates[call.size() - signature.required()]);
   }

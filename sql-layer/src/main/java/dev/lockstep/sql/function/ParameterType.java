@@ -1,13 +1,13 @@
 package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.type.Casts;
-import dev.lockstep.sql.type.CommonTypes;
-import java.util.function.Function;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.function.Predicate;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.type.Typed;
 import dev.lockstep.sql.type.Casts.Fit;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.Typed;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What an overload takes in one place: a type, or a family of types.
@@ -27,7 +27,12 @@ public record ParameterType(String name, SqlType type, Function<Typed, Fit> fit)
 
   /** Any value. It fits less well than a type of its own, so that special overloads win. */
   public static final ParameterType ANY =
-      new ParameterType("any", SqlType.DYNAMIC, value -> value.is(Kind.ROW) ? Fit.NONE : Fit.DYNAMIC);
+      new ParameterType(
+          "any", SqlType.DYNAMIC, value -> value.is(Kind.ROW) ? Fit.NONE : Fit.DYNAMIC);
+
+  /** Fits every value exactly, so that the overload's condition alone decides. */
+  static final ParameterType EVERYTHING =
+      new ParameterType("any", SqlType.DYNAMIC, value -> Fit.EXACT);
 
   public static ParameterType of(SqlType type) {
     return new ParameterType(type.description(), type, value -> Casts.fit(value, type));

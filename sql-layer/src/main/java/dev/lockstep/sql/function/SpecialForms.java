@@ -74,14 +74,14 @@ final class SpecialForms {
     }
   }
 
-  private static SqlType customType(Application call) throws StatementException {
+  static SqlType customType(Application call) throws StatementException {
     ColumnType target = TypeNames.resolve(call.syntax().name(), call.site().catalog());
     SqlType type = SqlType.of(target);
     TypeFamily.of(type).checkConversion(call.argument(0), target, Use.CAST, null);
     return type;
   }
 
-  private static Operand castToCustom(Call call) throws StatementException {
+  static Operand castToCustom(Call call) throws StatementException {
     Operand value = call.argument(0);
     SqlType type = call.type();
     String sql =

@@ -3,8 +3,8 @@ package dev.lockstep.sql.type;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.type.SqlType.Kind;
 
 /** Creates the exceptions for type errors, with PostgreSQL's SQLSTATEs. */
 public final class TypeErrors {
@@ -26,6 +26,15 @@ public final class TypeErrors {
   public static StatementException mismatch(Typed operand, String expected) {
     return Refusal.of(
         SqlState.DATATYPE_MISMATCH, describe(operand) + " cannot be used as " + expected);
+  }
+
+  public static StatementException otherPrecedence(String first, String second) {
+    return Refusal.unsupported(
+        "SQLite computes "
+            + first
+            + " before "
+            + second
+            + ", and PostgreSQL after; add parentheses");
   }
 
   public static StatementException invalid(InvalidValueException cause) {
@@ -53,7 +62,6 @@ public final class TypeErrors {
               + " 2) or cast it to DECIMAL(p,s)");
     }
   }
-
 
   public static String describe(Typed operand) {
     return operand.type().description()

@@ -3,6 +3,7 @@ package dev.lockstep.sql.type;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType.Kind;
 import org.jspecify.annotations.Nullable;
+
 /** A value as the rules of types see it. */
 public interface Typed {
   SqlType type();
@@ -30,5 +31,10 @@ public interface Typed {
    */
   default boolean adapts() {
     return is(Form.STRING) || is(Form.PARAMETER);
+  }
+
+  /** Whether this is {@code ARRAY[]} or {@code ARRAY[?, ?]}, whose elements have no type. */
+  default boolean isArrayOfParameters() {
+    return false;
   }
 }

@@ -1,16 +1,17 @@
 package dev.lockstep.sql.bind.tree;
 
-import java.util.function.Consumer;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.NumberTypes;
-import java.util.function.Predicate;
 import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.type.NumberTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.Typed;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An expression with its type and meaning. It mirrors a node of the user's tree. But a function
  * that is defined in SQL is inlined: its body stands in the place of the call, and the arguments in
@@ -101,7 +102,9 @@ public final class Bound implements Typed {
     return source;
   }
 
-  /** Returns what the author wrote: the call of an inlined function, or else the {@link #syntax}. */
+  /**
+   * Returns what the author wrote: the call of an inlined function, or else the {@link #syntax}.
+   */
   public Expression written() {
     return written;
   }
@@ -182,6 +185,14 @@ public final class Bound implements Typed {
   @Override
   public @Nullable String column() {
     return ungrouped().meaning instanceof Reference name ? name.column().label() : null;
+  }
+
+  @Override
+  public boolean isArrayOfParameters() {
+    Bound inner = ungrouped();
+    return inner.form() == Form.ARRAY
+        && !inner.isSubquery()
+        && inner.operands.stream().allMatch(element -> element.form() == Form.PARAMETER);
   }
 
   /** Whether this calls an aggregate that merges rows, which it does not with OVER. */

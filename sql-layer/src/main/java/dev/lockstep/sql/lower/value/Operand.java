@@ -99,6 +99,11 @@ public record Operand(
     return node == null ? null : node.literal();
   }
 
+  @Override
+  public boolean isArrayOfParameters() {
+    return node != null && node.isArrayOfParameters();
+  }
+
   /** Whether this is decimal arithmetic with a division, which is rounded to 15 digits. */
   public boolean isQuotient() {
     return calculation != null

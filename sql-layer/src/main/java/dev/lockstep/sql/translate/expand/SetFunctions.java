@@ -34,15 +34,13 @@ final class SetFunctions {
                       SetFunction.column("regexp_matches", "CAST(value AS TEXT[])")),
                   SetFunction.each(
                       "regexp_split_to_table",
-                      "lockstep_operator('unnest', regexp_split_to_array($*))",
+                      "lockstep_elements(regexp_split_to_array($*))",
                       SetFunction.column(
-                          "regexp_split_to_table",
-                          "lockstep_operator('ELEMENT', lockstep_set, value)")),
+                          "regexp_split_to_table", "lockstep_element(lockstep_set, value)")),
                   SetFunction.each(
                       "unnest",
-                      "lockstep_operator('unnest', $1)",
-                      SetFunction.column(
-                          "unnest", "lockstep_operator('ELEMENT', lockstep_set, value)"))))
+                      "lockstep_elements($1)",
+                      SetFunction.column("unnest", "lockstep_element(lockstep_set, value)"))))
           .collect(Collectors.toMap(SetFunction::name, function -> function));
 
   private SetFunctions() {}
