@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.mode.TypedDefinitions;
 import dev.lockstep.sql.ddl.plan.AlterationPlanner;
 import dev.lockstep.sql.ddl.plan.ColumnTyping;
@@ -9,6 +10,9 @@ import dev.lockstep.sql.ddl.plan.ExpressionTranslator;
 import dev.lockstep.sql.ddl.plan.IgnoredClauses;
 import dev.lockstep.sql.ddl.plan.ParentKeys;
 import dev.lockstep.sql.ddl.plan.Plan;
+import dev.lockstep.sql.ddl.plan.SequenceCalls;
+import dev.lockstep.sql.ddl.plan.Skeleton;
+import dev.lockstep.sql.ddl.type.DeclaredTypes;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -34,14 +38,47 @@ final class DefinitionCompiler {
     this.compiler = compiler;
   }
 
-  /** Analyses a definition of the standard mode, whose expressions have been expanded. */
-  List<AnalyzedStatement> analyze(ParsedStatement definition)
+  /**
+   * Analyses a definition of the standard mode. SQLite sees its expressions only once they are
+   * lowered.
+   */
+  List<AnalyzedStatement> analyze(ParsedStatement written) throws StatementException, SQLException {
+    ParsedStatement definition = withStoredDeclarations(written);
+    try {
+      return analyzeDeclared(definition);
+    } catch (StatementException e) {
+      throw e.tracedBack(definition.sql(), written.sql());
+    }
+  }
+
+  /** Resolves the types and sequences that the columns of a table name. */
+  private ParsedStatement withStoredDeclarations(ParsedStatement written)
+      throws StatementException, SQLException {
+    if (!(written.tree() instanceof Definition.CreateTable
+        || written.tree() instanceof Definition.AlterTable)) {
+      return written;
+    }
+    Catalog catalog = compiler.mode().catalog();
+    ParsedStatement statement = written;
+    try {
+      statement =
+          statement.withText(
+              DeclaredTypes.withoutDomains(statement, catalog.types()), Dialect.EXTENDED);
+      statement = statement.withText(SequenceCalls.translate(statement, catalog), Dialect.EXTENDED);
+      return statement.withText(
+          DeclaredTypes.withStoredNames(statement, catalog), Dialect.EXTENDED);
+    } catch (StatementException e) {
+      throw e.tracedBack(statement.sql(), written.sql());
+    }
+  }
+
+  private List<AnalyzedStatement> analyzeDeclared(ParsedStatement definition)
       throws StatementException, SQLException {
     Plan plan = plan(definition);
     String first = plan.statements().get(0);
     List<AnalyzedStatement> analyzed = new ArrayList<>();
     try {
-      analyzed.addAll(compile(StatementShape.of(first), plan));
+      analyzed.addAll(compile(first, plan, definition));
     } catch (StatementException e) {
       throw e.tracedBack(first, definition.sql());
     }
@@ -69,59 +106,104 @@ final class DefinitionCompiler {
   }
 
   /** Lowers the first statement of a plan, and returns those to run in its place. */
-  private List<AnalyzedStatement> compile(StatementShape first, Plan plan)
+  private List<AnalyzedStatement> compile(String first, Plan plan, ParsedStatement definition)
       throws StatementException, SQLException {
-    compiler.sqlite().checkText(first);
-    if (first.kind() != StatementKind.DDL) {
-      return List.of(
-          new Lowering(compiler).ofStatement(ParsedStatement.of(first.sql(), Dialect.SQLITE)));
-    }
-    // Lowering presumes a valid statement.
-    AnalyzedStatement compiled = compiler.compileOrRefuse(first);
+    StatementShape shape = StatementShape.of(first);
+    compiler.sqlite().checkText(shape);
     try {
-      return plan instanceof Plan.Alter alter
-          ? alteration(first, alter, compiled)
-          : definition(first, compiled);
+      if (plan instanceof Plan.Alter alter) {
+        return alteration(shape, alter);
+      }
+      ParsedStatement statement = first.equals(definition.sql()) ? definition : parse(first);
+      if (statement.tree() instanceof Definition.CreateTable table) {
+        return List.of(table(shape, table));
+      } else if (statement.tree() instanceof Definition.CreateTableAs table) {
+        return tableFromQuery(shape, table);
+      } else if (statement.tree() instanceof Definition.Drop drop) {
+        AnalyzedStatement compiled = compiler.compileOrRefuse(shape);
+        typing().checkDrop(drop);
+        return List.of(compiled);
+      }
+      typing().checkNewName(TextRules.definedName(shape));
+      return List.of(new Lowering(compiler).ofStatement(statement));
     } catch (SQLException e) {
       throw new StatementException(SqliteCompiler.statementError(e));
     }
   }
 
-  private List<AnalyzedStatement> alteration(
-      StatementShape shape, Plan.Alter alter, AnalyzedStatement compiled)
-      throws StatementException, SQLException {
-    compiler.mode().definitions().checkNewName(TextRules.definedName(shape));
-    Plan.Completed completed = complete(alter);
-    AnalyzedStatement lowered =
-        completed.lowered().equals(shape.sql())
-            ? compiled
-            : recompile(completed.lowered(), compiled);
-    return completed.substitute() == null ? List.of(lowered) : verbatim(completed.substitute());
+  /**
+   * Parses a planned statement. It may have a user's expressions, or names that only SQLite allows.
+   */
+  private static ParsedStatement parse(String planned) throws StatementException {
+    try {
+      return ParsedStatement.of(planned, Dialect.EXTENDED);
+    } catch (StatementException e) {
+      return ParsedStatement.of(planned, Dialect.UNAMBIGUOUS_SQLITE);
+    }
   }
 
-  private List<AnalyzedStatement> definition(StatementShape shape, AnalyzedStatement compiled)
+  private List<AnalyzedStatement> alteration(StatementShape skeleton, Plan.Alter alter)
       throws StatementException, SQLException {
-    TypedDefinitions typing = compiler.mode().definitions();
-    ParsedStatement statement = ParsedStatement.of(shape.sql(), Dialect.SQLITE);
-    typing.checkDrop(statement.tree());
-    typing.checkNewName(TextRules.definedName(shape));
-    List<String> parts = typing.rewrite(shape.sql(), statement.tree());
-    if (parts == null) {
-      return List.of(
-          new Lowering(compiler)
-              .bound(ParsedStatement.of(shape.sql(), Dialect.UNAMBIGUOUS_SQLITE)));
-    } else if (compiled.parameterCount() > 0) {
+    AnalyzedStatement compiled = compiler.compileOrRefuse(skeleton);
+    typing().checkNewName(TextRules.definedName(skeleton));
+    Plan.Completed completed = complete(alter);
+    if (!completed.lowered().equals(skeleton.sql())) {
+      compiled = compileLowered(completed.lowered(), skeleton.sql());
+    }
+    return completed.substitute() == null ? List.of(compiled) : verbatim(completed.substitute());
+  }
+
+  private AnalyzedStatement table(StatementShape shape, Definition.CreateTable table)
+      throws StatementException, SQLException {
+    Catalog catalog = compiler.mode().catalog();
+    String name = table.head().name().name();
+    if (catalog.isUsed(name) && catalog.compiles(shape.sql())) {
+      // IF NOT EXISTS has found the table, so SQLite looks at no expression.
+      return compiler.compileOrRefuse(shape);
+    }
+    compileLowered(Skeleton.of(shape.sql(), table), shape.sql());
+    typing().checkNewName(name);
+    return compileLowered(typing().created(shape.sql(), table), shape.sql());
+  }
+
+  private List<AnalyzedStatement> tableFromQuery(
+      StatementShape shape, Definition.CreateTableAs table)
+      throws StatementException, SQLException {
+    String sql = shape.sql();
+    String written = table.query().span().in(sql);
+    AnalyzedStatement query;
+    try {
+      query = new Lowering(compiler).ofStatement(parse(written));
+    } catch (StatementException e) {
+      throw e.tracedBack(written, sql).withoutProbe();
+    }
+    // Only this form shows what the statement as a whole computes.
+    AnalyzedStatement whole =
+        compileLowered(new SourceText(sql).replace(table.query().span(), query.sql()), sql);
+    typing().checkNewName(table.head().name().name());
+    if (whole.parameterCount() > 0) {
       throw Refusal.unsupported(
           "in the standard mode, CREATE TABLE … AS takes no parameters; use INSERT … SELECT");
+    } else if (compiler.mode().catalog().isUsed(table.head().name().name())) {
+      return List.of(whole);
     }
-    List<AnalyzedStatement> all = new ArrayList<>(List.of(recompile(parts.get(0), compiled)));
-    all.addAll(verbatim(parts.subList(1, parts.size())));
-    return all;
+    List<String> parts = typing().fromQuery(sql, table, query.sql(), query.mode().resultTypes());
+    return List.of(
+        compiler.compile(StatementShape.of(parts.get(0))).withPlain(whole.plain()),
+        AnalyzedStatement.ofDefinition(parts.get(1)));
   }
 
-  private AnalyzedStatement recompile(String lowered, AnalyzedStatement written)
+  private AnalyzedStatement compileLowered(String lowered, String written)
       throws StatementException, SQLException {
-    return compiler.compile(StatementShape.of(lowered)).withPlain(written.plain());
+    try {
+      return compiler.compileOrRefuse(StatementShape.of(lowered));
+    } catch (StatementException e) {
+      throw e.tracedBack(lowered, written);
+    }
+  }
+
+  private TypedDefinitions typing() {
+    return compiler.mode().definitions();
   }
 
   private static Plan.Completed complete(Plan.Alter alter) throws StatementException, SQLException {

@@ -3,7 +3,6 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.analytical.QueryTranslation;
 import dev.lockstep.sql.ddl.plan.NextValues;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
-import dev.lockstep.sql.ddl.type.DeclaredTypes;
 import dev.lockstep.sql.ddl.type.UserTypeExpander;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -34,12 +33,11 @@ record Expansion(StatementCompiler compiler) implements Translator {
       statement =
           next(statement, UserTypeExpander.expand(statement, compiler.mode().catalog().types()));
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
-      statement =
-          next(statement, DeclaredTypes.withStoredNames(statement, compiler.mode().catalog()));
+
       statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
       statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
       statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
-      
+
       statement = next(statement, withQueriesTranslated(statement));
       return statement;
     } catch (StatementException e) {

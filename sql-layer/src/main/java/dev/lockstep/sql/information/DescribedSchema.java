@@ -15,6 +15,8 @@ import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
@@ -123,7 +125,9 @@ final class DescribedSchema {
 
   private List<ColumnType> inferredTypes(DescribedTable view) throws SQLException {
     try {
-      return new StatementRewriter(catalog).rewrite(everythingOf(view)).resultTypes();
+      return new StatementRewriter(catalog)
+          .rewrite(ParsedStatement.of(everythingOf(view), Dialect.SQLITE))
+          .resultTypes();
     } catch (StatementException invalidView) {
       return List.of();
     }

@@ -2,9 +2,11 @@ package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import java.sql.SQLException;
-import dev.lockstep.sql.error.StatementException;
+
 public final class StatementRewriter {
   public StatementRewriter(Catalog catalog) {}
 
@@ -12,7 +14,8 @@ public final class StatementRewriter {
     return new StatementRewriter(catalog);
   }
 
-  public RewrittenStatement rewrite(ParsedStatement statement) throws StatementException, SQLException {
+  public RewrittenStatement rewrite(ParsedStatement statement)
+      throws StatementException, SQLException {
     throw new UnsupportedOperationException();
   }
 
@@ -20,12 +23,13 @@ public final class StatementRewriter {
     throw new UnsupportedOperationException();
   }
 
-  public RewrittenExpression rewriteCheck(String condition, CatalogTable table)
+  public RewrittenExpression rewriteCheck(String condition, Dialect dialect, CatalogTable table)
       throws StatementException, SQLException {
     throw new UnsupportedOperationException();
   }
 
-  public RewrittenExpression rewriteExpression(String expression, CatalogTable table, String targetColumn)
+  public RewrittenExpression rewriteExpression(
+      String expression, Dialect dialect, CatalogTable table, String targetColumn)
       throws StatementException, SQLException {
     throw new UnsupportedOperationException();
   }

@@ -1,12 +1,15 @@
 package dev.lockstep.sql.text;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The text from which a tree was parsed. A tree has no spans for keywords and punctuation, so an
  * edit finds them here, by their distance from a node.
  */
 public final class SourceText {
+  private static final Pattern ARRAY = Pattern.compile("(?i)\\bARRAY\\s*\\[");
+
   private final String sql;
   private List<SqlToken> tokens;
 
@@ -84,7 +87,8 @@ public final class SourceText {
 
   private List<SqlToken> tokens() {
     if (tokens == null) {
-      tokens = SqlTokens.withCasts(sql);
+      // SQLite's lexer would take the elements of an array for a quoted name.
+      tokens = ARRAY.matcher(sql).find() ? ClientTokens.of(sql) : SqlTokens.withCasts(sql);
     }
     return tokens;
   }

@@ -513,10 +513,17 @@ final class StatementRewriterTest {
     StatementRewriter rewriter = new StatementRewriter(catalog);
     CatalogTable table = catalog.table("t");
 
-    assertThat(rewriter.rewriteExpression("1.005", table, "price").sql()).isEqualTo("1.01");
-    assertThat(rewriter.rewriteExpression("qty * 1.075", table, "price").callsNodeFunctions())
+    assertThat(rewriter.rewriteExpression("1.005", Dialect.EXTENDED, table, "price").sql())
+        .isEqualTo("1.01");
+    assertThat(
+            rewriter
+                .rewriteExpression("qty * 1.075", Dialect.EXTENDED, table, "price")
+                .callsNodeFunctions())
         .isFalse();
-    assertThat(rewriter.rewriteExpression("price / qty > 0", table, null).callsNodeFunctions())
+    assertThat(
+            rewriter
+                .rewriteExpression("price / qty > 0", Dialect.EXTENDED, table, null)
+                .callsNodeFunctions())
         .isTrue();
   }
 

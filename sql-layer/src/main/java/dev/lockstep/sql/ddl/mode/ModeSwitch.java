@@ -102,9 +102,7 @@ public final class ModeSwitch {
       return;
     }
     String rewritten =
-        rewriter
-            .rewrite(definition.sql())
-            .sql();
+        rewriter.rewrite(ParsedStatement.of(definition.sql(), Dialect.UNAMBIGUOUS_SQLITE)).sql();
     if (definition.type().equals("trigger")) {
       changes.add(rewritten);
     } else if (!TypedTable.isSameExpression(rewritten, definition.sql())) {
@@ -116,10 +114,7 @@ public final class ModeSwitch {
   private void convertTable(StoredDefinition stored)
       throws StatementException, InvalidStatementException, SQLException {
     // Another program may have copied short rows into the table.
-    TypedTable table =
-        new TypedTable(
-            FullRows.unmarked(stored.sql()),
-            rewriter);
+    TypedTable table = TypedTable.ofStored(FullRows.unmarked(stored.sql()), rewriter);
     if (!table.changedGeneratedColumns().isEmpty()) {
       throw Refusal.unsupported(
           "the generated column "

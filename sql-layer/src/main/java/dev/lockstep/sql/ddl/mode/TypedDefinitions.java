@@ -4,16 +4,18 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.plan.ColumnTyping;
+import dev.lockstep.sql.ddl.plan.Skeleton;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.RewrittenStatement;
 import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
-import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
@@ -37,11 +39,9 @@ public final class TypedDefinitions implements ColumnTyping {
     this.dependents = new Dependents(connection);
   }
 
-  /** Refuses a definition that drops a table on whose column types a view relies. */
-  public void checkDrop(StatementTree definition) throws StatementException, SQLException {
-    if (definition instanceof Definition.Drop drop
-        && drop.kind() == Definition.ObjectKind.TABLE
-        && catalog.isTable(drop.name().name())) {
+  /** Refuses to drop a table on whose column types a view relies. */
+  public void checkDrop(Definition.Drop drop) throws StatementException, SQLException {
+    if (drop.kind() == Definition.ObjectKind.TABLE && catalog.isTable(drop.name().name())) {
       dependents.checkDrop(drop.name().name());
     }
   }
@@ -57,59 +57,53 @@ public final class TypedDefinitions implements ColumnTyping {
     }
   }
 
-  /**
-   * Rewrites a DDL statement that SQLite has already compiled.
-   *
-   * @return the statements to run instead, or null unless the statement is CREATE TABLE
-   */
-  public List<String> rewrite(String sql, StatementTree tree)
+  /** Returns the stored form of a CREATE TABLE with a user's expressions. */
+  public String created(String sql, Definition.CreateTable tree)
       throws StatementException, SQLException {
-    if (tree instanceof Definition.CreateTable table) {
-      return List.of(catalog.isUsed(table.head().name().name()) ? sql : created(sql));
-    } else if (tree instanceof Definition.CreateTableAs table) {
-      return catalog.isUsed(table.head().name().name()) ? List.of(sql) : tableFromQuery(sql, table);
-    }
-    return null;
-  }
-
-  private String created(String createTable) throws StatementException, SQLException {
-    String typed = new TypedTable(createTable, rewriter).sql();
-    return SequenceUpdate.isSequence(createTable) ? typed : FullRows.marked(typed);
+    TableModel scope = TableModel.parse(Skeleton.of(sql, tree), Dialect.SQLITE);
+    String typed =
+        new TypedTable(
+                new TableModel(new SourceText(sql), tree),
+                TableExpressions.written(scope, rewriter))
+            .sql();
+    return SequenceUpdate.isSequence(sql) ? typed : FullRows.marked(typed);
   }
 
   /**
    * Splits CREATE TABLE … AS SELECT into a CREATE TABLE with explicit column types and an INSERT.
    * If SQLite chose the types, date and decimal columns would get its generic numeric type NUM.
+   *
+   * @param query the lowered query
+   * @param types those of its columns, as far as they are known
    */
-  private List<String> tableFromQuery(String sql, Definition.CreateTableAs table)
+  public List<String> fromQuery(
+      String sql, Definition.CreateTableAs table, String query, List<ColumnType> types)
       throws StatementException, SQLException {
-    RewrittenStatement query = rewriter.rewrite(table.query().span().in(sql));
     ObjectName name = table.head().name();
     List<String> labels;
     try {
-      labels = catalog.labels("SELECT * FROM (" + query.sql() + ")");
+      labels = catalog.labels("SELECT * FROM (" + query + ")");
     } catch (InvalidStatementException e) {
       throw Refusal.of(e.sqlState(), e.getMessage());
     }
     List<String> columns = new ArrayList<>();
     for (int i = 0; i < labels.size(); i++) {
-      ColumnType type =
-          i < query.resultTypes().size() ? query.resultTypes().get(i) : ColumnType.ANY;
+      ColumnType type = i < types.size() ? types.get(i) : ColumnType.ANY;
       columns.add(
           SqlNames.quoted(labels.get(i)) + (type.equals(ColumnType.ANY) ? "" : " " + type.sql()));
     }
     return List.of(
-        new TypedTable(
+        TypedTable.ofStored(
                 sql.substring(0, name.span().end()) + " (" + String.join(", ", columns) + ")",
                 rewriter)
             .sql(),
-        "INSERT INTO " + Words.name(name.name()) + " " + query.sql());
+        "INSERT INTO " + Words.name(name.name()) + " " + query);
   }
 
   @Override
   public String typed(String createTable) throws InvalidStatementException, SQLException {
     try {
-      return new TypedTable(createTable, rewriter).sql();
+      return TypedTable.ofStored(createTable, rewriter).sql();
     } catch (StatementException e) {
       throw invalid(e);
     }
@@ -119,7 +113,9 @@ public final class TypedDefinitions implements ColumnTyping {
   public String expression(String table, String expression)
       throws InvalidStatementException, SQLException {
     try {
-      return rewriter.rewriteExpression(expression, catalog.table(table), null).sql();
+      return rewriter
+          .rewriteExpression(expression, Dialect.EXTENDED, catalog.table(table), null)
+          .sql();
     } catch (StatementException e) {
       throw invalid(e);
     }
@@ -129,10 +125,39 @@ public final class TypedDefinitions implements ColumnTyping {
   public String condition(String createTable, String condition)
       throws InvalidStatementException, SQLException {
     try {
-      return new TypedTable(createTable, rewriter).condition(condition);
+      return written(createTable).condition(condition);
     } catch (StatementException e) {
       throw invalid(e);
     }
+  }
+
+  @Override
+  public String column(String createTable, String declaration)
+      throws InvalidStatementException, SQLException {
+    try {
+      TableExpressions expressions = written(createTable);
+      String head = "CREATE TABLE " + Words.name(expressions.table().name()) + " (";
+      String typed =
+          new TypedTable(TableModel.parse(head + declaration + ")", Dialect.EXTENDED), expressions)
+              .sql();
+      return typed.substring(head.length(), typed.length() - 1);
+    } catch (StatementException e) {
+      throw invalid(e);
+    }
+  }
+
+  @Override
+  public String columnDefault(String createTable, String column, String sql, Expression value)
+      throws InvalidStatementException, SQLException {
+    try {
+      return written(createTable).columnDefault(sql, value, column);
+    } catch (StatementException e) {
+      throw invalid(e);
+    }
+  }
+
+  private TableExpressions written(String createTable) throws StatementException {
+    return TableExpressions.written(TableModel.parse(createTable, Dialect.SQLITE), rewriter);
   }
 
   @Override

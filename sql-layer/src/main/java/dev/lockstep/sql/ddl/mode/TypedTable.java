@@ -2,7 +2,6 @@ package dev.lockstep.sql.ddl.mode;
 
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
-import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.ddl.plan.NotValid;
 import dev.lockstep.sql.ddl.type.DomainSql;
 import dev.lockstep.sql.error.Refusal;
@@ -16,16 +15,12 @@ import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -38,7 +33,7 @@ final class TypedTable {
   private final String name;
   private final TableModel table;
   private final SourceText text;
-  private final StatementRewriter rewriter;
+  private final TableExpressions expressions;
   private final CatalogTable catalogTable;
 
   /** The CREATE TABLE statement with the edits so far, addressed by their original offsets. */
@@ -47,21 +42,27 @@ final class TypedTable {
   private final List<String> changedChecks = new ArrayList<>();
   private final List<String> changedGeneratedColumns = new ArrayList<>();
 
-  /**
-   * Parses and rewrites a CREATE TABLE statement.
-   *
-   * @param createTable a statement that SQLite accepts, with a list of columns
-   */
-  TypedTable(String createTable, StatementRewriter rewriter)
+  /** Rewrites a stored definition, or one that was derived from a stored one. */
+  static TypedTable ofStored(String createTable, StatementRewriter rewriter)
       throws StatementException, SQLException {
-    this.table = TableModel.parse(createTable, Dialect.SQLITE);
+    TableModel table = TableModel.parse(createTable, Dialect.SQLITE);
+    return new TypedTable(table, TableExpressions.stored(table, rewriter));
+  }
+
+  /**
+   * Rewrites the columns and constraints of a statement, which are among those of the expressions'
+   * table.
+   */
+  TypedTable(TableModel table, TableExpressions expressions)
+      throws StatementException, SQLException {
+    this.table = table;
     this.text = table.source();
     this.name = table.name();
-    this.rewriter = rewriter;
-    this.edited = new EditedText(createTable);
-    this.catalogTable = catalogTable();
+    this.expressions = expressions;
+    this.edited = new EditedText(table.sql());
+    this.catalogTable = expressions.table();
     // Leave the table of a sequence unchanged: it is recognised by the exact SQL of its columns.
-    if (!SequenceUpdate.isSequence(createTable)) {
+    if (!SequenceUpdate.isSequence(table.sql())) {
       for (TableModel.Clause clause : table.clauses()) {
         rewrite(clause);
       }
@@ -87,30 +88,6 @@ final class TypedTable {
 
   List<String> changedGeneratedColumns() {
     return changedGeneratedColumns;
-  }
-
-  private CatalogTable catalogTable() {
-    String rowid = table.rowidAlias();
-    boolean strict = table.isStrict();
-    List<CatalogTable.Column> columns = new ArrayList<>();
-    for (Definition.Column column : table.columns()) {
-      String declaration = text.unquoted(column.type().span());
-      TableModel.Clause key = table.clause(Kind.PRIMARY_KEY, column.name());
-      TableModel.Clause given = table.clause(Kind.DEFAULT, column.name());
-      boolean isRowid = column.name().equals(rowid);
-      ColumnType known = ColumnType.ofColumn(declaration, isRowid || strict);
-      columns.add(
-          new CatalogTable.Column(
-              column.name(),
-              known.equals(ColumnType.ANY) ? declaration : known.sql(),
-              key != null,
-              isRowid,
-              false,
-              table.clause(Kind.GENERATED, column.name()) != null,
-              key == null ? 0 : key.position(column.name()),
-              given == null ? null : defaultText(((Constraint.Default) given.rule()).value())));
-    }
-    return new CatalogTable(name, columns, null, text.sql(), strict, false);
   }
 
   /**
@@ -140,7 +117,9 @@ final class TypedTable {
     } else if (clause.rule() instanceof Constraint.Check check) {
       rewriteCheck(check.condition().span(), !NotValid.isMarked(text.of(clause.span())));
     } else if (clause.rule() instanceof Constraint.Default given) {
-      rewriteDefault(given.value(), clause.columns().get(0));
+      edited.replace(
+          given.value().span(),
+          expressions.columnDefault(text.sql(), given.value(), clause.columns().get(0)));
     } else if (clause.rule() instanceof Constraint.Generated generated) {
       rewriteGenerated(generated.value().span(), generated.stored(), clause.columns().get(0));
     }
@@ -148,51 +127,18 @@ final class TypedTable {
 
   private void rewriteCheck(Span condition, boolean isValid)
       throws StatementException, SQLException {
-    String rewritten = condition(edited.original(condition));
+    String rewritten = expressions.condition(edited.original(condition));
     if (isValid && !isSameExpression(rewritten, edited.original(condition))) {
       changedChecks.add(rewritten);
     }
     edited.replace(condition, rewritten);
   }
 
-  /** Rewrites the condition of one of this table's CHECK constraints for the standard mode. */
-  String condition(String original) throws StatementException, SQLException {
-    return rewriter.rewriteCheck(original, catalogTable).sql();
-  }
-
-  private void rewriteDefault(Expression given, String column)
-      throws StatementException, SQLException {
-    boolean parenthesized = given.form() == Form.GROUP;
-    Span span = (parenthesized ? given.operand(0) : given).span();
-    String original = defaultText(given);
-    String value = rewriter.rewriteExpression(original, catalogTable, column).sql();
-    boolean standsAlone = parenthesized || value.equals(original) || Words.of(value).size() == 1;
-    edited.replace(span, standsAlone ? value : "(" + value + ")");
-  }
-
-  /** Returns a default as an expression. SQLite treats a name after DEFAULT as a string. */
-  private String defaultText(Expression given) {
-    if (isNeedlessCast(given.ungrouped())) {
-      return text.of(given.ungrouped().operand(0).ungrouped().span());
-    }
-    String written = text.of((given.form() == Form.GROUP ? given.operand(0) : given).span());
-    boolean isName =
-        given.form() == Form.COLUMN && !Set.of("TRUE", "FALSE").contains(SqlNames.upper(written));
-    return isName ? Words.string(given.name()) : written;
-  }
-
-  /** Without such a cast, the default is a literal, which a new column can have without a copy. */
-  private static boolean isNeedlessCast(Expression value) {
-    Form operand = value.form() == Form.CAST ? value.operand(0).ungrouped().form() : null;
-    return operand == Form.NULL
-        || (operand == Form.NUMBER && SqlNames.same("numeric", value.name()));
-  }
-
   private void rewriteGenerated(Span expression, boolean stored, String column)
       throws StatementException, SQLException {
     String original = edited.original(expression);
-    RewrittenExpression unconverted = rewriter.rewriteExpression(original, catalogTable, null);
-    RewrittenExpression value = rewriter.rewriteExpression(original, catalogTable, column);
+    RewrittenExpression unconverted = expressions.value(original, null);
+    RewrittenExpression value = expressions.value(original, column);
     if (!stored && value.callsNodeFunctions()) {
       if (unconverted.callsNodeFunctions()) {
         throw Refusal.unsupported(

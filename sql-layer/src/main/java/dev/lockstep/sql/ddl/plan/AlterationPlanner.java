@@ -4,10 +4,12 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
 import java.sql.SQLException;
@@ -33,7 +35,7 @@ public final class AlterationPlanner {
   private final ColumnTyping typing;
   private final boolean standard;
 
-  /** Takes a statement without IF EXISTS, whose types and defaults are in SQLite's dialect. */
+  /** Takes a statement without IF EXISTS, whose types are in SQLite's dialect. */
   public AlterationPlanner(
       SourceText text, Definition.AlterTable alter, Catalog catalog, ColumnTyping typing) {
     this.text = text;
@@ -80,11 +82,11 @@ public final class AlterationPlanner {
   }
 
   private Plan own(Plan.Completion completion) {
-    return new Plan.Alter(text.sql(), completion);
+    return new Plan.Alter(standard ? Skeleton.of(text.sql(), alter) : text.sql(), completion);
   }
 
   private Plan.Completed addColumn(Definition.Column written)
-      throws InvalidStatementException, SQLException {
+      throws InvalidStatementException, StatementException, SQLException {
     if (!standard) {
       return new Plan.Completed(
           text.sql(),
@@ -92,10 +94,10 @@ public final class AlterationPlanner {
               text.sql(), table, text.of(written.span()), written, catalog, typing));
     }
     // The conversions can turn a constant default into a computed one, so the typed column decides.
-    TableModel typed =
-        TableModel.of(typing.typed(definition().edit().withColumn(text.of(written.span()))));
-    Definition.Column column = typed.columns().get(typed.columns().size() - 1);
-    String declaration = typed.text(column.span());
+    String scope = definition().edit().withColumn(Skeleton.of(text.sql(), written));
+    String declaration = typing.column(scope, text.of(written.span()));
+    Definition.Column column =
+        TableModel.parse("CREATE TABLE t (" + declaration + ")", Dialect.SQLITE).columns().get(0);
     String lowered = text.replace(written.span(), declaration);
     return new Plan.Completed(
         lowered, AddedColumn.translate(lowered, table, declaration, column, catalog, typing));
@@ -163,7 +165,8 @@ public final class AlterationPlanner {
 
   private Plan redefine(Alteration.Redefine redefine) throws UntranslatableException, SQLException {
     return new Plan.Script(
-        new RedefinedColumn(text, definition(), redefine.definition(), catalog).translate(typing));
+        new RedefinedColumn(text, definition(), redefine.definition(), catalog, typing)
+            .translate(typing));
   }
 
   private TableDefinition definition() throws InvalidStatementException, SQLException {

@@ -37,7 +37,11 @@ final class ChangedDefault {
     String column = table.column(set.column()).name();
     String untyped =
         new TableEditor(table)
-            .withDefault(column, set.value() == null ? null : value(text, set.value()));
+            .withDefault(
+                column,
+                set.value() == null
+                    ? null
+                    : value(text, set.value(), present, column, catalog, typing));
     present.checkSyntax(untyped, catalog);
     String changed = typing.typed(untyped);
     present.checkSyntax(changed, catalog);
@@ -76,12 +80,22 @@ final class ChangedDefault {
   }
 
   /** Returns the default. A bare name gets parentheses too, or SQLite would take it for a text. */
-  private static String value(SourceText text, Expression value) {
+  private static String value(
+      SourceText text,
+      Expression value,
+      TableDefinition present,
+      String column,
+      Catalog catalog,
+      ColumnTyping typing)
+      throws InvalidStatementException, SQLException {
+    String name = SqlNames.upper(text.of(value.span()));
     boolean isBareName =
-        value.detail() instanceof Detail.Column column
-            && column.quote().isEmpty()
-            && !Set.of("TRUE", "FALSE").contains(SqlNames.upper(value.name()));
-    String sql = text.of(value.span());
-    return isBareName || ColumnDefaults.needsParentheses(value) ? "(" + sql + ")" : sql;
+        value.detail() instanceof Detail.Column detail
+            && detail.quote().isEmpty()
+            && !Set.of("TRUE", "FALSE").contains(name)
+            && !(catalog.convertsValues() && name.equals("LOCALTIMESTAMP"));
+    return isBareName
+        ? "(" + text.of(value.span()) + ")"
+        : typing.columnDefault(present.sql(), column, text.sql(), value);
   }
 }

@@ -11,6 +11,7 @@ import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
@@ -160,7 +161,8 @@ final class ChangedType {
       throw new UntranslatableException("USING for a generated column");
     }
     // Use backticks: SQLite would read a misspelled name in double quotes as a string literal.
-    Words words = Words.of("(" + text.of(using.span()) + ")");
+    String sql = "(" + text.of(using.span()) + ")";
+    Words words = catalog.convertsValues() ? new Words(sql, ClientTokens.of(sql)) : Words.of(sql);
     return words.replaceEach(
         i -> words.is(i, SqlToken.Type.QUOTED) ? Words.name(words.unquoted(i)) : null);
   }

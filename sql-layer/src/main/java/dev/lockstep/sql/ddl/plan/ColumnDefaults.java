@@ -1,6 +1,5 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -9,9 +8,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Translates column defaults written for other databases: function calls and literals with a cast.
+ * Translates column defaults written for other databases in SQLite's mode: function calls and
+ * literals with a cast. A default such as now() + 1 would compute nonsense, so it stays an error.
  */
-final class ColumnDefaults extends DefaultsWalker {
+public final class ColumnDefaults extends DefaultsWalker {
   private static final int SECONDS_CHARS = "2026-01-31 10:00:00".length();
   private static final int FRACTION_DIGITS_MAX = 3;
   private static final Set<Form> LITERALS =
@@ -24,20 +24,17 @@ final class ColumnDefaults extends DefaultsWalker {
   private static final Set<String> TEXT_TYPES =
       Set.of("text", "varchar", "character", "character varying", "bpchar", "json", "jsonb");
 
-  private final boolean standard;
-
-  private ColumnDefaults(String sql, boolean standard) {
+  private ColumnDefaults(String sql) {
     super(sql);
-    this.standard = standard;
   }
 
   /** Returns the statement with its defaults in SQLite's dialect. */
-  static String translate(String sql, StatementTree tree, boolean standard) {
-    return new ColumnDefaults(sql, standard).edit(tree);
+  static String translate(String sql, StatementTree tree) {
+    return new ColumnDefaults(sql).edit(tree);
   }
 
   /** Whether SQLite accepts the expression after DEFAULT only in parentheses. */
-  static boolean needsParentheses(Expression value) {
+  public static boolean needsParentheses(Expression value) {
     return switch (value.form()) {
       case NULL, NUMBER, STRING, BLOB, NOW, GROUP, ROW, SUBQUERY -> false;
       case COLUMN -> value.qualifier() != null;
@@ -48,18 +45,6 @@ final class ColumnDefaults extends DefaultsWalker {
 
   private static boolean isNegative(Expression literal) {
     return literal.form() == Form.NUMBER && literal.name().startsWith("-");
-  }
-
-  @Override
-  protected void constraint(Constraint constraint) {
-    super.constraint(constraint);
-    // In SQLite's mode, a default such as now() + 1 would compute nonsense, so it stays an error.
-    if (standard
-        && constraint.rule() instanceof Constraint.Default given
-        && needsParentheses(given.value())
-        && translated(given.value()) == null) {
-      edited.replace(given.value().span(), "(" + edited.current(given.value().span()) + ")");
-    }
   }
 
   @Override

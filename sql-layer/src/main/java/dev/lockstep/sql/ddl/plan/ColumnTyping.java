@@ -2,11 +2,13 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.syntax.Expression;
 import java.sql.SQLException;
 
 /**
- * Adds column type checks to the DDL that this package generates when it translates a statement.
- * The implementation depends on the database's SQL mode; the default methods add nothing.
+ * Lowers what the planner puts into a table's definition, so that SQLite never sees a user's
+ * expression of the standard mode. The default methods serve SQLite's mode, and lower nothing. Each
+ * {@code createTable} is in SQLite's dialect.
  */
 public interface ColumnTyping {
   /** The hooks for SQLite's mode, which add no type checks. */
@@ -27,6 +29,19 @@ public interface ColumnTyping {
   default String condition(String createTable, String condition)
       throws InvalidStatementException, SQLException {
     return condition;
+  }
+
+  /** Returns the stored form of a user's column, whose {@link Skeleton} is a part of the table. */
+  default String column(String createTable, String declaration)
+      throws InvalidStatementException, SQLException {
+    return declaration;
+  }
+
+  /** Returns what stands after DEFAULT for a value of the statement {@code sql}. */
+  default String columnDefault(String createTable, String column, String sql, Expression value)
+      throws InvalidStatementException, SQLException {
+    String written = value.span().in(sql);
+    return ColumnDefaults.needsParentheses(value) ? "(" + written + ")" : written;
   }
 
   /** Refuses to change a column's type if other parts of the schema depend on that type. */

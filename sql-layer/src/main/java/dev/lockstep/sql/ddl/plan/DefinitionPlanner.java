@@ -23,7 +23,7 @@ public final class DefinitionPlanner {
   private final ExpressionTranslator expressions;
   private final boolean standard;
 
-  /** Creates a planner for statements whose expressions are in SQLite's dialect already. */
+  /** Creates a planner whose typing translates all expressions. */
   public DefinitionPlanner(Catalog catalog, ColumnTyping typing) {
     this(catalog, typing, ExpressionTranslator.NONE);
   }
@@ -101,8 +101,8 @@ public final class DefinitionPlanner {
     if (simpler.equals(sql)) {
       simpler = NextValues.withCalls(sql, tree);
     }
-    if (simpler.equals(sql)) {
-      simpler = ColumnDefaults.translate(sql, tree, standard);
+    if (!standard && simpler.equals(sql)) {
+      simpler = ColumnDefaults.translate(sql, tree);
     }
     if (standard && simpler.equals(sql)) {
       simpler =

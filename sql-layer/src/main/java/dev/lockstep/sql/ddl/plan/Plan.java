@@ -18,8 +18,9 @@ public sealed interface Plan {
   record Script(List<String> statements) implements Plan {}
 
   /**
-   * An ALTER TABLE that SQLite has itself. SQLite compiles it, and so words its errors. Only then
-   * does the completion run, which presumes a valid statement.
+   * An ALTER TABLE that SQLite has itself. SQLite compiles it, in the standard mode as a {@link
+   * Skeleton}, and so words its errors. Only then does the completion run, which presumes a valid
+   * statement.
    */
   record Alter(String sql, Completion completion) implements Plan {
 

@@ -8,7 +8,6 @@ import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
@@ -29,18 +28,30 @@ final class RedefinedColumn {
   private final Catalog catalog;
 
   RedefinedColumn(
-      SourceText text, TableDefinition present, Definition.Column definition, Catalog catalog)
+      SourceText text,
+      TableDefinition present,
+      Definition.Column definition,
+      Catalog catalog,
+      ColumnTyping typing)
       throws InvalidStatementException, SQLException {
     this.present = present;
     this.column = definition.name();
     this.catalog = catalog;
     this.before = TableModel.of(present.sql());
-    Span span = definition.span();
-    String afterName =
-        text.firstToken(span).equals(span) ? "" : text.of(text.token(span, 1).through(span));
-    String changed = new TableEditor(before).withDefinition(column, afterName);
+    String declaration = text.of(definition.span());
+    if (catalog.convertsValues()) {
+      String scope = withDeclaration(Skeleton.of(text.sql(), definition));
+      present.checkSyntax(scope, catalog);
+      declaration = typing.column(scope, declaration);
+    }
+    String changed = withDeclaration(declaration);
     present.checkSyntax(changed, catalog);
     this.after = TableModel.of(changed);
+  }
+
+  private String withDeclaration(String declaration) throws InvalidStatementException {
+    Words words = Words.of(declaration);
+    return new TableEditor(before).withDefinition(column, words.text(1, words.size()));
   }
 
   /** Returns the equivalent SQLite statements. */

@@ -19,11 +19,13 @@ import dev.lockstep.sql.text.Words;
 final class ZonedTypes extends TreeWalker<RuntimeException> {
   private final EditedText edited;
   private final SourceText text;
+  private final boolean standard;
   private boolean keepsPrecision;
 
   private ZonedTypes(SourceText text, boolean standard) {
     this.text = text;
     this.edited = new EditedText(text.sql());
+    this.standard = standard;
     this.keepsPrecision = standard;
   }
 
@@ -51,6 +53,10 @@ final class ZonedTypes extends TreeWalker<RuntimeException> {
 
   @Override
   public void expression(Expression node) {
+    if (standard) {
+      // The binder reads the types of casts.
+      return;
+    }
     super.expression(node);
     if (node.form() == Form.CAST || node.form() == Form.POSTFIX_CAST) {
       Span last = text.lastToken(node.span());

@@ -1,15 +1,11 @@
 package dev.lockstep.sql.ddl.type;
 
-import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.runtime.value.BytesType;
-import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.runtime.value.CustomType;
-import dev.lockstep.sql.runtime.value.EnumType;
-import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Alteration;
@@ -17,24 +13,35 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.TypeName;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
- * Gives the columns that a client declares their {@link StoredTypeName}.
- * Stored definitions stay as they are, so older columns keep their meaning.
+ * Gives the columns that a client declares their {@link StoredTypeName}. Stored definitions stay as
+ * they are, so older columns keep their meaning.
  */
 public final class DeclaredTypes {
   private DeclaredTypes() {}
 
-
-
+  /** Returns a statement whose new columns have a domain's base type and checks in its place. */
+  public static String withoutDomains(ParsedStatement statement, UserTypes types)
+      throws StatementException {
+    EditedText text = new EditedText(statement.sql());
+    new TreeWalker<StatementException>() {
+      @Override
+      protected void column(Definition.Column column) throws StatementException {
+        Domain domain = types.isEmpty() ? null : DomainSql.named(column.type().text(), types);
+        if (domain != null) {
+          text.replace(column.type().span(), DomainSql.declaration(domain, column));
+        }
+      }
+    }.statement(statement.tree());
+    return text.current();
+  }
 
   /** Returns a statement with the stored names for the types of its columns. */
   public static String withStoredNames(ParsedStatement statement, Catalog catalog)
@@ -91,5 +98,4 @@ public final class DeclaredTypes {
     types.removeIf(type -> type.text().isEmpty());
     return types;
   }
-
 }

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Replaces domains with their base types and checks, and the functions on enums with constants. */
+/**
+ * Replaces casts to domains with their base types and checks, and the functions on enums with
+ * constants.
+ */
 public final class UserTypeExpander extends TreeWalker<StatementException> {
   private static final Set<String> ENUM_FUNCTIONS = Set.of("enum_range", "enum_first", "enum_last");
 
@@ -42,15 +45,6 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
     UserTypeExpander expander = new UserTypeExpander(statement, types);
     expander.statement(statement.tree());
     return expander.text.current();
-  }
-
-  @Override
-  protected void column(Definition.Column column) throws StatementException {
-    super.column(column);
-    Domain domain = DomainSql.named(column.type().text(), types);
-    if (domain != null) {
-      text.replace(column.type().span(), DomainSql.declaration(domain, column));
-    }
   }
 
   @Override

@@ -1,0 +1,123 @@
+package dev.lockstep.sql.ddl.mode;
+
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.ddl.plan.ColumnDefaults;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.RewrittenExpression;
+import dev.lockstep.sql.lower.StatementRewriter;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Binds and lowers checks, defaults and generated values against the columns of a table. */
+final class TableExpressions {
+
+  private final CatalogTable table;
+  private final Dialect dialect;
+  private final StatementRewriter rewriter;
+
+  private TableExpressions(TableModel scope, Dialect dialect, StatementRewriter rewriter) {
+    this.table = catalogTable(scope);
+    this.dialect = dialect;
+    this.rewriter = rewriter;
+  }
+
+  /** For expressions as users write them. The scope is in SQLite's dialect. */
+  static TableExpressions written(TableModel scope, StatementRewriter rewriter) {
+    return new TableExpressions(scope, Dialect.EXTENDED, rewriter);
+  }
+
+  /** For the expressions that the table has stored, which may be lowered already. */
+  static TableExpressions stored(TableModel table, StatementRewriter rewriter) {
+    return new TableExpressions(table, Dialect.UNAMBIGUOUS_SQLITE, rewriter);
+  }
+
+  CatalogTable table() {
+    return table;
+  }
+
+  private static CatalogTable catalogTable(TableModel table) {
+    String rowid = table.rowidAlias();
+    boolean strict = table.isStrict();
+    List<CatalogTable.Column> columns = new ArrayList<>();
+    for (Definition.Column column : table.columns()) {
+      String declaration = table.source().unquoted(column.type().span());
+      TableModel.Clause key = table.clause(TableModel.Kind.PRIMARY_KEY, column.name());
+      TableModel.Clause given = table.clause(TableModel.Kind.DEFAULT, column.name());
+      boolean isRowid = column.name().equals(rowid);
+      ColumnType known = ColumnType.ofColumn(declaration, isRowid || strict);
+      columns.add(
+          new CatalogTable.Column(
+              column.name(),
+              known.equals(ColumnType.ANY) ? declaration : known.sql(),
+              key != null,
+              isRowid,
+              false,
+              table.clause(TableModel.Kind.GENERATED, column.name()) != null,
+              key == null ? 0 : key.position(column.name()),
+              given == null
+                  ? null
+                  : defaultText(table.sql(), ((Constraint.Default) given.rule()).value())));
+    }
+    return new CatalogTable(table.name(), columns, null, table.sql(), strict, false);
+  }
+
+  String condition(String sql) throws StatementException, SQLException {
+    return rewriter.rewriteCheck(sql, dialect, table).sql();
+  }
+
+  /** Lowers an expression, and converts its value for the column unless that is null. */
+  RewrittenExpression value(String sql, String column) throws StatementException, SQLException {
+    return rewriter.rewriteExpression(sql, dialect, table, column);
+  }
+
+  /** Returns what stands after DEFAULT in place of a node of this statement. */
+  String columnDefault(String sql, Expression given, String column)
+      throws StatementException, SQLException {
+    boolean isClock =
+        dialect == Dialect.EXTENDED && SqlNames.same("LOCALTIMESTAMP", given.span().in(sql));
+    String original = isClock ? "CURRENT_TIMESTAMP" : defaultText(sql, given);
+    String value = value(original, column).sql();
+    if (given.form() == Form.GROUP) {
+      EditedText edited = new EditedText(sql);
+      edited.replace(given.operand(0).span(), value);
+      return edited.current(given.span());
+    }
+    // A call such as now() may become a keyword.
+    boolean isComputed =
+        ColumnDefaults.needsParentheses(given)
+            && !(given.form() == Form.CALL && given.operands().isEmpty());
+    boolean isLiteral = value.equals(original) && !ColumnDefaults.needsParentheses(given);
+    return isLiteral || (!isComputed && Words.of(value).size() == 1) ? value : "(" + value + ")";
+  }
+
+  /** Returns a default as an expression. SQLite treats a name after DEFAULT as a string. */
+  private static String defaultText(String sql, Expression given) {
+    if (isNeedlessCast(given.ungrouped())) {
+      return given.ungrouped().operand(0).ungrouped().span().in(sql);
+    }
+    String written = (given.form() == Form.GROUP ? given.operand(0) : given).span().in(sql);
+    boolean isName =
+        given.form() == Form.COLUMN && !Set.of("TRUE", "FALSE").contains(SqlNames.upper(written));
+    return isName ? Words.string(given.name()) : written;
+  }
+
+  /** Without such a cast, the default is a literal, which a new column can have without a copy. */
+  private static boolean isNeedlessCast(Expression value) {
+    boolean isCast = value.form() == Form.CAST || value.form() == Form.POSTFIX_CAST;
+    Form operand = isCast ? value.operand(0).ungrouped().form() : null;
+    return operand == Form.NULL
+        || (operand == Form.NUMBER && SqlNames.same("numeric", value.name()));
+  }
+}
