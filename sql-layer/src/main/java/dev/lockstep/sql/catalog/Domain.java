@@ -3,9 +3,12 @@ package dev.lockstep.sql.catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -81,5 +84,41 @@ public record Domain(
         (key, condition) ->
             sql.append(" CONSTRAINT " + SqlNames.quoted(key) + " CHECK (" + condition + ")"));
     return sql.toString();
+  }
+
+  /** Returns a condition that is true if the value fits, and raises an error otherwise. */
+  public String condition(String value) {
+    StringBuilder branches = new StringBuilder();
+    if (notNull) {
+      branches.append(
+          failure(
+              value + " IS NULL",
+              SqlState.NOT_NULL_VIOLATION,
+              "domain " + name + " does not allow null values"));
+    }
+    checks.forEach(
+        (constraint, check) ->
+            branches.append(
+                failure(
+                    "NOT (" + withValue(check, value) + ")",
+                    SqlState.CHECK_VIOLATION,
+                    "value for domain " + name + " violates check constraint " + constraint)));
+    return branches.isEmpty() ? "1 = 1" : "CASE" + branches + " END IS NULL";
+  }
+
+  private static String withValue(String check, String value) {
+    Words words = new Words(check, ClientTokens.of(check));
+    return words.replaceEach(
+        i ->
+            words.tokens().get(i).isName() && SqlNames.same("value", words.unquoted(i))
+                ? value
+                : null);
+  }
+
+  private static String failure(String condition, SqlState state, String message) {
+    return " WHEN "
+        + condition
+        + " THEN "
+        + new InvalidValueException(state.code(), message).raisingSql();
   }
 }

@@ -16,6 +16,11 @@ public record Sequence(String name, String table, String column, boolean isCount
     return SqlNames.same(otherTable, table);
   }
 
+  /** Returns the name under which a transaction remembers its number of this sequence. */
+  public String key() {
+    return SqlNames.lower(isCounter ? table : name);
+  }
+
   /** Returns a call that takes the next value. */
   public String nextValue() {
     return "nextval(" + literal(name) + ")";

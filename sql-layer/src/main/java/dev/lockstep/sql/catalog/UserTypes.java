@@ -1,5 +1,6 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.EnumType;
@@ -77,6 +78,19 @@ public final class UserTypes {
   /** Returns a domain, or null. */
   public Domain domain(String name) {
     return domains.get(name);
+  }
+
+  /** Returns the domain that a type as written names, or null. */
+  public Domain domainNamedBy(String type) throws StatementException {
+    Words words = Words.of(domains.isEmpty() ? "" : type);
+    Domain domain = words.size() == 0 ? null : domain(words.unquoted(0));
+    if (domain != null && (type.endsWith("]") || words.are(1, "ARRAY"))) {
+      throw Refusal.unsupported(
+          "an array of the domain "
+              + domain.name()
+              + " is not supported; use an array of its base type");
+    }
+    return words.size() == 1 ? domain : null;
   }
 
   public List<EnumType> enums() {

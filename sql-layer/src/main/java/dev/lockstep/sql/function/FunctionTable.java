@@ -46,6 +46,8 @@ public final class FunctionTable {
    */
   private static final List<List<Overload>> OPERATORS =
       List.of(
+          DomainCasts.ALL,
+          SequenceFunctions.FORMS,
           JsonOperators.ALL,
           ArrayOperators.ALL,
           EnumOverloads.ALL,
@@ -63,6 +65,8 @@ public final class FunctionTable {
     List<SqlFunction> all = new ArrayList<>();
     SECTIONS.forEach(section -> all.addAll(section.functions()));
     all.addAll(UnlistedFunctions.ALL);
+    all.addAll(EnumOverloads.UNLISTED);
+    all.addAll(SequenceFunctions.UNLISTED);
     all.addAll(RegexFunctions.UNLISTED);
     all.addAll(DateFunctions.UNLISTED);
     all.addAll(JsonbFunctions.UNLISTED);
@@ -126,6 +130,11 @@ public final class FunctionTable {
   public static boolean isCallOf(Expression node, Predicate<SqlFunction> test) {
     SqlFunction function = node.form() == Form.CALL ? find(node.name()) : null;
     return function != null && test.test(function);
+  }
+
+  /** Whether the node calls a function that has side effects, or another result each time. */
+  public static boolean isVolatileCall(Expression node) {
+    return isCallOf(node, SqlFunction::isVolatile);
   }
 
   /** Whether the node calls an aggregate, with or without OVER. */

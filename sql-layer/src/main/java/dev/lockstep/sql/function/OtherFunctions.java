@@ -61,7 +61,7 @@ final class OtherFunctions {
           scalar("nextval(sequence)", "The next number of a sequence", "nextval('numbers')")
               .with(Volatility.SIDE_EFFECT)
               .nodesOnly()
-              .with(takes(STRING).returns(SqlType.BIGINT)),
+              .with(SequenceFunctions.nextValueOfCast(), takes(STRING).returns(SqlType.BIGINT)),
           scalar("raise([message])", "Ends a trigger", "RAISE(ABORT, 'sold out')")
               .with(Volatility.SIDE_EFFECT)
               .with(takes(STRING).optional(1).returns(SqlType.NULL)),

@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.type.SqlType;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public final class Overload implements Meaning {
 
   /** Gives a {@link Template} in the standard mode's SQL, which the binder inlines. */
   public interface Definition {
-    String of(Application call) throws StatementException;
+    String of(Application call) throws StatementException, SQLException;
   }
 
   /** Writes SQLite's SQL. */
@@ -163,7 +164,7 @@ public final class Overload implements Meaning {
   }
 
   /** Returns the template to inline, or null if the overload has a lowering of its own. */
-  public @Nullable Template definition(Application call) throws StatementException {
+  public @Nullable Template definition(Application call) throws StatementException, SQLException {
     return definition == null ? null : Template.of(definition.of(call));
   }
 

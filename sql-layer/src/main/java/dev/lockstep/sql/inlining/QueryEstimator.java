@@ -1,6 +1,7 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.FunctionTable;
 import dev.lockstep.sql.inlining.SourceSize.Column;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
@@ -109,7 +110,10 @@ final class QueryEstimator {
     boolean isPushed =
         !scope.spansSources(term)
             && !term.contains(
-                part -> part.query() != null || part.isVolatileCall() || part.isAggregateCall());
+                part ->
+                    part.query() != null
+                        || FunctionTable.isVolatileCall(part)
+                        || part.isAggregateCall());
     return isPushed ? size : size.withoutPushDown();
   }
 

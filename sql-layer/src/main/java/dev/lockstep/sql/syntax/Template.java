@@ -1,9 +1,10 @@
 package dev.lockstep.sql.syntax;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Span;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
 /**
  * The definition of a function in SQL: one self-contained expression, in which {@code ?1}, {@code
  * ?2} and so on stand for the arguments.
@@ -13,11 +14,11 @@ public record Template(String sql, Expression body) {
   private static final int CACHED_CHARACTERS_MAX = 1_000;
   private static final Map<String, Template> CACHE = new ConcurrentHashMap<>();
 
-  /** Returns a definition of Lockstep's own, which is parsed only once. */
+  /** Returns a definition, which is parsed only once. */
   public static Template of(String sql) throws StatementException {
     Template template = CACHE.get(sql);
     if (template == null) {
-      template = new Template(sql, new SqlParser(sql, Dialect.EXTENDED).parseExpression());
+      template = parse(sql);
       if (sql.length() <= CACHED_CHARACTERS_MAX && CACHE.size() < CACHED_MAX) {
         CACHE.put(sql, template);
       }
@@ -25,9 +26,19 @@ public record Template(String sql, Expression body) {
     return template;
   }
 
+  private static Template parse(String sql) throws StatementException {
+    SqlParser parser = new SqlParser(sql, Dialect.EXTENDED);
+    Expression body = parser.parseExpression();
+    // The check of a domain is as its author wrote it.
+    EditedText respelled = new EditedText(sql);
+    parser.synonyms().forEach(respelled::replace);
+    return respelled.current().equals(sql) ? new Template(sql, body) : parse(respelled.current());
+  }
+
   /** Whether a parameter is a whole argument of a call, so that no operator can tear it apart. */
   public boolean isWholeArgument(Span parameter) {
-    return (sql.startsWith("(", parameter.start() - 1) || sql.startsWith(", ", parameter.start() - 2))
+    return (sql.startsWith("(", parameter.start() - 1)
+            || sql.startsWith(", ", parameter.start() - 2))
         && (sql.startsWith(")", parameter.end()) || sql.startsWith(",", parameter.end()));
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /** Creates and alters domains, and keeps the checks and defaults of their columns up to date. */
 record DomainChanges(TypeStore store, Workspace workspace, Definer steps) {
   void create(Domain domain) throws StatementException, SQLException {
-    if (DomainSql.named(domain.baseType(), store.catalog().types()) != null) {
+    if (store.catalog().types().domainNamedBy(domain.baseType()) != null) {
       throw Refusal.unsupported(
           "a domain over another domain is not supported; repeat its type and constraints");
     }
@@ -99,7 +99,7 @@ record DomainChanges(TypeStore store, Workspace workspace, Definer steps) {
       inheritDefault(column, old);
       return true;
     } else if (action instanceof Alteration.SetType set) {
-      Domain now = DomainSql.named(set.type().text(), catalog.types());
+      Domain now = catalog.types().domainNamedBy(set.type().text());
       if (old != null || now != null) {
         setType(sql, column, set.type(), old, now);
         return true;

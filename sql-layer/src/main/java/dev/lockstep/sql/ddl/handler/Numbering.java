@@ -3,11 +3,11 @@ package dev.lockstep.sql.ddl.handler;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.plan.IdentityColumn;
-import dev.lockstep.sql.ddl.plan.Sequences;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -111,7 +111,7 @@ final class Numbering {
 
   private Sequence identity(String table, String column, boolean isRequired)
       throws StatementException, SQLException {
-    Sequences.requireColumn(table, column, catalog());
+    SequenceNames.requireColumn(table, column, catalog());
     Sequence owned = catalog().sequencesAround(table).ownedBy(table, column);
     if (owned == null && isRequired) {
       throw Refusal.of(

@@ -3,12 +3,12 @@ package dev.lockstep.sql.ddl.handler;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.catalog.SequenceNotes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
-import dev.lockstep.sql.ddl.plan.Sequences;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -91,7 +91,7 @@ final class SequenceChanges {
     }
     for (SequenceOption option : alter.options()) {
       if (option.kind() == SequenceOption.Kind.START) {
-        setStart(Sequences.require(name, catalog()), option.value());
+        setStart(SequenceNames.require(name, catalog()), option.value());
       }
     }
     workspace.add(workspace.compile(sql));
@@ -134,14 +134,14 @@ final class SequenceChanges {
 
   /** Gives a sequence to a column, or to none if the table is null. */
   void setOwner(String name, String table, String column) throws StatementException, SQLException {
-    Sequence sequence = Sequences.require(name, catalog());
+    Sequence sequence = SequenceNames.require(name, catalog());
     if (table != null && sequence.isOwnedBy(table) && SqlNames.same(column, sequence.column())) {
       return;
     }
     requireTable(name);
     disown(sequence);
     if (table != null) {
-      Sequences.requireColumn(table, column, catalog());
+      SequenceNames.requireColumn(table, column, catalog());
       note(sequence.name(), table, column);
     }
   }
@@ -172,7 +172,7 @@ final class SequenceChanges {
    * column's default. This rebuilds the numbered table. Does nothing for any other name.
    */
   void requireTable(String name) throws StatementException, SQLException {
-    Sequence counter = SequenceCalls.counter(name, catalog());
+    Sequence counter = SequenceNames.counter(name, catalog());
     if (counter == null) {
       return;
     }
@@ -201,7 +201,7 @@ final class SequenceChanges {
     if (rename.ifExists() && catalog().sequences().find(name) == null) {
       patch.doNothing();
     } else {
-      rename(Sequences.require(name, catalog()), rename.newName());
+      rename(SequenceNames.require(name, catalog()), rename.newName());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.dependency.Rename;
 import dev.lockstep.sql.ddl.dependency.RenamedObject;
@@ -9,7 +10,6 @@ import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.ddl.plan.CompoundDefinition;
-import dev.lockstep.sql.ddl.plan.Sequences;
 import dev.lockstep.sql.ddl.split.Additions;
 import dev.lockstep.sql.ddl.split.Drops;
 import dev.lockstep.sql.ddl.split.KeyNames;
@@ -156,7 +156,7 @@ final class TableAlterations {
     String name = alter.name().name();
     Rename followed = routines.renameIn(alter, sql);
     if (sequences.isSequence(name)) {
-      sequences.rename(Sequences.require(name, catalog()), action.newName());
+      sequences.rename(SequenceNames.require(name, catalog()), action.newName());
     } else {
       numbering.beforeRename(name, null);
       List<Step> steps =

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -44,17 +45,17 @@ public final class NextValues {
     String sequence =
         value.form() == Form.COLUMN && SqlNames.same("nextval", value.name())
             ? value.qualifier()
-            : catalog.convertsValues() ? SequenceCalls.takenBy(value, catalog) : sequenceOf(value);
+            : catalog.convertsValues() ? SequenceNames.takenBy(value, catalog) : sequenceOf(value);
     if (sequence == null) {
       return null;
     }
     String label = output.alias() == null ? value.span().in(sql) : output.alias();
-    Sequence counter = catalog.convertsValues() ? SequenceCalls.counter(sequence, catalog) : null;
+    Sequence counter = catalog.convertsValues() ? SequenceNames.counter(sequence, catalog) : null;
     if (counter != null) {
       return CounterUpdate.ofQuery(counter.table(), label);
     }
     try {
-      Sequences.check(sequence, catalog);
+      SequenceNames.check(sequence, catalog);
     } catch (InvalidStatementException e) {
       throw Refusal.of(e.sqlState(), e.getMessage());
     }

@@ -3,11 +3,10 @@ package dev.lockstep.sql.ddl.plan;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
-import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
@@ -25,18 +24,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Translates PostgreSQL's functions on sequences in the standard mode. A sequence's name must be a
- * constant, because the translation depends on how the {@link Sequence} is stored.
+ * Translates the uses of sequences that depend on their whole statement: {@code setval()}, which
+ * makes a query a write, a sequence in FROM, and the counter of a table.
  */
 public final class SequenceCalls extends TreeWalker<RuntimeException> {
-  private static final String SERIAL_SEQUENCE = "pg_get_serial_sequence";
-  private static final Set<String> FUNCTIONS =
-      Set.of("nextval", "setval", "currval", "lastval", SERIAL_SEQUENCE);
+  private static final Set<String> FUNCTIONS = Set.of("nextval", "setval", "currval");
   private static final Set<String> STATE_COLUMNS = Set.of("last_value", "is_called");
 
   private final ParsedStatement statement;
@@ -46,7 +42,6 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
   /** The calls, with the inner ones first. */
   private final List<Expression> calls = new ArrayList<>();
 
-  private final List<QueryTree.Output> unlabelled = new ArrayList<>();
   private final List<QueryTree.Join> sources = new ArrayList<>();
   private boolean readsState;
 
@@ -57,7 +52,6 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
     statement(statement.tree());
   }
 
-  /** Returns the statement with no function on sequences but {@code nextval()} of a table. */
   public static String translate(ParsedStatement statement, Catalog catalog)
       throws StatementException, SQLException {
     return new SequenceCalls(statement, catalog).translated();
@@ -68,7 +62,7 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
       throws StatementException, SQLException {
     List<String> names = new ArrayList<>();
     for (Expression call : new SequenceCalls(statement, catalog).calls) {
-      Stream.ofNullable(takenBy(call, catalog)).forEach(names::add);
+      Stream.ofNullable(SequenceNames.takenBy(call, catalog)).forEach(names::add);
     }
     return names;
   }
@@ -87,19 +81,6 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
   }
 
   @Override
-  protected void select(QueryTree.Select select) {
-    super.select(select);
-    for (QueryTree.Output output : select.outputs()) {
-      if (!select.isValues()
-          && output.alias() == null
-          && isCall(output.expression())
-          && !output.expression().isCallOf("nextval")) {
-        unlabelled.add(output);
-      }
-    }
-  }
-
-  @Override
   protected void join(QueryTree.Join join) {
     sources.add(join);
     super.join(join);
@@ -115,11 +96,8 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
     for (Expression call : calls) {
       if (call.form() == Form.NEXT_VALUE || call.isCallOf("nextval")) {
         nextValue(call);
-      } else if (!call.isCallOf("setval")) {
-        String value = call.isCallOf(SERIAL_SEQUENCE) ? serialSequence(call) : currentValue(call);
-        boolean needsLabel =
-            unlabelled.stream().anyMatch(output -> output.span().equals(call.span()));
-        edited.replace(call.span(), value + (needsLabel ? " AS " + call.name() : ""));
+      } else if (call.isCallOf("currval")) {
+        checkCurrentValue(call);
       } else if (onlyOutput() != null && onlyOutput().expression().equals(call)) {
         setval = call;
       } else {
@@ -159,14 +137,14 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
   }
 
   private void nextValue(Expression call) throws StatementException, SQLException {
-    Sequence counter = counter(takenBy(call, catalog), catalog);
+    Sequence counter = SequenceNames.counter(SequenceNames.takenBy(call, catalog), catalog);
     if (counter == null || statement.tree() instanceof Definition) {
       return;
     } else if (isNewKey(call, counter)) {
       edited.replace(call.span(), "NULL");
     } else if (onlyOutput() != null
         && onlyOutput().expression().isCallOf("setval")
-        && counter.equals(argumentOf(onlyOutput().expression()))) {
+        && counter.equals(SequenceNames.argumentOf(onlyOutput().expression(), catalog))) {
       edited.replace(call.span(), "(" + CounterUpdate.last(counter.table()) + " + 1)");
     } else {
       throw Refusal.unsupported(
@@ -212,36 +190,17 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
                             .noneMatch(output -> output.expression().form() == Form.STAR));
   }
 
-  private String currentValue(Expression call) throws StatementException, SQLException {
-    if (statement.tree() instanceof Definition) {
-      throw Refusal.unsupported(
-              call.name() + "() is not supported in a definition; use the numbered column")
-          .at(call.span());
-    }
-    int arguments = call.isCallOf("currval") ? 1 : 0;
-    requireArguments(call, arguments, arguments);
-    List<Sequence> sequences =
-        arguments == 0 ? catalog.sequences().all() : Stream.ofNullable(argumentOf(call)).toList();
-    if (arguments == 1
-        && sequences.stream().anyMatch(Sequence::isCounter)
-        && missesKeysOf(sequences.get(0))) {
+  private void checkCurrentValue(Expression call) throws StatementException, SQLException {
+    boolean isValid = call.operands().size() == 1 && !(statement.tree() instanceof Definition);
+    Sequence sequence = isValid ? SequenceNames.argumentOf(call, catalog) : null;
+    if (sequence != null && sequence.isCounter() && missesKeysOf(sequence)) {
       throw Refusal.unsupported(
               "currval() cannot see the keys that a trigger or its own INSERT takes; first run"
                   + " ALTER SEQUENCE "
-                  + sequences.get(0).name()
+                  + sequence.name()
                   + " OWNED BY NONE")
           .at(call.span());
     }
-    String keys = sequences.stream().map(SequenceCalls::keyOf).collect(Collectors.joining("\n"));
-
-    String unknown =
-        TableDefinition.error(
-            Refusal.UNSUPPORTED,
-            call.name()
-                + "() knows only the numbers that its own transaction has taken; turn autocommit"
-                + " off, or use RETURNING");
-    return "CAST(coalesce(%s(%s, last_insert_rowid()), %s) AS BIGINT)"
-        .formatted(CurrentValueFunctions.GET, Words.string(keys), unknown);
   }
 
   /** A transaction learns a counter's key only when an INSERT of the client has ended. */
@@ -261,15 +220,10 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
         .anyMatch(i -> trigger.are(i - 1, "INTO") && counter.isOwnedBy(trigger.unquoted(i)));
   }
 
-  /** Returns the name under which a transaction remembers its number of a sequence. */
-  private static String keyOf(Sequence sequence) {
-    return SqlNames.lower(sequence.isCounter() ? sequence.table() : sequence.name());
-  }
-
   /** Turns the query into a write, whose common table computes the arguments once. */
   private String setValue(Expression call) throws StatementException, SQLException {
-    requireArguments(call, 2, 3);
-    Sequence sequence = argumentOf(call);
+    SequenceNames.requireArguments(call, 2, 3);
+    Sequence sequence = SequenceNames.argumentOf(call, catalog);
     String label = Words.name(Objects.requireNonNullElse(onlyOutput().alias(), "setval"));
     String isCalled = call.operands().size() == 2 ? "TRUE" : edited.current(call.operand(2).span());
     edited.replace(
@@ -292,87 +246,8 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
                 .formatted(Words.name(sequence.name()));
     String result =
         "CAST(%s(%s, number, called) AS BIGINT)"
-            .formatted(CurrentValueFunctions.SET, Words.string(keyOf(sequence)));
+            .formatted(CurrentValueFunctions.SET, Words.string(sequence.key()));
     return "%s%s WHERE EXISTS (SELECT 1 FROM lockstep_given) RETURNING (SELECT %s FROM lockstep_given) AS %s"
         .formatted(with, write, result, label);
-  }
-
-  private String serialSequence(Expression call) throws StatementException, SQLException {
-    String name = nameIn(call, catalog);
-    return name == null ? "NULL" : Words.string("public." + Sequence.spelled(name));
-  }
-
-  /** Returns the sequence that a call names first, or null for a column that has none. */
-  private Sequence argumentOf(Expression call) throws StatementException, SQLException {
-    checkSchema(uncast(call.operand(0)));
-    String name = nameIn(call.operand(0), catalog);
-    if (name == null && !uncast(call.operand(0)).isCallOf(SERIAL_SEQUENCE)) {
-      throw needsConstants(call);
-    }
-    return name == null ? null : Sequences.require(name, catalog);
-  }
-
-  /** Returns the counter that goes by a name, or null. A table of that name hides the counter. */
-  public static Sequence counter(String name, Catalog catalog) throws SQLException {
-    return name == null || catalog.table(name) != null ? null : catalog.sequences().find(name);
-  }
-
-  /** Returns the sequence whose next value the node takes, or null. */
-  static String takenBy(Expression node, Catalog catalog) throws StatementException, SQLException {
-    if (node.form() == Form.NEXT_VALUE) {
-      return node.name();
-    }
-    return node.isCallOf("nextval") && node.operands().size() == 1 && node.clauses().isEmpty()
-        ? nameIn(node.operand(0), catalog)
-        : null;
-  }
-
-  private static String nameIn(Expression argument, Catalog catalog)
-      throws StatementException, SQLException {
-    Expression value = uncast(argument);
-    if (!value.isCallOf(SERIAL_SEQUENCE)) {
-      return value.form() == Form.STRING ? NextValueFunction.sequence(value.name()) : null;
-    }
-    requireArguments(value, 2, 2);
-    String table = nameIn(value.operand(0), catalog);
-    Expression column = uncast(value.operand(1));
-    if (table == null || column.form() != Form.STRING) {
-      throw needsConstants(value);
-    }
-    Sequences.requireColumn(table, column.name(), catalog);
-    Sequence owned = catalog.sequences().ownedBy(table, column.name());
-    return owned == null ? null : owned.name();
-  }
-
-  /** Only {@code nextval()} ignores the schema, as it did in 0.2.0. */
-  private static void checkSchema(Expression literal) throws StatementException {
-    Words name = Words.of(literal.name());
-    if (name.afterName(0) == 3
-        && !Set.of("public", "main").contains(SqlNames.lower(name.unquoted(0)))) {
-      throw Refusal.of(SqlState.INVALID_SCHEMA_NAME, "no such schema: " + name.unquoted(0))
-          .at(literal.span());
-    }
-  }
-
-  private static Expression uncast(Expression value) {
-    return switch (value.form()) {
-      case GROUP, CAST, POSTFIX_CAST -> uncast(value.operand(0));
-      default -> value;
-    };
-  }
-
-  private static void requireArguments(Expression call, int min, int max)
-      throws StatementException {
-    if (call.operands().size() < min || call.operands().size() > max) {
-      throw Refusal.of(
-              SqlState.UNDEFINED_FUNCTION,
-              "wrong number of arguments to function " + call.name() + "()")
-          .at(call.span());
-    }
-  }
-
-  private static StatementException needsConstants(Expression call) {
-    return Refusal.unsupported(call.name() + "() needs names that are written as literals")
-        .at(call.span());
   }
 }

@@ -1,10 +1,9 @@
 package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -12,11 +11,9 @@ import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.SequenceOption;
-import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Translates statements on sequences. A sequence is a one-row table holding the next value and the
@@ -67,7 +64,7 @@ public final class Sequences {
       // DROP TABLE would hit a table that another client creates under this name meanwhile.
       return List.of(AlterConditions.nothing(drop.name().name()));
     }
-    check(drop.name().name(), catalog);
+    SequenceNames.check(drop.name().name(), catalog);
     return List.of(
         "DROP TABLE " + (drop.ifExists() ? "IF EXISTS " : "") + drop.name().span().in(sql));
   }
@@ -78,7 +75,7 @@ public final class Sequences {
     if (catalog.convertsValues()) {
       return List.of(
           update(
-              require(alter.name().name(), catalog),
+              SequenceNames.require(alter.name().name(), catalog),
               alter.name().span().in(sql),
               alter.options(),
               catalog));
@@ -103,7 +100,7 @@ public final class Sequences {
       throw new InvalidStatementException(
           SqlState.SYNTAX_ERROR.code(), "ALTER SEQUENCE needs RESTART WITH or INCREMENT BY");
     }
-    check(alter.name().name(), catalog);
+    SequenceNames.check(alter.name().name(), catalog);
     return List.of("UPDATE " + alter.name().span().in(sql) + " SET " + String.join(", ", changes));
   }
 
@@ -142,51 +139,11 @@ public final class Sequences {
         : "UPDATE " + table + " SET " + NEXT + " = " + next;
   }
 
-  /** Returns a sequence of the standard mode, or throws. */
-  public static Sequence require(String name, Catalog catalog)
-      throws StatementException, SQLException {
-    if (SequenceCalls.counter(name, catalog) == null) {
-      try {
-        check(name, catalog);
-      } catch (InvalidStatementException e) {
-        throw Refusal.of(e.sqlState(), e.getMessage());
-      }
-    }
-    // A client's own table with the right columns serves as a sequence too.
-    return Objects.requireNonNullElse(
-        catalog.sequences().find(name), new Sequence(name, null, null, false, 1));
-  }
-
-  /** Throws unless an ordinary table has this column. */
-  public static void requireColumn(String table, String column, Catalog catalog)
-      throws StatementException, SQLException {
-    if (!catalog.isTable(table)) {
-      throw Refusal.of(SqlState.UNDEFINED_TABLE, "no such table: " + table);
-    } else if (catalog.table(table).column(column) == null) {
-      throw Refusal.of(SqlState.UNDEFINED_COLUMN, "no such column: " + table + "." + column);
-    }
-  }
-
   private static long whole(String number) throws InvalidStatementException {
     try {
       return Long.parseLong(number);
     } catch (NumberFormatException e) {
       throw SequenceOptions.cannotCount();
-    }
-  }
-
-  /** Throws unless a sequence has this name. */
-  static void check(String name, Catalog catalog) throws InvalidStatementException, SQLException {
-    List<CatalogTable.Column> columns = catalog.columnsOf(name);
-    if (columns.isEmpty()) {
-      throw new InvalidStatementException(
-          SqlState.UNDEFINED_TABLE.code(), "no such sequence: " + name);
-    }
-    if (columns.size() != 2
-        || !SqlNames.same(NEXT, columns.get(0).name())
-        || !SqlNames.same(INCREMENT, columns.get(1).name())) {
-      throw new InvalidStatementException(
-          SqlState.WRONG_OBJECT_TYPE.code(), name + " is not a sequence");
     }
   }
 }

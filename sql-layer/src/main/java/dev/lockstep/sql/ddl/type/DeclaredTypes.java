@@ -34,7 +34,7 @@ public final class DeclaredTypes {
     new TreeWalker<StatementException>() {
       @Override
       protected void column(Definition.Column column) throws StatementException {
-        Domain domain = types.isEmpty() ? null : DomainSql.named(column.type().text(), types);
+        Domain domain = types.domainNamedBy(column.type().text());
         if (domain != null) {
           text.replace(column.type().span(), DomainSql.declaration(domain, column));
         }

@@ -62,7 +62,7 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
   @Override
   public void expression(Expression node) throws StatementException {
     super.expression(node);
-    Domain domain = isCast(node) ? DomainSql.named(node.name(), types) : null;
+    Domain domain = isCast(node) ? types.domainNamedBy(node.name()) : null;
     if (domain != null) {
       text.replace(node.span(), cast(node.operand(0), domain));
     } else if (node.form() == Form.CALL && ENUM_FUNCTIONS.contains(node.name())) {
@@ -89,7 +89,7 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
   }
 
   private static String checked(String value, Domain domain) {
-    return "(CASE WHEN " + DomainSql.condition(domain, value) + " THEN " + value + " END)";
+    return "(CASE WHEN " + domain.condition(value) + " THEN " + value + " END)";
   }
 
   private String enumFunction(Expression call) throws StatementException {

@@ -165,7 +165,9 @@ final class CallSites extends TreeWalker<RuntimeException> {
 
   private void add(String name, Span span, List<Expression> arguments, QueryTree.Join source) {
     Routine routine = routines.routine(name);
-    if (routine != null && FunctionTable.find(name) == null) {
+    // A stored function that has the name of a built-in one is older than that, and stays in use.
+    if (routine != null
+        && (routine.kind() == Routine.Kind.FUNCTION || FunctionTable.find(name) == null)) {
       boolean follows =
           source != null && select != null && !select.from().get(0).span().equals(source.span());
       sites.add(new Invocation(routine, span, arguments, source, follows, rows, statement));

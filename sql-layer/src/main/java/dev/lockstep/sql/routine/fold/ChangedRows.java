@@ -1,6 +1,7 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.function.FunctionTable;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -57,6 +58,6 @@ final class ChangedRows {
                     node.form() == Form.COLUMN
                         || node.form() == Form.QUANTIFIED
                         || node.query() != null
-                        || node.isVolatileCall());
+                        || FunctionTable.isVolatileCall(node));
   }
 }

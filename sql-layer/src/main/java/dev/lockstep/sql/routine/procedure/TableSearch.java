@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.procedure;
 
+import dev.lockstep.sql.function.FunctionTable;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -108,6 +109,6 @@ record TableSearch(
   }
 
   private static boolean varies(Expression node) {
-    return node.form() == Form.COLUMN || node.query() != null || node.isVolatileCall();
+    return node.form() == Form.COLUMN || node.query() != null || FunctionTable.isVolatileCall(node);
   }
 }

@@ -1,11 +1,8 @@
 package dev.lockstep.sql.routine.variable;
 
-import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Domain;
-import dev.lockstep.sql.ddl.type.DeclaredTypes;
-import dev.lockstep.sql.ddl.type.DomainSql;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -14,6 +11,7 @@ import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 
 /**
@@ -36,7 +34,7 @@ public record VariableType(ColumnType column, String name, String domain) {
   /** Looks up a type by the name that a client wrote. */
   public static VariableType of(String written, Catalog catalog)
       throws StatementException, SQLException {
-    Domain domain = DomainSql.named(written, catalog.types());
+    Domain domain = catalog.types().domainNamedBy(written);
     if (domain != null) {
       VariableType base = of(domain.baseType(), catalog);
       return new VariableType(base.column, base.name, written);
