@@ -1,16 +1,29 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.ddl.mode.TypedDefinitions;
+import dev.lockstep.sql.ddl.plan.AlterationPlanner;
+import dev.lockstep.sql.ddl.plan.ColumnTyping;
 import dev.lockstep.sql.ddl.plan.CompoundDefinition;
 import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
+import dev.lockstep.sql.ddl.plan.ExpressionTranslator;
 import dev.lockstep.sql.ddl.plan.IgnoredClauses;
 import dev.lockstep.sql.ddl.plan.ParentKeys;
+import dev.lockstep.sql.ddl.plan.Plan;
+import dev.lockstep.sql.ddl.plan.SequenceCalls;
+import dev.lockstep.sql.ddl.plan.Skeleton;
+import dev.lockstep.sql.ddl.type.DeclaredTypes;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ModeEffects;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
@@ -25,15 +38,49 @@ final class DefinitionCompiler {
     this.compiler = compiler;
   }
 
-  /** Analyses a definition of the standard mode, whose expressions have been expanded. */
-  List<AnalyzedStatement> analyze(ParsedStatement definition)
+  /**
+   * Analyses a definition of the standard mode. SQLite sees its expressions only once they are
+   * lowered.
+   */
+  List<AnalyzedStatement> analyze(ParsedStatement written) throws StatementException, SQLException {
+    ParsedStatement definition = withStoredDeclarations(written);
+    try {
+      return analyzeDeclared(definition);
+    } catch (StatementException e) {
+      throw e.tracedBack(definition.sql(), written.sql());
+    }
+  }
+
+  /** Resolves the types and sequences that the columns of a table name. */
+  private ParsedStatement withStoredDeclarations(ParsedStatement written)
       throws StatementException, SQLException {
-    List<String> plan = plan(definition);
+    if (!(written.tree() instanceof Definition.CreateTable
+        || written.tree() instanceof Definition.AlterTable)) {
+      return written;
+    }
+    Catalog catalog = compiler.mode().catalog();
+    ParsedStatement statement = written;
+    try {
+      statement =
+          statement.withText(
+              DeclaredTypes.withoutDomains(statement, catalog.types()), Dialect.EXTENDED);
+      statement = statement.withText(SequenceCalls.translate(statement, catalog), Dialect.EXTENDED);
+      return statement.withText(
+          DeclaredTypes.withStoredNames(statement, catalog), Dialect.EXTENDED);
+    } catch (StatementException e) {
+      throw e.tracedBack(statement.sql(), written.sql());
+    }
+  }
+
+  private List<AnalyzedStatement> analyzeDeclared(ParsedStatement definition)
+      throws StatementException, SQLException {
+    Plan plan = plan(definition);
+    String first = plan.statements().get(0);
     List<AnalyzedStatement> analyzed = new ArrayList<>();
     try {
-      analyzed.addAll(compile(StatementShape.of(plan.get(0))));
+      analyzed.addAll(compile(first, plan, definition));
     } catch (StatementException e) {
-      throw e.tracedBack(plan.get(0), definition.sql());
+      throw e.tracedBack(first, definition.sql());
     }
     List<String> warnings = new ArrayList<>(IgnoredClauses.warnings(definition.tree()));
     warnings.addAll(ParentKeys.warnings(definition.tree(), compiler.mode().catalog()));
@@ -41,15 +88,16 @@ final class DefinitionCompiler {
       analyzed.set(
           0, analyzed.get(0).withMode(ModeEffects.ofWarnings(warnings, List.of()), List.of()));
     }
-    plan.stream().skip(1).map(AnalyzedStatement::ofDefinition).forEach(analyzed::add);
+    plan.statements().stream().skip(1).map(AnalyzedStatement::ofDefinition).forEach(analyzed::add);
     return definition.tree() instanceof StatementTree.Truncate
         ? List.of(compiler.sqlite().guard(analyzed.get(0)))
         : analyzed;
   }
 
-  private List<String> plan(ParsedStatement definition) throws StatementException, SQLException {
+  private Plan plan(ParsedStatement definition) throws StatementException, SQLException {
     try {
-      return planner().plan(definition);
+      return new DefinitionPlanner(compiler.mode().catalog(), compiler.mode().typing())
+          .plan(definition);
     } catch (UntranslatableException e) {
       throw e.asRefusal();
     } catch (SQLException e) {
@@ -57,10 +105,117 @@ final class DefinitionCompiler {
     }
   }
 
-  private List<AnalyzedStatement> compile(StatementShape planned)
+  /** Lowers the first statement of a plan, and returns those to run in its place. */
+  private List<AnalyzedStatement> compile(String first, Plan plan, ParsedStatement definition)
       throws StatementException, SQLException {
-    compiler.sqlite().checkText(planned);
-    return executable(new Lowering(compiler).ofPlanned(planned));
+    StatementShape shape = StatementShape.of(first);
+    compiler.sqlite().checkText(shape);
+    try {
+      if (plan instanceof Plan.Alter alter) {
+        return alteration(shape, alter);
+      }
+      ParsedStatement statement = first.equals(definition.sql()) ? definition : parse(first);
+      if (statement.tree() instanceof Definition.CreateTable table) {
+        return List.of(table(shape, table));
+      } else if (statement.tree() instanceof Definition.CreateTableAs table) {
+        return tableFromQuery(shape, table);
+      } else if (statement.tree() instanceof Definition.Drop drop) {
+        AnalyzedStatement compiled = compiler.compileOrRefuse(shape);
+        typing().checkDrop(drop);
+        return List.of(compiled);
+      }
+      typing().checkNewName(TextRules.definedName(shape));
+      return List.of(new Lowering(compiler).ofStatement(statement));
+    } catch (SQLException e) {
+      throw new StatementException(SqliteCompiler.statementError(e));
+    }
+  }
+
+  /**
+   * Parses a planned statement. It may have a user's expressions, or names that only SQLite allows.
+   */
+  private static ParsedStatement parse(String planned) throws StatementException {
+    try {
+      return ParsedStatement.of(planned, Dialect.EXTENDED);
+    } catch (StatementException e) {
+      return ParsedStatement.of(planned, Dialect.UNAMBIGUOUS_SQLITE);
+    }
+  }
+
+  private List<AnalyzedStatement> alteration(StatementShape skeleton, Plan.Alter alter)
+      throws StatementException, SQLException {
+    AnalyzedStatement compiled = compiler.compileOrRefuse(skeleton);
+    typing().checkNewName(TextRules.definedName(skeleton));
+    Plan.Completed completed = complete(alter);
+    if (!completed.lowered().equals(skeleton.sql())) {
+      compiled = compileLowered(completed.lowered(), skeleton.sql());
+    }
+    return completed.substitute() == null ? List.of(compiled) : verbatim(completed.substitute());
+  }
+
+  private AnalyzedStatement table(StatementShape shape, Definition.CreateTable table)
+      throws StatementException, SQLException {
+    Catalog catalog = compiler.mode().catalog();
+    String name = table.head().name().name();
+    if (catalog.isUsed(name) && catalog.compiles(shape.sql())) {
+      // IF NOT EXISTS has found the table, so SQLite looks at no expression.
+      return compiler.compileOrRefuse(shape);
+    }
+    compileLowered(Skeleton.of(shape.sql(), table), shape.sql());
+    typing().checkNewName(name);
+    return compileLowered(typing().created(shape.sql(), table), shape.sql());
+  }
+
+  private List<AnalyzedStatement> tableFromQuery(
+      StatementShape shape, Definition.CreateTableAs table)
+      throws StatementException, SQLException {
+    String sql = shape.sql();
+    String written = table.query().span().in(sql);
+    AnalyzedStatement query;
+    try {
+      query = new Lowering(compiler).ofStatement(parse(written));
+    } catch (StatementException e) {
+      throw e.tracedBack(written, sql).withoutProbe();
+    }
+    // Only this form shows what the statement as a whole computes.
+    AnalyzedStatement whole =
+        compileLowered(new SourceText(sql).replace(table.query().span(), query.sql()), sql);
+    typing().checkNewName(table.head().name().name());
+    if (whole.parameterCount() > 0) {
+      throw Refusal.unsupported(
+          "in the standard mode, CREATE TABLE … AS takes no parameters; use INSERT … SELECT");
+    } else if (compiler.mode().catalog().isUsed(table.head().name().name())) {
+      return List.of(whole);
+    }
+    List<String> parts = typing().fromQuery(sql, table, query.sql(), query.mode().resultTypes());
+    return List.of(
+        compiler.compile(StatementShape.of(parts.get(0))).withPlain(whole.plain()),
+        AnalyzedStatement.ofDefinition(parts.get(1)));
+  }
+
+  private AnalyzedStatement compileLowered(String lowered, String written)
+      throws StatementException, SQLException {
+    try {
+      return compiler.compileOrRefuse(StatementShape.of(lowered));
+    } catch (StatementException e) {
+      throw e.tracedBack(lowered, written);
+    }
+  }
+
+  private TypedDefinitions typing() {
+    return compiler.mode().definitions();
+  }
+
+  private static Plan.Completed complete(Plan.Alter alter) throws StatementException, SQLException {
+    try {
+      return alter.completion().complete();
+    } catch (UntranslatableException e) {
+      throw e.asRefusal();
+    }
+  }
+
+  private static List<AnalyzedStatement> verbatim(List<String> statements) {
+    return statements.stream().map(AnalyzedStatement::ofDefinition).toList();
   }
 
   /**
@@ -92,21 +247,29 @@ final class DefinitionCompiler {
   }
 
   /**
-   * Replaces an ALTER TABLE with equivalent statements if SQLite has compiled it but might fail to
-   * execute it. Returns other statements unchanged.
+   * Replaces an ALTER TABLE with equivalent statements if SQLite has compiled it in its own mode,
+   * but might fail to execute it. Returns other statements unchanged.
    */
-  List<AnalyzedStatement> executable(List<AnalyzedStatement> compiled)
+  List<AnalyzedStatement> executable(StatementShape shape, AnalyzedStatement compiled)
       throws StatementException, SQLException {
-    AnalyzedStatement first = compiled.get(0);
-    boolean alters =
-        first.kind() == StatementKind.DDL && StatementShape.of(first.sql()).word(0).equals("ALTER");
-    List<String> replacement = alters ? planner().planCompiled(first.sql()) : null;
-    return replacement == null
-        ? compiled
-        : replacement.stream().map(AnalyzedStatement::ofDefinition).toList();
-  }
-
-  private DefinitionPlanner planner() {
-    return new DefinitionPlanner(compiler.mode().catalog(), compiler.mode().typing());
+    if (compiled.kind() != StatementKind.DDL || !shape.word(0).equals("ALTER")) {
+      return List.of(compiled);
+    }
+    Definition.AlterTable tree =
+        (Definition.AlterTable) ParsedStatement.of(compiled.sql(), Dialect.SQLITE).tree();
+    try {
+      Plan plan =
+          new AlterationPlanner(
+                  new SourceText(compiled.sql()),
+                  tree,
+                  compiler.mode().catalog(),
+                  ColumnTyping.NONE)
+              .plan(ExpressionTranslator.NONE);
+      List<String> substitute =
+          plan instanceof Plan.Alter alter ? complete(alter).substitute() : plan.statements();
+      return substitute == null ? List.of(compiled) : verbatim(substitute);
+    } catch (UntranslatableException e) {
+      throw e.asRefusal();
+    }
   }
 }

@@ -3,12 +3,12 @@ package dev.lockstep.sql.ddl.handler;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.catalog.SequenceNotes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
-import dev.lockstep.sql.ddl.plan.Sequences;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -20,6 +20,7 @@ import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Clause;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
@@ -46,6 +47,26 @@ final class SequenceChanges {
     return new Catalog(workspace.schema());
   }
 
+  /** Gives a table to each sequence from which a definition's expressions take values. */
+  void prepareCalls(String sql, Definition definition) throws StatementException, SQLException {
+    if (SqlNames.lower(sql).contains("next")) {
+      for (String name : SequenceCalls.usedBy(new ParsedStatement(sql, definition), catalog())) {
+        requireTable(name);
+      }
+    }
+  }
+
+  List<Sequence> ownedBy(String table) throws StatementException, SQLException {
+    return catalog().sequencesAround(table).ownedBy(table);
+  }
+
+  /** Whether a name is that of a sequence, and not of an ordinary table. */
+  boolean isSequence(String name) throws StatementException, SQLException {
+    StoredDefinition table = catalog().definition(name);
+    return (table == null || SequenceUpdate.isSequence(table.sql()))
+        && catalog().sequences().find(name) != null;
+  }
+
   void create(String sql, Definition.CreateSequence create)
       throws StatementException, SQLException {
     String name = create.head().name().name();
@@ -70,7 +91,7 @@ final class SequenceChanges {
     }
     for (SequenceOption option : alter.options()) {
       if (option.kind() == SequenceOption.Kind.START) {
-        setStart(Sequences.require(name, catalog()), option.value());
+        setStart(SequenceNames.require(name, catalog()), option.value());
       }
     }
     workspace.add(workspace.compile(sql));
@@ -113,14 +134,14 @@ final class SequenceChanges {
 
   /** Gives a sequence to a column, or to none if the table is null. */
   void setOwner(String name, String table, String column) throws StatementException, SQLException {
-    Sequence sequence = Sequences.require(name, catalog());
+    Sequence sequence = SequenceNames.require(name, catalog());
     if (table != null && sequence.isOwnedBy(table) && SqlNames.same(column, sequence.column())) {
       return;
     }
     requireTable(name);
     disown(sequence);
     if (table != null) {
-      Sequences.requireColumn(table, column, catalog());
+      SequenceNames.requireColumn(table, column, catalog());
       note(sequence.name(), table, column);
     }
   }
@@ -151,7 +172,7 @@ final class SequenceChanges {
    * column's default. This rebuilds the numbered table. Does nothing for any other name.
    */
   void requireTable(String name) throws StatementException, SQLException {
-    Sequence counter = SequenceCalls.counter(name, catalog());
+    Sequence counter = SequenceNames.counter(name, catalog());
     if (counter == null) {
       return;
     }
@@ -173,6 +194,15 @@ final class SequenceChanges {
 
   static String alterColumn(String table, String column) {
     return "ALTER TABLE " + SqlNames.quoted(table) + " ALTER COLUMN " + SqlNames.quoted(column);
+  }
+
+  void rename(Definition.RenameSequence rename) throws StatementException, SQLException {
+    String name = rename.name().name();
+    if (rename.ifExists() && catalog().sequences().find(name) == null) {
+      patch.doNothing();
+    } else {
+      rename(SequenceNames.require(name, catalog()), rename.newName());
+    }
   }
 
   /** Renames a sequence, also in the calls of {@code nextval()} in other definitions. */
