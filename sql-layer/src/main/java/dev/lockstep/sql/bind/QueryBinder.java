@@ -1,18 +1,250 @@
 package dev.lockstep.sql.bind;
 
+import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.bind.tree.BoundSelect;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.type.CommonTypes;
+import java.util.function.Consumer;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.HashSet;
+import dev.lockstep.sql.syntax.Labels;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.bind.tree.Results;
 import java.sql.SQLException;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import java.util.Set;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.type.Typed;
+/** Binds the queries of one text. */
 final class QueryBinder {
-  /** Binds a column, TRUE or FALSE, a whole row, or a function that is written without parentheses. */
-  Bound name(Expression node, Scope scope) throws StatementException, SQLException {
-    throw new UnsupportedOperationException();
+  /** A part of the work. */
+  interface Step<T> {
+    T run() throws StatementException, SQLException;
   }
 
+  private final Tables tables;
+  private final ExpressionBinder expressions;
+  private final NameBinder names;
+
+  /** The lower-case names of the tables and views that have been read, also through others. */
+  private Set<String> tablesRead = new HashSet<>();
+
+  QueryBinder(String sql, Site site, Tables tables) {
+    this.tables = tables;
+    this.expressions = new ExpressionBinder(sql, site, this);
+    this.names = new NameBinder(expressions);
+  }
+
+  ExpressionBinder expressions() {
+    return expressions;
+  }
+
+  NameBinder names() {
+    return names;
+  }
+
+  Tables tables() {
+    return tables;
+  }
+
+  BoundQuery query(QueryTree query, Scope outer) throws StatementException, SQLException {
+    return query(query, outer, first -> {});
+  }
+
+  /** Tells the columns of the first SELECT as soon as they are known, for a recursion. */
+  BoundQuery query(QueryTree query, Scope outer, Consumer<Relation> afterFirstSelect)
+      throws StatementException, SQLException {
+    return bind(query, outer, ResultBinder.Kind.LABELLED, afterFirstSelect);
+  }
+
+  /** Binds a query that stands in an expression. */
   BoundQuery subquery(QueryTree query, Scope outer) throws StatementException, SQLException {
-    throw new UnsupportedOperationException();
+    boolean takesRow = query.selects().size() == 1 && !query.selects().get(0).mergesRows();
+    return bind(
+        query,
+        outer,
+        takesRow ? ResultBinder.Kind.OF_SUBQUERY : ResultBinder.Kind.LABELLED,
+        first -> {});
+  }
+
+  private BoundQuery bind(
+      QueryTree query, Scope outer, ResultBinder.Kind kind, Consumer<Relation> afterFirstSelect)
+      throws StatementException, SQLException {
+    Scope common = new Scope(outer);
+    List<BoundQuery.CommonTable> with = with(query.with(), common);
+    List<BoundSelect> selects = new ArrayList<>();
+    List<Scope> scopes = new ArrayList<>();
+    for (Select select : query.selects()) {
+      Scope scope = new Scope(common);
+      scopes.add(scope);
+      selects.add(select(select, kind, scope, common));
+      if (selects.size() == 1) {
+        afterFirstSelect.accept(selects.get(0).results().relation());
+      }
+    }
+    Relation result = union(selects);
+    OrderBinder order = new OrderBinder(this, scopes, selects.get(0).results(), result);
+    List<BoundQuery.SortKey> orderBy = new ArrayList<>();
+    for (Expression key : query.orderBy()) {
+      orderBy.add(order.bind(key));
+    }
+    for (int i = 0; i < selects.size(); i++) {
+      Grouping.check(selects.get(i), selects.size() == 1 ? orderBy : List.of(), scopes.get(i));
+    }
+    return new BoundQuery(
+        query, expressions.source(), with, selects, orderBy, limits(query.limit(), common), result);
+  }
+
+  /** Binds rows that need no common type, since each is assigned to columns. They are not sorted. */
+  BoundQuery separateRows(QueryTree query, Scope outer) throws StatementException, SQLException {
+    Scope common = new Scope(outer);
+    List<BoundQuery.CommonTable> with = with(query.with(), common);
+    List<BoundSelect> rows = new ArrayList<>();
+    for (Select select : query.selects()) {
+      Scope scope = new Scope(common);
+      BoundSelect row = select(select, ResultBinder.Kind.LABELLED, scope, common);
+      Grouping.check(row, List.of(), scope);
+      rows.add(row);
+    }
+    return new BoundQuery(
+        query,
+        expressions.source(),
+        with,
+        rows,
+        List.of(),
+        limits(query.limit(), common),
+        rows.get(0).results().relation());
+  }
+
+  /** Binds a WITH clause, and adds its tables to the scope. */
+  List<BoundQuery.CommonTable> with(List<QueryTree.CommonTable> clause, Scope scope)
+      throws StatementException, SQLException {
+    List<CommonTable> declared = new ArrayList<>();
+    for (QueryTree.CommonTable tree : clause) {
+      CommonTable table = new CommonTable(tree, scope, this);
+      declared.add(table);
+      scope.addCommonTable(tree.name(), table);
+    }
+    List<BoundQuery.CommonTable> bound = new ArrayList<>();
+    for (CommonTable table : declared) {
+      bound.add(table.bind());
+    }
+    return bound;
+  }
+
+  private BoundSelect select(Select select, ResultBinder.Kind kind, Scope scope, Scope outer)
+      throws StatementException, SQLException {
+    FromBinder from = new FromBinder(this, select.from(), scope, outer);
+    scope.setWhere(select.where());
+    Results results =
+        new ResultBinder(this, scope)
+            .bind(select.outputs(), select.isValues() ? ResultBinder.Kind.VALUES : kind);
+    scope.setResults(results.relation());
+    Aggregates aggregates = new Aggregates(scope);
+    return new BoundSelect(
+        select,
+        from.finish(),
+        results,
+        values(select.clauses(), scope),
+        results.values().stream().anyMatch(value -> aggregates.firstIn(value) != null));
+  }
+
+  private static Relation union(List<BoundSelect> selects) throws StatementException {
+    Relation first = selects.get(0).results().relation();
+    if (selects.size() == 1) {
+      return first;
+    }
+    List<List<? extends Typed>> known = new ArrayList<>();
+    for (BoundSelect select : selects) {
+      Relation own = select.results().relation();
+      if (own.complete() && own.columns().size() == first.columns().size()) {
+        known.add(select.results().values().stream().map(ExpressionBinder::checked).toList());
+      }
+    }
+    List<Relation.Column> columns = new ArrayList<>();
+    for (Relation.Column column : first.columns()) {
+      int index = columns.size();
+      SqlType type = CommonTypes.of(known.stream().map(row -> row.get(index)).toList());
+      columns.add(
+          column
+              .withType(known.size() == selects.size() ? type : SqlType.DYNAMIC)
+              .withNotNull(
+                  selects.stream().allMatch(each -> each.results().relation().isNotNull(index))));
+    }
+    return new Relation(columns, first.complete());
+  }
+
+  /** Binds the expressions of LIMIT and OFFSET. */
+  List<Bound> limits(QueryTree.Limit limit, Scope scope) throws StatementException, SQLException {
+    for (Expression rows : limit.expressions()) {
+      // LIMIT -1 is SQLite's way to say LIMIT ALL.
+      if (limit.standardSpelling() != null && rows.form() == Form.NUMBER && rows.name().startsWith("-")) {
+        throw expressions.located(
+            Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "a number of rows cannot be negative"),
+            rows.span());
+      }
+    }
+    return values(limit.expressions(), scope);
+  }
+
+  /** Binds whole expressions of clauses. */
+  List<Bound> values(List<Expression> nodes, Scope scope) throws StatementException, SQLException {
+    List<Bound> values = new ArrayList<>(nodes.size());
+    for (Expression node : nodes) {
+      values.add(expressions.requireValue(expressions.root(node, scope)));
+    }
+    return values;
+  }
+
+  /** Returns the name of a result. */
+  String label(Output output) throws StatementException {
+    return Labels.of(output, expressions.source());
+  }
+
+  /** Returns the table or view whose name begins a part of the text. */
+  CatalogTable table(@Nullable String schema, String name, Span place, Scope scope)
+      throws StatementException, SQLException {
+    CatalogTable table = expressions.site().catalog().table(name);
+    if (table == null) {
+      throw NameErrors.noTable(name);
+    }
+    return table;
+  }
+
+  /** Returns the columns of a table or view that the statement reads. */
+  Relation read(CatalogTable table) throws StatementException, SQLException {
+    Relation relation = tables.relation(table);
+    tablesRead.add(SqlNames.lower(table.name()));
+    tablesRead.addAll(tables.readBy(table));
+    return relation;
+  }
+
+  Set<String> tablesRead() {
+    return tablesRead;
+  }
+
+  /** Runs a step, and collects the tables that it reads. */
+  <T> T noting(Set<String> read, Step<T> step) throws StatementException, SQLException {
+    Set<String> all = tablesRead;
+    tablesRead = read;
+    try {
+      return step.run();
+    } finally {
+      all.addAll(read);
+      tablesRead = all;
+    }
   }
 }

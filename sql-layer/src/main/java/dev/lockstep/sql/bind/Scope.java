@@ -1,3 +1,241 @@
 package dev.lockstep.sql.bind;
 
-final class Scope {}
+import java.util.ArrayList;
+import dev.lockstep.sql.syntax.Expression;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Relation;
+import java.util.Set;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+/** The names that an expression can use: first those of its own query, then the enclosing ones. */
+final class Scope {
+  private static final Set<String> ROWID = Set.of("rowid", "oid", "_rowid_");
+
+  /** A column with the source that supplies it. */
+  record Slot(Source source, Relation.Column column) {}
+
+  private final @Nullable Scope outer;
+  private final List<Source> sources = new ArrayList<>();
+  private final Map<String, CommonTable> commonTables = new HashMap<>();
+
+  /** The columns that need no qualifier. One that a join merges appears once. */
+  private final List<Slot> slots = new ArrayList<>();
+
+  private boolean complete = true;
+  private Source results = new Source(null, Relation.UNKNOWN);
+  private @Nullable Expression where;
+
+  Scope(@Nullable Scope outer) {
+    this.outer = outer;
+  }
+
+  /** Returns the scope of a statement on one table. */
+  static Scope of(String alias, Relation table, @Nullable Scope outer) {
+    Scope scope = new Scope(outer);
+    scope.add(new Source(alias, table), List.of());
+    return scope;
+  }
+
+  @Nullable Scope outer() {
+    return outer;
+  }
+
+  /** Adds an entry of FROM. The names in {@code merged} keep referring to an earlier one. */
+  void add(Source source, List<String> merged) {
+    sources.add(source);
+    complete &= source.relation().complete();
+    source.relation().columns().forEach(column -> addSlot(source, column, merged));
+  }
+
+  /** Adds a row whose columns need its name, such as {@code excluded} in an upsert. */
+  void addQualified(Source source) {
+    sources.add(source);
+  }
+
+  /** Adds joins in parentheses, whose columns are those of {@code group}. */
+  void addNested(Source group, Scope nested, List<String> merged) {
+    // The parentheses may be part of an outer join.
+    Map<Source, Source> nullable = new HashMap<>();
+    for (Source source : nested.sources) {
+      nullable.put(source, new Source(source.alias(), source.relation().nullable()));
+      sources.add(nullable.get(source));
+    }
+    sources.add(group);
+    complete &= nested.complete;
+    for (int i = 0; i < nested.slots.size(); i++) {
+      Source source = nullable.getOrDefault(nested.slots.get(i).source(), group);
+      addSlot(source, group.relation().columns().get(i), merged);
+    }
+  }
+
+  private void addSlot(Source source, Relation.Column column, List<String> merged) {
+    if (merged.isEmpty() || merged.stream().noneMatch(name -> SqlNames.same(name, column.name()))) {
+      slots.add(new Slot(source, column));
+    }
+  }
+
+  /** Changes the type or the source of a column that a join merges. */
+  void replace(Slot old, Slot merged) {
+    slots.set(slots.indexOf(old), merged);
+  }
+
+  /** Lets the later clauses use the labels of the results. */
+  void setResults(Relation relation) {
+    results = new Source(null, relation);
+  }
+
+  Source results() {
+    return results;
+  }
+
+  void setWhere(@Nullable Expression condition) {
+    where = condition;
+  }
+
+  void addCommonTable(String name, CommonTable table) {
+    commonTables.put(SqlNames.lower(name), table);
+  }
+
+  @Nullable CommonTable commonTable(String name) {
+    CommonTable table = commonTables.get(SqlNames.lower(name));
+    return table != null || outer == null ? table : outer.commonTable(name);
+  }
+
+  /** Returns the names of this scope's own common tables. */
+  List<String> commonTableNames() {
+    return commonTables.values().stream().map(CommonTable::name).toList();
+  }
+
+  List<Source> sources() {
+    return sources;
+  }
+
+  /** Returns the columns of this query's sources of a name, or of all if the qualifier is null. */
+  List<Slot> slots(@Nullable String qualifier) {
+    if (qualifier == null) {
+      return slots;
+    }
+    List<Slot> found = new ArrayList<>();
+    for (Source source : sources) {
+      if (source.isNamed(qualifier)) {
+        source.relation().columns().forEach(column -> found.add(new Slot(source, column)));
+      }
+    }
+    return found;
+  }
+
+  /** Returns the first of the {@link #slots} with a name. */
+  @Nullable Slot slot(@Nullable String qualifier, String name) {
+    for (Slot slot : slots(qualifier)) {
+      if (SqlNames.same(slot.column().name(), name)) {
+        return slot;
+      }
+    }
+    return null;
+  }
+
+  /** Whether the {@link #slots} are all columns that there are. */
+  boolean isComplete(@Nullable String qualifier) {
+    return qualifier == null
+        ? complete
+        : sources.stream().allMatch(each -> !each.isNamed(qualifier) || each.relation().complete());
+  }
+
+  /** Returns the innermost source with a name. */
+  @Nullable Source source(String alias) {
+    for (Source source : sources) {
+      if (source.isNamed(alias)) {
+        return source;
+      }
+    }
+    return outer == null ? null : outer.source(alias);
+  }
+
+  /** Whether a name refers to a column or a result of this query. */
+  boolean owns(Reference name) {
+    return name.source() == results
+        || sources.contains(name.source())
+        || slots.stream().anyMatch(slot -> slot.source() == name.source());
+  }
+
+  /** Whether a name belongs to this query or an enclosing one. */
+  boolean sees(Reference name) {
+    return owns(name) || (outer != null && outer.sees(name));
+  }
+
+  /** As SQLite does, tries the columns of FROM, the rowid, the results, and then outer queries. */
+  @Nullable Reference resolve(@Nullable String qualifier, String name) {
+    for (Scope scope = this; scope != null; scope = scope.outer) {
+      Slot slot = scope.find(qualifier, name);
+      if (slot != null) {
+        return new Reference(
+            slot.source(), slot.column(), isNotNull(qualifier, slot.column()), scope != this);
+      }
+    }
+    return null;
+  }
+
+  /** Takes an unknown name for a column of a source whose columns are unknown, if there is one. */
+  @Nullable Reference assume(@Nullable String qualifier, String name) {
+    for (Scope scope = this; scope != null; scope = scope.outer) {
+      for (Source source : scope.sources) {
+        if (!source.relation().complete() && (qualifier == null || source.isNamed(qualifier))) {
+          Relation.Column column = new Relation.Column(name, SqlType.DYNAMIC);
+          return new Reference(source, column, isNotNull(qualifier, column), scope != this);
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Whether several sources of the query that a name belongs to have such a column. */
+  boolean isAmbiguous(@Nullable String qualifier, String name) {
+    Source first = null;
+    for (Slot slot : slots) {
+      if (SqlNames.same(slot.column().name(), name)
+          && (qualifier == null || slot.source().isNamed(qualifier))) {
+        if (first != null && first != slot.source()) {
+          return true;
+        }
+        first = slot.source();
+      }
+    }
+    return first == null
+        && outer != null
+        && complete
+        && find(qualifier, name) == null
+        && outer.isAmbiguous(qualifier, name);
+  }
+
+  private @Nullable Slot find(@Nullable String qualifier, String name) {
+    Slot slot = slot(qualifier, name);
+    if (slot == null && ROWID.contains(SqlNames.lower(name))) {
+      slot = rowid(qualifier, name);
+    }
+    Relation.Column result = slot == null && qualifier == null ? results.relation().column(name) : null;
+    return result == null ? slot : new Slot(results, result);
+  }
+
+  private @Nullable Slot rowid(@Nullable String qualifier, String name) {
+    List<Slot> columns = slots(qualifier);
+    // Only an outer join makes a rowid NULL, and then all other columns are nullable too.
+    boolean notNull =
+        (qualifier != null || sources.size() == 1)
+            && columns.stream().anyMatch(slot -> slot.column().notNull());
+    return columns.isEmpty()
+        ? null
+        : new Slot(
+            columns.get(0).source(), new Relation.Column(name, SqlType.BIGINT).withNotNull(notNull));
+  }
+
+  /** Whether a constraint or the WHERE clause keeps a column from being NULL. */
+  boolean isNotNull(@Nullable String qualifier, Relation.Column column) {
+    return column.notNull()
+        || (where != null && StrictConditions.excludeNull(where, qualifier, column.name()));
+  }
+}

@@ -1,19 +1,179 @@
 package dev.lockstep.sql.lower;
 
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.bind.tree.BoundSelect;
+import java.util.stream.Collectors;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression.Form;
 import java.util.List;
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.bind.tree.Subquery;
+/** Lowers queries. Each call edits its own copy of the text, so a query can be lowered twice. */
 final class QueryLowering {
+  /** Changes the values of a row in place. */
+  interface RowConversion {
+    void apply(List<Operand> values) throws StatementException;
+  }
+
+  private final Context context;
+  private final NumberedLabels labels;
+  private final ExpressionLowering expressions;
+
+  QueryLowering(Context context, NumberedLabels labels) {
+    this.context = context;
+    this.labels = labels;
+    this.expressions = new ExpressionLowering(context, this);
+  }
+
+  Context context() {
+    return context;
+  }
+
+  NumberedLabels labels() {
+    return labels;
+  }
+
+  ExpressionLowering expressions() {
+    return expressions;
+  }
+
+  /** Returns the SQL for the span of the query's tree. */
+  String query(BoundQuery query) throws StatementException {
+    EditedText text = new EditedText(query.source());
+    with(query.with(), text);
+    List<SelectLowering> selects = new ArrayList<>();
+    for (BoundSelect select : query.selects()) {
+      selects.add(new SelectLowering(select, this, text));
+    }
+    CompoundRows compound = new CompoundRows(query);
+    if (query.isCompound()) {
+      compound.unify(selects, context.comparisons());
+    }
+    boolean isWrapped = compound.isWrapped();
+    ResultOrder order = new ResultOrder(this, query, selects.get(0).results(), isWrapped);
+    for (BoundQuery.SortKey key : query.orderBy()) {
+      text.replace(key.node().place(), order.lower(key));
+    }
+    limit(query.tree().limit(), query.limits(), text);
+    boolean mergesByValue = compound.mergesByValue();
+    for (int i = 0; i < selects.size(); i++) {
+      selects.get(i).mergeDuplicates(query.result(), mergesByValue);
+      selects.get(i).finish(i == 0);
+    }
+    if (isWrapped) {
+      compound.wrap(text);
+    }
+    return text.current(query.tree().span());
+  }
+
+  /** Lowers a query from which another one selects. */
+  String source(BoundQuery query) throws StatementException {
+    return fenced(query, query(query));
+  }
+
   /** Returns the SQL for the span of the subquery's tree. For the role ROW, it fails at a second row. */
   String subquery(Subquery subquery) throws StatementException {
-    throw new UnsupportedOperationException();
+    boolean computesResults = context.computesResults();
+    context.setComputesResults(false);
+    String sql = query(subquery.query());
+    context.setComputesResults(computesResults);
+    return subquery.role() == Subquery.Role.ROW
+        ? ScalarSubquery.checked(subquery.query(), sql, context.site())
+        : sql;
+  }
+
+  /** Lowers rows that are converted one by one, and whose labels nobody sees. */
+  String separateRows(BoundQuery query, RowConversion conversion) throws StatementException {
+    EditedText text = new EditedText(query.source());
+    with(query.with(), text);
+    for (BoundSelect select : query.selects()) {
+      SelectLowering row = new SelectLowering(select, this, text);
+      conversion.apply(row.results().values());
+      row.finish(false);
+    }
+    limit(query.tree().limit(), query.limits(), text);
+    return text.current(query.tree().span());
   }
 
   /** Wraps a lowered query in one that selects {@code values}, which name its columns as {@code original} does. */
   String converted(BoundQuery query, String sql, List<Operand> original, List<Operand> values)
       throws StatementException {
-    throw new UnsupportedOperationException();
+    QueryTree tree = query.tree();
+    if (tree.selects().get(0).outputs().get(0).expression().span().equals(tree.span())) {
+      throw Refusal.unsupported("the table behind IN has other types; write IN (SELECT …)");
+    }
+    // WHERE keeps SQLite from taking a following ON CONFLICT for a join's condition.
+    return "WITH lockstep_unconverted (%s) AS (%s) SELECT %s FROM lockstep_unconverted WHERE 1"
+        .formatted(list(original), fenced(query, sql), list(values));
+  }
+
+  private static String list(List<Operand> operands) {
+    return operands.stream().map(Operand::sql).collect(Collectors.joining(", "));
+  }
+
+  void with(List<BoundQuery.CommonTable> tables, EditedText text) throws StatementException {
+    for (BoundQuery.CommonTable table : tables) {
+      text.replace(table.query().tree().span(), source(table.query()));
+    }
+  }
+
+  /** Lowers whole expressions of clauses in their places. */
+  void putAll(List<Bound> nodes, EditedText text) throws StatementException {
+    for (Bound node : nodes) {
+      text.replace(node.place(), expressions.checked(node).sql());
+    }
+  }
+
+  /** Spells OFFSET and FETCH as SQLite does. NULL means no limit and no offset. */
+  void limit(QueryTree.Limit limit, List<Bound> values, EditedText text) throws StatementException {
+    String count = "-1";
+    String offset = "";
+    for (Bound value : values) {
+      Span place = value.place();
+      boolean isCount = limit.count() != null && place.equals(limit.count().span());
+      // FETCH FIRST ROW ONLY has no text for its count.
+      String sql = "1";
+      if (place.start() < place.end()) {
+        sql = value.is(Form.NULL) ? (isCount ? "-1" : "0") : expressions.checked(value).sql();
+        text.replace(place, sql);
+      }
+      if (isCount) {
+        count = sql;
+      } else {
+        offset = " OFFSET " + sql;
+      }
+    }
+    if (limit.standardSpelling() != null && !limit.withTies()) {
+      text.replace(limit.standardSpelling(), "LIMIT " + count + offset);
+    }
+  }
+
+  /**
+   * Makes a subquery draw a value such as {@code nextval('s')} once for each of its rows. SQLite
+   * would merge it into the query around it, and copy the call to every use of its column. It never
+   * merges a subquery that has an OFFSET (sqlite.org/optoverview.html, section 11).
+   */
+  private static String fenced(BoundQuery query, String sql) {
+    QueryTree.Limit limit = query.tree().limit();
+    if (limit.offset() != null
+        || query.selects().get(query.selects().size() - 1).tree().isValues()
+        || !hasVolatileResult(query)) {
+      return sql;
+    }
+    boolean hasLimit = limit.count() != null || limit.standardSpelling() != null;
+    return sql + (hasLimit ? "" : " LIMIT -1") + " OFFSET 0";
+  }
+
+  private static boolean hasVolatileResult(BoundQuery query) {
+    List<Bound> parts = new ArrayList<>();
+    query.selects().forEach(select -> select.results().values().forEach(value -> value.forEach(parts::add)));
+    return parts.stream().anyMatch(part -> part.meaning().isVolatile());
   }
 }

@@ -1,36 +1,144 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.bind.Binder;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundChange;
+import dev.lockstep.sql.bind.tree.BoundStatement;
+import dev.lockstep.sql.system.CancelFunction;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.lower.value.Clocks;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.lower.value.Padding;
+import dev.lockstep.sql.syntax.ParameterSpelling;
+import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Relation;
 import java.sql.SQLException;
+import java.util.Set;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.StatementTree;
+/**
+ * Binds and lowers the statements of the standard mode, so that SQLite either computes PostgreSQL's
+ * result or reports an error. A lowered view, trigger or index can be translated again. An instance
+ * is valid until the schema changes, and is not thread-safe.
+ */
 public final class StatementRewriter {
-  public StatementRewriter(Catalog catalog) {}
+  private final Catalog catalog;
+  private final Binder binder;
 
+  public StatementRewriter(Catalog catalog) {
+    this(catalog, false);
+  }
+
+  private StatementRewriter(Catalog catalog, boolean isForStored) {
+    this.catalog = catalog;
+    this.binder = new Binder(catalog, isForStored, table -> !OldClockChecks.areIn(table, this));
+  }
+
+  /** Returns one for existing definitions, which keep their operators on JSONB and arrays. */
   public static StatementRewriter forStored(Catalog catalog) {
-    return new StatementRewriter(catalog);
+    return new StatementRewriter(catalog, true);
   }
 
+  /** Translates a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. Others stay. */
   public RewrittenStatement rewrite(ParsedStatement statement) throws StatementException, SQLException {
-    throw new UnsupportedOperationException();
+    try {
+      if (CatalogQueries.staysAsWritten(statement, catalog)) {
+        return new RewrittenStatement(statement.sql(), List.of(), List.of(), List.of(), List.of());
+      }
+      BoundStatement bound = binder.bind(statement);
+      StatementLowering.Result lowered = StatementLowering.lower(bound, new ParameterSpelling(statement));
+      Relation result = bound.result();
+      return new RewrittenStatement(
+          lowered.sql(),
+          lowered.parameters().coercions(),
+          lowered.parameters().checks(),
+          result.complete()
+              ? result.columns().stream().map(column -> Padding.resultType(column.type())).toList()
+              : List.of(),
+          warnings(bound.tree(), lowered.sql()));
+    } catch (StackOverflowError e) {
+      throw Refusal.tooDeep();
+    }
   }
 
+  /** Parses a text in SQLite's dialect, and translates it. */
   public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
-    throw new UnsupportedOperationException();
+    return rewrite(ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE));
   }
 
-  public RewrittenExpression rewriteCheck(String condition, CatalogTable table)
+  /** Translates the condition of a CHECK constraint. */
+  public RewrittenExpression rewriteCheck(String condition, Dialect dialect, CatalogTable table)
       throws StatementException, SQLException {
-    throw new UnsupportedOperationException();
+    Context context = contextAt(binder.site(Site.Destination.TABLE).withClockFraction(false));
+    context.setCheck(true);
+    return expression(condition, dialect, context, table, null);
   }
 
-  public RewrittenExpression rewriteExpression(String expression, CatalogTable table, String targetColumn)
+  /**
+   * Translates an expression over a table's columns, such as a default or a generated column.
+   *
+   * @param targetColumn the column that receives the value, if there is one
+   */
+  public RewrittenExpression rewriteExpression(
+      String expression, Dialect dialect, CatalogTable table, @Nullable String targetColumn)
       throws StatementException, SQLException {
-    throw new UnsupportedOperationException();
+    Context context = contextAt(binder.site(Site.Destination.TABLE));
+    return expression(Clocks.unconverted(expression), dialect, context, table, targetColumn);
   }
 
-  public static boolean needsLowering(ParsedStatement statement) {
-    return true;
+  private static Context contextAt(Site site) {
+    return new Context(site, new Parameters(Set.of()));
+  }
+
+  private RewrittenExpression expression(
+      String written, Dialect dialect, Context context, CatalogTable table, @Nullable String column)
+      throws StatementException, SQLException {
+    try {
+      Expression tree = new SqlParser(written, dialect).parseExpression();
+      Bound value = binder.bind(tree, written, table, context.site());
+      BoundChange.Target target = column == null ? null : binder.assign(value, table, column);
+      String sql = StatementLowering.lower(value, written, context, target);
+      return new RewrittenExpression(sql, callsNodeFunctions(sql));
+    } catch (StackOverflowError e) {
+      throw Refusal.tooDeep();
+    }
+  }
+
+  private static List<String> warnings(StatementTree tree, String lowered) {
+    if (tree instanceof Definition.CreateView view && callsNodeFunctions(lowered)) {
+      return List.of(
+          "the view "
+              + view.head().name().name()
+              + " needs functions of Lockstep, so other programs that open the file, such as"
+              + " sqlite3, cannot read it");
+    } else if (tree instanceof StatementTree.Update update
+        && !update.from().isEmpty()
+        && update.returning().stream().anyMatch(each -> each.expression().form() == Form.STAR)) {
+      return List.of("RETURNING * gives only the columns of " + update.target().table());
+    }
+    return List.of();
+  }
+
+  private static boolean callsNodeFunctions(String sql) {
+    // In upper case, such a name is a type in a cast.
+    return SqlTokens.of(sql).stream()
+        .anyMatch(
+            token ->
+                sql.startsWith("lockstep_", token.start())
+                    && !token.isWord(sql, CancelFunction.CANCEL)
+                    && !token.isWord(sql, CancelFunction.TERMINATE)
+                    && sql.startsWith("(", token.end()));
   }
 }

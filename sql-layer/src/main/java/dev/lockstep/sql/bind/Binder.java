@@ -1,0 +1,134 @@
+package dev.lockstep.sql.bind;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundChange;
+import dev.lockstep.sql.bind.tree.BoundStatement;
+import dev.lockstep.sql.type.Casts;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Expression;
+import java.util.List;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.bind.tree.Relation;
+import java.sql.SQLException;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.type.TypeErrors;
+/**
+ * Gives each expression of a statement its type and each name its meaning. An instance is valid
+ * until the schema changes, and is not thread-safe.
+ */
+public final class Binder {
+  /** Tells how precisely a statement that changes a table may read the clock. */
+  public interface Clocks {
+    boolean haveFractionFor(CatalogTable table) throws StatementException, SQLException;
+  }
+
+  private final Catalog catalog;
+  private final boolean isStored;
+  private final Clocks clocks;
+  private final Tables tables;
+
+  /** With {@code isStored}, it binds existing definitions, whose operators keep their meaning. */
+  public Binder(Catalog catalog, boolean isStored, Clocks clocks) {
+    this.catalog = catalog;
+    this.isStored = isStored;
+    this.clocks = clocks;
+    this.tables = new Tables(catalog);
+  }
+
+  /** Returns the site of an expression in this binder's catalog. */
+  public Site site(Site.Destination destination) {
+    return new Site(catalog, destination, isStored, true);
+  }
+
+  /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */
+  public BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
+    QueryBinder queries = new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), tables);
+    BoundStatement bound = statement(statement.tree().explained(), queries, new Scope(null));
+    for (Relation.Column column : bound.result().columns()) {
+      TypeErrors.refuseInterval(column.type());
+    }
+    return bound;
+  }
+
+  /** Binds an expression of a table's definition. */
+  public Bound bind(Expression expression, String source, CatalogTable table, Site site)
+      throws StatementException, SQLException {
+    Scope scope = Scope.of(table.name(), Tables.relationOf(table), null);
+    return new QueryBinder(source, site, tables).values(List.of(expression), scope).get(0);
+  }
+
+  /** Returns the column of a table as the target of a value, or refuses the value. */
+  public BoundChange.Target assign(Bound value, CatalogTable table, String column)
+      throws StatementException, SQLException {
+    BoundChange.Target target = tables.target(table, column);
+    Casts.checkAssignment(value, target.type(), target.label());
+    return target;
+  }
+
+  private BoundStatement statement(StatementTree tree, QueryBinder queries, Scope scope)
+      throws StatementException, SQLException {
+    ExpressionBinder expressions = queries.expressions();
+    String sql = expressions.source();
+    if (tree instanceof StatementTree.Read read) {
+      expressions.moveTo(expressions.site().withClockFraction(true));
+      return new BoundStatement.Read(tree, sql, expressions.site(), queries.query(read.query(), scope));
+    } else if (tree instanceof StatementTree.Insert insert) {
+      return change(insert.target(), queries, scope).insert(insert);
+    } else if (tree instanceof StatementTree.SearchedChange change) {
+      return change(change.target(), queries, scope).searched(change);
+    } else if (tree instanceof Definition.CreateTableAs table) {
+      return new BoundStatement.Read(tree, sql, expressions.site(), queries.query(table.query(), scope));
+    } else if (tree instanceof Definition.CreateView view) {
+      expressions.moveTo(site(Site.Destination.VIEW));
+      return new BoundStatement.View(tree, sql, expressions.site(), queries.query(view.query(), scope));
+    } else if (tree instanceof Definition.CreateIndex index) {
+      expressions.moveTo(site(Site.Destination.TABLE));
+      Scope row = Scope.of(index.table().name(), columnsOf(index.table(), queries), null);
+      return new BoundStatement.Index(
+          tree, sql, expressions.site(), queries.values(index.key().expressions(), row));
+    } else if (tree instanceof Definition.CreateTrigger trigger) {
+      return trigger(trigger, queries, scope);
+    }
+    return new BoundStatement.Other(tree, sql, expressions.site());
+  }
+
+  private ChangeBinder change(StatementTree.Target target, QueryBinder queries, Scope scope)
+      throws StatementException, SQLException {
+    CatalogTable table = tableOf(target.name(), queries);
+    ExpressionBinder expressions = queries.expressions();
+    expressions.moveTo(expressions.site().withClockFraction(clocks.haveFractionFor(table)));
+    return new ChangeBinder(queries, target, table, scope);
+  }
+
+  private BoundStatement trigger(Definition.CreateTrigger trigger, QueryBinder queries, Scope scope)
+      throws StatementException, SQLException {
+    Site site = site(Site.Destination.TRIGGER);
+    queries.expressions().moveTo(site);
+    Relation row = columnsOf(trigger.table(), queries);
+    scope.addQualified(new Source("new", row));
+    scope.addQualified(new Source("old", row));
+    Bound when = trigger.when() == null ? null : queries.values(List.of(trigger.when()), scope).get(0);
+    List<BoundStatement> steps = new ArrayList<>();
+    for (StatementTree step : trigger.body()) {
+      steps.add(statement(step, queries, scope));
+    }
+    return new BoundStatement.Trigger(trigger, queries.expressions().source(), site, when, steps);
+  }
+
+  private Relation columnsOf(ObjectName name, QueryBinder queries)
+      throws StatementException, SQLException {
+    return tables.relation(tableOf(name, queries));
+  }
+
+  private static CatalogTable tableOf(ObjectName name, QueryBinder queries)
+      throws StatementException, SQLException {
+    return queries.table(name.schema(), name.name(), name.span(), new Scope(null));
+  }
+}

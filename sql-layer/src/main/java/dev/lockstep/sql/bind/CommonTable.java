@@ -1,0 +1,116 @@
+package dev.lockstep.sql.bind;
+
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import java.util.HashSet;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Relation;
+import java.sql.SQLException;
+import java.util.Set;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+/** A common table. It is bound at its first use, since those of one WITH may come in any order. */
+final class CommonTable {
+  private final QueryTree.CommonTable tree;
+  private final Scope scope;
+  private final QueryBinder queries;
+  private final Set<String> tablesRead = new HashSet<>();
+  private boolean isBegun;
+  private boolean isPassed;
+  private @Nullable Relation firstSelect;
+  private @Nullable Relation assumed;
+  private @Nullable BoundQuery query;
+
+  CommonTable(QueryTree.CommonTable tree, Scope scope, QueryBinder queries) {
+    this.tree = tree;
+    this.scope = scope;
+    this.queries = queries;
+  }
+
+  String name() {
+    return tree.name();
+  }
+
+  /** Binds the table in its turn. */
+  BoundQuery.CommonTable bind() throws StatementException, SQLException {
+    relation();
+    isPassed = true;
+    return new BoundQuery.CommonTable(tree, Objects.requireNonNull(query));
+  }
+
+  /** Whether PostgreSQL lets the present place use the name. SQLite lets the whole clause do so. */
+  boolean isVisible() {
+    return isPassed || tree.recursive();
+  }
+
+  boolean isBeingBound() {
+    return isBegun && query == null;
+  }
+
+  Relation relation() throws StatementException, SQLException {
+    if (isBeingBound()) {
+      return assumeForRecursion();
+    } else if (query == null) {
+      isBegun = true;
+      query =
+          queries.noting(
+              tablesRead,
+              () ->
+                  queries.query(
+                      tree.query(),
+                      scope,
+                      first -> firstSelect = first.renamed(tree.columns()).nullable()));
+      if (assumed != null) {
+        checkAssumption(assumed, query.result());
+      }
+    }
+    queries.tablesRead().addAll(tablesRead);
+    return query.result().renamed(tree.columns());
+  }
+
+  /** Widens the types of the first SELECT, since a value such as {@code n + 1} grows each time. */
+  private Relation assumeForRecursion() throws StatementException {
+    if (firstSelect == null) {
+      throw Refusal.of(SqlState.INVALID_RECURSION, "circular reference: " + tree.name());
+    }
+    assumed =
+        new Relation(
+            firstSelect.columns().stream().map(each -> each.withType(grown(each.type()))).toList(),
+            firstSelect.complete());
+    return assumed;
+  }
+
+  private static SqlType grown(SqlType type) {
+    return switch (type.kind()) {
+      case NULL -> SqlType.DYNAMIC;
+      case BOOLEAN, DATE, CUSTOM -> type;
+      case INTEGER -> type.withMagnitude(SqlType.LONG_MAGNITUDE);
+      case TIME, TIMESTAMP -> type.withScale(Math.max(type.scale(), SqlType.TIME.scale()));
+      default -> SqlType.of(type.kind()).withParameters(type.parameters());
+    };
+  }
+
+  private void checkAssumption(Relation start, Relation result) throws StatementException {
+    for (int i = 0; i < start.columns().size(); i++) {
+      SqlType first = start.type(i);
+      SqlType all = result.type(i);
+      boolean holds =
+          first.isUntyped()
+              ? !all.is(SqlType.Kind.DECIMAL) && !all.isInterval()
+              : all.isUntyped() || all.is(first.kind());
+      if (!holds) {
+        throw Refusal.of(
+            SqlState.DATATYPE_MISMATCH,
+            "column %s of the recursive query %s begins as %s but becomes %s; cast its first value"
+                .formatted(
+                    start.columns().get(i).name(),
+                    tree.name(),
+                    first.description(),
+                    all.description()));
+      }
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package dev.lockstep.sql.bind;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.BoundFrom;
+import dev.lockstep.sql.bind.tree.BoundJoin;
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.legacy.LateralRows;
+import java.util.List;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Relation;
+import java.sql.SQLException;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.StatementException;
+/** Binds one FROM clause: first its sources, and later the conditions, which see all of them. */
+final class FromBinder {
+  private final QueryBinder queries;
+  private final Scope outer;
+  private final Scope scope;
+  private final List<Expression> pending = new ArrayList<>();
+  private final List<BoundJoin> joins;
+
+  /** Adds the sources to {@code scope}. Their subqueries see only {@code outer}. */
+  FromBinder(QueryBinder queries, List<Join> from, Scope scope, Scope outer)
+      throws StatementException, SQLException {
+    this.queries = queries;
+    this.outer = outer;
+    this.scope = scope;
+    this.joins = joins(from, scope);
+  }
+
+  /** Binds the ON conditions and the arguments of functions. */
+  BoundFrom finish() throws StatementException, SQLException {
+    return new BoundFrom(joins, queries.values(pending, scope));
+  }
+
+  private List<BoundJoin> joins(List<Join> from, Scope into)
+      throws StatementException, SQLException {
+    List<BoundJoin> bound = new ArrayList<>();
+    boolean hasRightJoin = from.stream().anyMatch(Join::isRightOuter);
+    for (Join join : from) {
+      bound.add(join(join, hasRightJoin || join.isLeftOuter(), into));
+      if (join.on() != null) {
+        pending.add(join.on());
+      }
+    }
+    return bound;
+  }
+
+  /** The rows of an entry. */
+  private record Rows(BoundJoin.Origin origin, Relation relation) {}
+
+  private BoundJoin join(Join join, boolean isOptional, Scope into)
+      throws StatementException, SQLException {
+    String alias = join.alias();
+    Scope nested = null;
+    Rows rows;
+    if (join.source() instanceof QueryTree.Named named) {
+      alias = alias == null ? named.name() : alias;
+      rows = withArguments(named, named(join, named), into);
+    } else if (join.source() instanceof QueryTree.Derived derived) {
+      BoundQuery query = queries.query(derived.query(), outer);
+      rows = new Rows(new BoundJoin.Derived(query), query.result());
+    } else if (join.source() instanceof QueryTree.Nested group) {
+      nested = new Scope(outer);
+      List<BoundJoin> inner = joins(group.joins(), nested);
+      List<Relation.Column> columns = nested.slots(null).stream().map(Scope.Slot::column).toList();
+      rows = new Rows(new BoundJoin.Nested(inner), new Relation(columns, nested.isComplete(null)));
+    } else {
+      throw Refusal.unsupported("PIVOT and UNPIVOT are not supported in this place");
+    }
+    Source source = new Source(alias, isOptional ? rows.relation().nullable() : rows.relation());
+    List<BoundJoin.Match> matches = merge(join, source, into);
+    List<String> merged = matches.stream().map(match -> match.right().name()).toList();
+    if (nested == null) {
+      into.add(source, merged);
+    } else {
+      into.addNested(source, nested, merged);
+    }
+    return new BoundJoin(join, source, rows.origin(), matches);
+  }
+
+  private Rows named(Join join, QueryTree.Named named) throws StatementException, SQLException {
+    CommonTable common = named.schema() == null ? outer.commonTable(named.name()) : null;
+    if (common != null && (common.isVisible() || !isTable(named.name()))) {
+      return new Rows(new BoundJoin.Common(common.isBeingBound()), common.relation());
+    } else if (named.schema() != null && !SqlNames.same("main", named.schema())) {
+      return new Rows(new BoundJoin.Table(false), Relation.UNKNOWN);
+    }
+    CatalogTable table = queries.table(named.schema(), named.name(), join.span(), outer);
+    return new Rows(new BoundJoin.Table(common != null), queries.read(table));
+  }
+
+  private boolean isTable(String name) throws SQLException {
+    Site site = queries.expressions().site();
+    return !site.isStored() && site.catalog().table(name) != null;
+  }
+
+  /** A packed subquery adds a hidden column for each of its own, named after its JSON path. */
+  private Rows withArguments(QueryTree.Named named, Rows function, Scope into)
+      throws StatementException, SQLException {
+    QueryTree packed = LateralRows.queryOf(named);
+    if (packed == null) {
+      pending.addAll(named.arguments());
+      return function;
+    }
+    BoundQuery query = queries.query(packed, into);
+    List<Relation.Column> columns = new ArrayList<>(function.relation().columns());
+    for (int i = 0; i < query.result().columns().size(); i++) {
+      String path = LateralRows.pathOf(i);
+      columns.add(new Relation.Column(path, path, query.result().type(i), true, false));
+    }
+    return new Rows(new BoundJoin.Packed(query), new Relation(columns, true));
+  }
+
+  /** Gives each column of USING or NATURAL the common type of both sides. */
+  private List<BoundJoin.Match> merge(Join join, Source right, Scope into)
+      throws StatementException {
+    List<String> names =
+        join.natural()
+            ? right.relation().columns().stream()
+                .filter(column -> !column.hidden())
+                .map(Relation.Column::name)
+                .toList()
+            : join.using();
+    List<BoundJoin.Match> matches = new ArrayList<>();
+    for (String name : names) {
+      Scope.Slot left = into.slot(null, name);
+      Relation.Column other = right.relation().column(name);
+      if (left != null && other != null) {
+        Relation.Column merged =
+            left.column().withType(CommonTypes.of(List.of(left.column(), other)));
+        // A RIGHT join takes the value from the right side, and a FULL join from either.
+        Source source =
+            !join.isRightOuter()
+                ? left.source()
+                : join.isLeftOuter() ? new Source(null, new Relation(List.of(merged), true)) : right;
+        into.replace(left, new Scope.Slot(source, merged));
+        matches.add(new BoundJoin.Match(left.column(), other));
+      }
+    }
+    return matches;
+  }
+}

@@ -1,0 +1,116 @@
+package dev.lockstep.sql.bind;
+
+import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.legacy.LateralRows;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.bind.tree.Reference;
+import java.sql.SQLException;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.bind.tree.WholeRow;
+/** Finds the meaning of a name in an expression. */
+final class NameBinder {
+  /** The functions without parentheses. SQLite does not reserve the words, so a column wins. */
+  private static final Map<String, String> BARE_FUNCTIONS =
+      Map.of("localtime", "CURRENT_TIME", "current_schema", "(current_schema())");
+
+  private final ExpressionBinder expressions;
+  private @Nullable Span sortName;
+  private @Nullable Reference sortResult;
+
+  NameBinder(ExpressionBinder expressions) {
+    this.expressions = expressions;
+  }
+
+  /** Binds a key of ORDER BY in which a name refers to a result, whichever columns there are. */
+  Bound sortKey(Expression key, Reference result, Scope scope)
+      throws StatementException, SQLException {
+    sortName = key.operand(0).bare().span();
+    sortResult = result;
+    try {
+      return expressions.root(key, scope);
+    } finally {
+      sortName = null;
+      sortResult = null;
+    }
+  }
+
+  /** Binds a column, TRUE or FALSE, a whole row, or a function without parentheses. */
+  Bound bind(Expression node, Scope scope) throws StatementException, SQLException {
+    if (sortResult != null && node.span().equals(sortName)) {
+      return column(node, sortResult);
+    } else if (node.form() == Form.STAR) {
+      return wholeRow(node, Objects.toString(node.qualifier(), "*"), scope);
+    } else if (node.isWord("LOCALTIMESTAMP") && !expressions.site().isStored()) {
+      return inlined("CAST(CURRENT_TIMESTAMP AS TIMESTAMP)", node, scope);
+    }
+    Reference column = scope.resolve(node.qualifier(), node.name());
+    if (column == null) {
+      return otherThanColumn(node, scope);
+    } else if (!expressions.site().isStored() && scope.isAmbiguous(node.qualifier(), node.name())) {
+      throw expressions.located(NameErrors.ambiguous(node), node.span());
+    }
+    return column(node, column);
+  }
+
+  private Bound otherThanColumn(Expression node, Scope scope)
+      throws StatementException, SQLException {
+    String word = node.isWord(node.name()) ? SqlNames.lower(node.name()) : "";
+    if (word.equals("true") || word.equals("false")) {
+      return new Bound(node, expressions.source(), SqlType.BOOLEAN, List.of());
+    } else if (BARE_FUNCTIONS.containsKey(word)) {
+      return inlined(BARE_FUNCTIONS.get(word), node, scope);
+    }
+    Reference assumed = scope.assume(node.qualifier(), node.name());
+    if (assumed != null) {
+      return column(node, assumed);
+    } else if (node.qualifier() == null && scope.source(node.name()) != null) {
+      return wholeRow(node, node.name(), scope);
+    }
+    throw expressions.located(NameErrors.noColumn(node, expressions.source(), scope), node.span());
+  }
+
+  private Bound column(Expression node, Reference reference) {
+    return new Bound(
+        node, expressions.source(), reference.column().type(), List.of(), List.of(), reference);
+  }
+
+  private Bound wholeRow(Expression node, String alias, Scope scope) throws StatementException {
+    Source source = scope.source(alias);
+    if (source == null) {
+      throw expressions.located(NameErrors.noSource(alias, scope), node.span());
+    }
+    return new Bound(
+        node,
+        expressions.source(),
+        SqlType.ROW,
+        List.of(),
+        List.of(),
+        new WholeRow(alias, source.relation()));
+  }
+
+  private Bound inlined(String definition, Expression node, Scope scope)
+      throws StatementException, SQLException {
+    Application call =
+        new Application(node.name(), node, List.of(), List.of(), List.of(), expressions.site());
+    return expressions.inliner().inline(Template.of(definition), call, scope).inlinedFor(node);
+  }
+
+  /** Returns the type of a CASE that reads a column of a translated LATERAL subquery, or null. */
+  static @Nullable SqlType lateralElement(Expression choice, Scope scope) {
+    Expression call = LateralRows.extractionIn(choice);
+    Reference element =
+        call == null ? null : scope.resolve(call.operand(0).qualifier(), call.operand(1).name());
+    return element == null ? null : element.column().type();
+  }
+}

@@ -1,0 +1,114 @@
+package dev.lockstep.sql.bind;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.BoundChange;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Relation;
+import java.sql.SQLException;
+import java.util.Set;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.catalog.TableModel;
+/** The columns of tables and views. An instance is valid until the schema changes. */
+final class Tables {
+  private final Catalog catalog;
+  private final Map<String, Relation> relations = new HashMap<>();
+
+  /** The lower-case names of all that each view reads, also through other views. */
+  private final Map<String, Set<String>> readByViews = new HashMap<>();
+
+  private final Set<String> viewsBegun = new HashSet<>();
+
+  Tables(Catalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /** Returns the columns of a table or view. */
+  Relation relation(CatalogTable table) throws StatementException, SQLException {
+    String name = SqlNames.lower(table.name());
+    Relation relation = relations.get(name);
+    if (relation == null) {
+      relation = table.view() == null ? relationOf(table) : ofView(table, name);
+      relations.put(name, relation);
+    }
+    return relation;
+  }
+
+  /** Returns what a view reads, once its {@link #relation} is known. A table reads nothing. */
+  Set<String> readBy(CatalogTable table) {
+    return readByViews.getOrDefault(SqlNames.lower(table.name()), Set.of());
+  }
+
+  static Relation relationOf(CatalogTable table) {
+    Map<String, String> collations = Map.of();
+    List<String> primaryKey = new ArrayList<>();
+    if (table.createTable() != null) {
+      TableModel elements = TableModel.of(table.createTable());
+      collations = elements.collations();
+      elements
+          .clauses(TableModel.Kind.PRIMARY_KEY)
+          .forEach(key -> primaryKey.addAll(key.columns()));
+    }
+    List<Relation.Column> columns = new ArrayList<>();
+    for (CatalogTable.Column column : table.columns()) {
+      String collation = collations.getOrDefault(SqlNames.lower(column.name()), "BINARY");
+      SqlType type =
+          SqlType.of(declaredType(table, column))
+              .declaredAs(column.declaration())
+              .withCollation(collation);
+      String label = table.name() + "." + column.name();
+      // With NULLS LAST after ORDER BY rank, a full-text table could not do the sorting itself.
+      boolean notNull = column.notNull() || (table.virtual() && column.hidden());
+      columns.add(new Relation.Column(column.name(), label, type, column.hidden(), notNull));
+    }
+    return new Relation(columns, true, primaryKey);
+  }
+
+  static ColumnType declaredType(CatalogTable table, CatalogTable.Column column) {
+    return table.virtual()
+        ? ColumnType.ANY
+        : ColumnType.ofColumn(column.declaration(), column.rowid() || table.strict());
+  }
+
+  /** Returns a column as the target of an assignment. */
+  BoundChange.Target target(CatalogTable table, String name)
+      throws StatementException, SQLException {
+    CatalogTable.Column column = table.column(name);
+    // SQLite itself checks the type of a rowid.
+    ColumnType type = ColumnType.ANY;
+    if (column != null && table.view() == null) {
+      type = declaredType(table, column);
+    } else if (column != null) {
+      type = Objects.requireNonNull(relation(table).column(name)).type().toColumnType();
+    }
+    return new BoundChange.Target(name, table.name() + "." + name, type);
+  }
+
+  private Relation ofView(CatalogTable view, String name) throws StatementException, SQLException {
+    if (!viewsBegun.add(name)) {
+      throw Refusal.of(SqlState.INVALID_RECURSION, "view " + view.name() + " is circularly defined");
+    }
+    try {
+      QueryBinder queries =
+          new QueryBinder(view.view(), new Site(catalog, Site.Destination.VIEW, true, true), this);
+      Relation result = queries.query(view.viewQuery(), new Scope(null)).result();
+      readByViews.put(name, queries.tablesRead());
+      return result.renamed(view.columns().stream().map(CatalogTable.Column::name).toList());
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    } finally {
+      viewsBegun.remove(name);
+    }
+  }
+}

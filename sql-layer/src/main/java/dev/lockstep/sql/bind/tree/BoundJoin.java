@@ -1,0 +1,35 @@
+package dev.lockstep.sql.bind.tree;
+
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import java.util.List;
+/**
+ * An entry of a FROM clause.
+ *
+ * @param merged the columns that USING or NATURAL compares
+ */
+public record BoundJoin(Join tree, Source source, Origin origin, List<Match> merged) {
+  /** Where the rows come from. */
+  public sealed interface Origin {}
+
+  /**
+   * A table, view or function.
+   *
+   * @param isHidden whether SQLite would take its name for that of a common table
+   */
+  public record Table(boolean isHidden) implements Origin {}
+
+  /** A common table. The reference is recursive if it stands in that table's own query. */
+  public record Common(boolean isRecursive) implements Origin {}
+
+  /** A subquery. */
+  public record Derived(BoundQuery query) implements Origin {}
+
+  /** A LATERAL subquery that is already packed into JSON, as in a stored view. */
+  public record Packed(BoundQuery query) implements Origin {}
+
+  /** Joins in parentheses. */
+  public record Nested(List<BoundJoin> joins) implements Origin {}
+
+  /** The columns of one name on both sides of a join. */
+  public record Match(Relation.Column left, Relation.Column right) {}
+}

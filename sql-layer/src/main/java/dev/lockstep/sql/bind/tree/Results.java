@@ -1,0 +1,27 @@
+package dev.lockstep.sql.bind.tree;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.List;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+/** The list of a SELECT, of a row of VALUES, or of RETURNING. */
+public record Results(List<Item> items, Relation relation) {
+  /**
+   * One entry of the list.
+   *
+   * @param values the entry's value, or a reference to each column of {@code *}
+   * @param label the name of the result; empty for {@code *} and in VALUES
+   */
+  public record Item(Output tree, List<Bound> values, String label) {
+    public boolean isStar() {
+      return tree.expression().form() == Form.STAR;
+    }
+  }
+
+  /** Returns a value for each column of the relation. */
+  public List<Bound> values() {
+    List<Bound> values = new ArrayList<>();
+    items.forEach(item -> values.addAll(item.values()));
+    return values;
+  }
+}

@@ -1,0 +1,194 @@
+package dev.lockstep.sql.lower;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundChange;
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import java.util.stream.Collectors;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.catalog.FullRows;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.catalog.ReferringKey;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.lower.value.Splice;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.StatementTree;
+import java.util.stream.Stream;
+import dev.lockstep.sql.text.TwoPhaseUpdate;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.text.Words;
+/** Lowers one INSERT, UPDATE or DELETE, and converts each assigned value to its column's type. */
+final class ChangeLowering {
+  private final QueryLowering queries;
+  private final ExpressionLowering expressions;
+  private final Context context;
+  private final EditedText text;
+
+  /**
+   * Whether a value that violates its column's CHECK is certain to fail the statement. OR IGNORE
+   * only skips the row, and a trigger inherits it from the statement. A view has no constraints.
+   */
+  private final boolean checksReject;
+
+  private ChangeLowering(
+      BoundChange change, StatementTree.Target target, QueryLowering queries, EditedText text) {
+    this.queries = queries;
+    this.expressions = queries.expressions();
+    this.context = queries.context();
+    this.text = text;
+    this.checksReject =
+        !target.orIgnore()
+            && change.site().destination() != Site.Destination.TRIGGER
+            && change.table().view() == null;
+  }
+
+  static void lower(BoundChange change, QueryLowering queries, EditedText text)
+      throws StatementException {
+    queries.with(change.with(), text);
+    if (change instanceof BoundChange.Insert insert) {
+      new ChangeLowering(change, insert.tree().target(), queries, text).insert(insert);
+    } else if (change instanceof BoundChange.Searched searched) {
+      new ChangeLowering(change, searched.tree().target(), queries, text).searched(searched);
+    }
+    new ResultList(change.returning(), queries).write(text, true);
+  }
+
+  private void insert(BoundChange.Insert insert) throws StatementException {
+    BoundQuery rows = insert.rows();
+    ReferringKey key = insert.key();
+    if (rows != null) {
+      boolean mayBeCopiedRaw = insert.tree().columns().isEmpty() && FullRows.mayBeCopiedRaw(rows.tree());
+      text.replace(rows.tree().span(), rows(insert, rows) + (mayBeCopiedRaw ? " LIMIT -1" : ""));
+    }
+    if (key != null
+        && (rows == null || insert.targets().stream().noneMatch(each -> key.isNamed(each.name())))) {
+      addOmitted(key, insert.tree());
+    }
+    for (BoundChange.Upsert upsert : insert.upserts()) {
+      upsert(upsert);
+    }
+  }
+
+  private String rows(BoundChange.Insert insert, BoundQuery rows) throws StatementException {
+    if (insert.assignsEachRow()) {
+      // Converted in its place, a value is rounded once, and a parameter needs no function.
+      return queries.separateRows(rows, values -> assign(insert.targets(), values, insert.key()));
+    }
+    Row row = Row.ofQuery(rows, queries.query(rows), queries);
+    assign(insert.targets(), row.values(), insert.key());
+    return row.sql();
+  }
+
+  /** Adds the key to an INSERT that omits it, with a value that fails at the first row. */
+  private void addOmitted(ReferringKey key, StatementTree.Insert insert) {
+    Span head = insert.target().span();
+    String names =
+        Stream.concat(insert.columns().stream(), Stream.of(key.column()))
+            .map(Words::name)
+            .collect(Collectors.joining(", "));
+    // WHERE keeps SQLite from taking a following ON CONFLICT for a join's condition.
+    String rows =
+        insert.rows() == null
+            ? "VALUES (" + key.failure() + ")"
+            : "SELECT *, %s FROM (%s) WHERE 1"
+                .formatted(key.failure(), text.current(insert.rows().span()));
+    text.replace(head.through(insert.source()), text.current(head) + " (" + names + ") " + rows);
+  }
+
+  private void upsert(BoundChange.Upsert upsert) throws StatementException {
+    // SQLite finds the index only if the expressions are those that CREATE INDEX has stored.
+    Site site = context.site();
+    context.moveTo(site.with(Site.Destination.TABLE));
+    for (Bound node : upsert.index()) {
+      Operand key = expressions.checked(node);
+      text.replace(node.place(), (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql());
+    }
+    context.moveTo(site);
+    set(upsert.assignments());
+    queries.putAll(upsert.clauses(), text);
+  }
+
+  private void searched(BoundChange.Searched change) throws StatementException {
+    FromLowering from = new FromLowering(queries, text);
+    from.sources(change.from().joins());
+    from.expressions(change.from());
+    set(change.assignments());
+    // With a LIMIT, SQLite would also compute values for the rows that it then leaves out.
+    if (change.setReadsTable() && change.from().joins().isEmpty() && !change.tree().limited()) {
+      Span last = change.assignments().get(change.assignments().size() - 1).value().place();
+      text.replace(last, text.current(last) + " " + TwoPhaseUpdate.FROM);
+    }
+    queries.putAll(change.clauses(), text);
+    queries.limit(change.tree().limit(), change.limits(), text);
+  }
+
+  private void set(List<BoundChange.Assignment> assignments) throws StatementException {
+    context.setComputesResults(true);
+    for (BoundChange.Assignment assignment : assignments) {
+      String increment = decimalIncrement(assignment);
+      text.replace(assignment.value().place(), increment == null ? assigned(assignment) : increment);
+    }
+    context.setComputesResults(false);
+  }
+
+  private String assigned(BoundChange.Assignment assignment) throws StatementException {
+    Row row =
+        assignment.targets().size() == 1
+            ? new Row(
+                new ArrayList<>(List.of(expressions.lower(assignment.value()))),
+                values -> values.get(0).sql())
+            : expressions.row(assignment.value());
+    assign(assignment.targets(), row.values(), null);
+    return row.sql();
+  }
+
+  /**
+   * Computes {@code SET balance = balance - ?} in whole units, such as cents. Ordinary decimal
+   * arithmetic would call a Java function on every replica. Returns null for other assignments.
+   */
+  private @Nullable String decimalIncrement(BoundChange.Assignment assignment)
+      throws StatementException {
+    Bound sum = assignment.value().ungrouped();
+    BoundChange.Target target = assignment.targets().get(0);
+    if (!target.type().hasWholeUnits()
+        || !checksReject
+        || sum.form() != Form.ARITHMETIC
+        || !List.of("+", "-").contains(sum.name())
+        || sum.operand(0).form() != Form.COLUMN
+        || sum.operand(1).form() != Form.PARAMETER
+        || !sum.operand(0).type().equals(SqlType.of(target.type()))) {
+      return null;
+    }
+    Operand amount = expressions.lower(sum.operand(1));
+    return context.parameters().convert(amount, target.type(), Use.ADD, target.label())
+        ? Splice.inGroups(
+            assignment.value(),
+            "round(round(%1$s * 1e%2$s) %3$s %4$s) / 1e%2$s"
+                .formatted(
+                    expressions.lower(sum.operand(0)).sql(),
+                    target.type().scale(),
+                    sum.name(),
+                    amount.sql()))
+        : null;
+  }
+
+  /** Converts a row's values to the types of their columns. The key must not get NULL. */
+  private void assign(
+      List<BoundChange.Target> targets, List<Operand> values, @Nullable ReferringKey key)
+      throws StatementException {
+    for (int i = 0; i < Math.min(targets.size(), values.size()); i++) {
+      BoundChange.Target target = targets.get(i);
+      Operand value =
+          context.conversions().assign(values.get(i), target.type(), target.label(), checksReject);
+      boolean isKey = key != null && key.isNamed(target.name());
+      values.set(i, isKey ? value.with(key.required(value.sql()), value.type()) : value);
+    }
+  }
+}

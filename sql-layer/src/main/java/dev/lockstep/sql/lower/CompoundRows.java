@@ -1,0 +1,95 @@
+package dev.lockstep.sql.lower;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.BoundJoin;
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.lower.value.Comparisons;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import java.util.List;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Words;
+/**
+ * The rows of a UNION, INTERSECT or EXCEPT, which SQLite can sort and merge only by their values.
+ * To use keys instead, the rows are wrapped in a SELECT.
+ */
+record CompoundRows(BoundQuery query) {
+  /** Converts the results of all SELECTs to their common types. */
+  void unify(List<SelectLowering> selects, Comparisons comparisons) throws StatementException {
+    int width = query.result().columns().size();
+    List<ResultList> known = new ArrayList<>();
+    for (int i = 0; i < selects.size(); i++) {
+      Relation own = query.selects().get(i).results().relation();
+      if (own.complete() && own.columns().size() == width) {
+        known.add(selects.get(i).results());
+      }
+    }
+    for (int column = 0; column < width; column++) {
+      List<Operand> alternatives = new ArrayList<>();
+      for (ResultList row : known) {
+        Operand value = row.values().get(column);
+        // Without a node, a value that would have to be converted is refused.
+        alternatives.add(row.isOfStar(column) ? value.at(null, value.sql()) : value);
+      }
+      List<Operand> converted = comparisons.unify(alternatives);
+      for (int i = 0; i < known.size(); i++) {
+        if (!known.get(i).isOfStar(column)) {
+          known.get(i).values().set(column, converted.get(i));
+        }
+      }
+    }
+  }
+
+  boolean isWrapped() {
+    List<Relation.Column> columns = query.result().columns();
+    return query.isCompound()
+        && columns.stream().anyMatch(column -> column.is(SqlType.Kind.CUSTOM))
+        && (!query.orderBy().isEmpty() || isUnionWithKeys())
+        && query.result().complete()
+        && columns.stream().map(column -> SqlNames.lower(column.name())).distinct().count()
+            == columns.size()
+        && query.orderBy().stream().allMatch(key -> key.result() >= 0)
+        && !isRecursive();
+  }
+
+  /** Whether SQLite's comparison of the values decides which rows are equal. */
+  boolean mergesByValue() {
+    return query.tree().connectors().stream()
+            .anyMatch(each -> each != Connector.UNION_ALL && each != Connector.NEXT_ROW)
+        && !(isWrapped() && isUnionWithKeys());
+  }
+
+  void wrap(EditedText text) {
+    List<Select> selects = query.tree().selects();
+    Span rows = selects.get(0).span().through(selects.get(selects.size() - 1).span());
+    text.replace(
+        rows,
+        "SELECT * FROM ("
+            + text.current(rows)
+            + ")"
+            + (isUnionWithKeys() ? SelectLowering.groupByAll(values()) : ""));
+  }
+
+  private boolean isUnionWithKeys() {
+    return query.tree().connectors().stream().allMatch(Connector.UNION::equals)
+        && values().stream().anyMatch(value -> EqualityKeys.of(value) != null);
+  }
+
+  private List<Operand> values() {
+    return query.result().columns().stream()
+        .map(column -> Operand.of(Words.name(column.name()), column))
+        .toList();
+  }
+
+  private boolean isRecursive() {
+    return query.selects().stream()
+        .flatMap(select -> select.from().joins().stream())
+        .anyMatch(join -> join.origin() instanceof BoundJoin.Common table && table.isRecursive());
+  }
+}

@@ -1,0 +1,89 @@
+package dev.lockstep.sql.lower;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.stream.IntStream;
+import java.util.List;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.StatementException;
+import java.util.StringJoiner;
+import dev.lockstep.sql.text.Words;
+/** The lowered results of a SELECT or of RETURNING. They may change until they are written. */
+final class ResultList {
+  private final Results results;
+  private final QueryLowering queries;
+  private final List<Operand> values = new ArrayList<>();
+
+  /** The indexes of the values that are columns of a star. */
+  private final BitSet ofStar = new BitSet();
+
+  ResultList(Results results, QueryLowering queries) throws StatementException {
+    this.results = results;
+    this.queries = queries;
+    queries.context().setComputesResults(true);
+    for (Results.Item item : results.items()) {
+      for (Bound value : item.values()) {
+        ofStar.set(values.size(), item.isStar());
+        values.add(item.isStar() ? columnOfStar(value) : queries.expressions().checked(value));
+      }
+    }
+    queries.context().setComputesResults(false);
+  }
+
+  private static Operand columnOfStar(Bound column) {
+    String table = column.syntax().qualifier();
+    String sql = (table == null ? "" : Words.name(table) + ".") + Words.name(column.name());
+    return new Operand(column, sql, column.type(), null, column.column(), null, null);
+  }
+
+  /** Returns a value for each column, which may be replaced. */
+  List<Operand> values() {
+    return values;
+  }
+
+  boolean isOfStar(int index) {
+    return ofStar.get(index);
+  }
+
+  /** Writes the values. SQLite labels a result with its SQL, so a changed one may need an alias. */
+  void write(EditedText text, boolean keepsLabels) {
+    int next = 0;
+    for (Results.Item item : results.items()) {
+      List<Operand> own = values.subList(next, next + item.values().size());
+      next += own.size();
+      Span span = item.tree().expression().span();
+      if (!item.isStar()) {
+        String sql = own.get(0).sql();
+        boolean needsAlias = keepsLabels && item.tree().alias() == null && !hasItsLabel(item, sql);
+        text.replace(span, needsAlias ? sql + " AS " + SqlNames.quoted(item.label()) : sql);
+      } else if (hasChanged(item, own)) {
+        StringJoiner list = new StringJoiner(", ");
+        for (int i = 0; i < own.size(); i++) {
+          list.add(own.get(i).sql() + " AS " + Words.name(item.values().get(i).name()));
+        }
+        text.replace(span, list.toString());
+      }
+    }
+  }
+
+  private static boolean hasChanged(Results.Item star, List<Operand> columns) {
+    return IntStream.range(0, columns.size())
+        .anyMatch(i -> !columns.get(i).sql().equals(columnOfStar(star.values().get(i)).sql()));
+  }
+
+  private boolean hasItsLabel(Results.Item item, String sql) {
+    Bound value = item.values().get(0);
+    return sql.equals(item.label())
+        || (item.tree().expression().form() == Form.COLUMN
+            && value.meaning() instanceof Reference
+            && value.name().equals(item.label())
+            && !sql.endsWith(")"))
+        || queries.labels().differOnlyInNumbers(sql, item.label(), value);
+  }
+}

@@ -1,0 +1,128 @@
+package dev.lockstep.sql.lower;
+
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundSelect;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.stream.IntStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.error.StatementException;
+import java.util.StringJoiner;
+/** Lowers one SELECT. DISTINCT and GROUP BY are made to compare {@link EqualityKeys}. */
+final class SelectLowering {
+  private final BoundSelect select;
+  private final EditedText text;
+  private final ResultList results;
+
+  /** The keys of the GROUP BY that replaces DISTINCT, if one does. */
+  private @Nullable String groupBy;
+
+  /** Lowers the clauses. The results are written by {@link #finish}. */
+  SelectLowering(BoundSelect select, QueryLowering queries, EditedText text)
+      throws StatementException {
+    this.select = select;
+    this.text = text;
+    FromLowering from = new FromLowering(queries, text);
+    from.sources(select.from().joins());
+    this.results = new ResultList(select.results(), queries);
+    from.expressions(select.from());
+    for (Bound clause : select.clauses()) {
+      Operand value = queries.expressions().checked(clause);
+      text.replace(clause.place(), (select.groupBy().contains(clause) ? keyOf(value) : value).sql());
+    }
+  }
+
+  ResultList results() {
+    return results;
+  }
+
+  private Operand keyOf(Operand key) {
+    List<Operand> values = results.values();
+    if (!(key.literal() instanceof Long position)) {
+      return EqualityKeys.orValue(key);
+    } else if (position < 1 || position > values.size()) {
+      return key;
+    }
+    int index = position.intValue() - 1;
+    if (values.get(index).isRepeatable()) {
+      return Objects.requireNonNullElse(EqualityKeys.of(values.get(index)), key);
+    }
+    values.set(index, EqualityKeys.guarded(values.get(index)));
+    return key;
+  }
+
+  /**
+   * Makes DISTINCT or a set operator find equal rows.
+   *
+   * @param result has the types of the whole query
+   * @param mergesByValue whether a set operator compares the values themselves
+   */
+  void mergeDuplicates(Relation result, boolean mergesByValue) {
+    if (!mergesByValue && !select.tree().distinct()) {
+      return;
+    }
+    List<Operand> values = new ArrayList<>();
+    for (Operand value : results.values()) {
+      values.add(value.withType(result.type(values.size())));
+    }
+    boolean needsKeys = !mergesByValue && needsKeys(values);
+    if (needsKeys && canGroup(values)) {
+      groupBy = groupByAll(values);
+    } else if (needsKeys || mergesByValue) {
+      for (int i = 0; i < values.size(); i++) {
+        results.values().set(i, EqualityKeys.guarded(values.get(i)));
+      }
+    }
+  }
+
+  private boolean needsKeys(List<Operand> values) {
+    List<Bound> nodes = select.results().values();
+    return IntStream.range(0, values.size())
+        .anyMatch(
+            i ->
+                EqualityKeys.of(values.get(i)) != null
+                    && !(nodes.get(i).meaning() instanceof Reference name
+                        && name.source().hasKeyAmong(nodes)));
+  }
+
+  private boolean canGroup(List<Operand> values) {
+    Select tree = select.tree();
+    return tree.groupBy().isEmpty()
+        && tree.having() == null
+        && tree.windows().isEmpty()
+        && !select.hasAggregate()
+        && values.stream().allMatch(value -> EqualityKeys.of(value) == null || value.isRepeatable())
+        && select.results().values().stream()
+            .noneMatch(
+                value ->
+                    value.contains(part -> part.form() == Form.WINDOW || part.meaning().isVolatile()));
+  }
+
+  static String groupByAll(List<Operand> values) {
+    StringJoiner keys = new StringJoiner(", ", " GROUP BY ", "");
+    for (int i = 0; i < values.size(); i++) {
+      Operand key = EqualityKeys.of(values.get(i));
+      keys.add(key == null ? Integer.toString(i + 1) : key.sql());
+    }
+    return keys.toString();
+  }
+
+  /** Writes the results. No part of the SELECT can be edited afterwards. */
+  void finish(boolean keepsLabels) {
+    Select tree = select.tree();
+    results.write(text, keepsLabels && !tree.isValues());
+    if (groupBy != null) {
+      Span rest = tree.outputs().get(0).span().through(tree.span());
+      text.replace(tree.span(), "SELECT " + text.current(rest) + groupBy);
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package dev.lockstep.sql.lower;
+
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundChange;
+import dev.lockstep.sql.bind.tree.BoundStatement;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.HashSet;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.syntax.ParameterSpelling;
+import dev.lockstep.sql.lower.value.Parameters;
+import java.util.Set;
+import dev.lockstep.sql.error.StatementException;
+/** Writes SQLite's SQL for a bound statement, or for an expression of a table's definition. */
+final class StatementLowering {
+  private final Context context;
+  private final QueryLowering queries;
+  private final EditedText text;
+
+  private StatementLowering(String sql, Context context, NumberedLabels labels) {
+    this.context = context;
+    this.queries = new QueryLowering(context, labels);
+    this.text = new EditedText(sql);
+  }
+
+  /** A lowered text, and what must happen to its parameters. */
+  record Result(String sql, Parameters parameters) {}
+
+  static Result lower(BoundStatement statement, ParameterSpelling spelling) throws StatementException {
+    Set<Integer> unconverted = new HashSet<>();
+    boolean keepsNumbers = false;
+    while (true) {
+      Parameters parameters = new Parameters(Set.copyOf(unconverted));
+      NumberedLabels labels = new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
+      StatementLowering lowering =
+          new StatementLowering(statement.source(), new Context(statement.site(), parameters), labels);
+      lowering.statement(statement);
+      if (unconverted.addAll(parameters.conflicting())) {
+        continue;
+      }
+      String numbered = lowering.text.current();
+      String restored = spelling.restore(numbered);
+      if (restored != null || !labels.isReliedOn()) {
+        return new Result(restored == null ? numbered : restored, parameters);
+      }
+      keepsNumbers = true;
+    }
+  }
+
+  /** Lowers an expression of a table's definition, for the column that receives it if there is one. */
+  static String lower(Bound value, String sql, Context context, BoundChange.@Nullable Target target)
+      throws StatementException {
+    StatementLowering lowering = new StatementLowering(sql, context, new NumberedLabels(null, sql));
+    Operand lowered = lowering.queries.expressions().lower(value);
+    if (target != null) {
+      lowered = context.conversions().assign(lowered, target.type(), target.label(), true);
+    }
+    lowering.text.replace(value.place(), lowered.sql());
+    return lowering.text.current();
+  }
+
+  private void statement(BoundStatement statement) throws StatementException {
+    context.moveTo(statement.site());
+    if (statement instanceof BoundStatement.Read read) {
+      text.replace(read.query().tree().span(), queries.query(read.query()));
+    } else if (statement instanceof BoundChange change) {
+      ChangeLowering.lower(change, queries, text);
+    } else if (statement instanceof BoundStatement.View view) {
+      text.replace(view.query().tree().span(), queries.source(view.query()));
+    } else if (statement instanceof BoundStatement.Index index) {
+      for (Bound node : index.expressions()) {
+        Operand key = queries.expressions().checked(node);
+        // For a CITEXT column, CitextIndexes adds a second index.
+        boolean needsKey = EqualityKeys.isCitext(key) && node.bare().form() != Form.COLUMN;
+        text.replace(node.place(), (needsKey ? EqualityKeys.orValue(key) : key).sql());
+      }
+    } else if (statement instanceof BoundStatement.Trigger trigger) {
+      Bound when = trigger.when();
+      if (when != null) {
+        text.replace(when.place(), queries.expressions().lower(when).sql());
+      }
+      for (BoundStatement step : trigger.steps()) {
+        statement(step);
+      }
+    }
+  }
+}
