@@ -1,18 +1,17 @@
 package dev.lockstep.sql.function;
 
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.lockstep.sql.runtime.function.FunctionFamilies;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.AggregateNames;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Every SQL function that a statement can call. To add one, add an entry to its section. */
 public final class FunctionTable {
@@ -42,11 +41,18 @@ public final class FunctionTable {
           new Section("Sessions and triggers", OtherFunctions.SESSIONS),
           new Section("Full-text search", OtherFunctions.FULL_TEXT));
 
-  /** The operators, and the overloads that a type adds to other functions. Special ones come first. */
+  /**
+   * The operators, and the overloads that a type adds to other functions. Special ones come first.
+   */
   private static final List<List<Overload>> OPERATORS =
       List.of(
+          DomainCasts.ALL,
+          SequenceFunctions.FORMS,
           JsonOperators.ALL,
           ArrayOperators.ALL,
+          EnumOverloads.ALL,
+          BytesOverloads.ALL,
+          CitextOverloads.ALL,
           DateOperators.ALL,
           TextOperators.ALL,
           NumberOperators.ALL,
@@ -58,8 +64,13 @@ public final class FunctionTable {
   static {
     List<SqlFunction> all = new ArrayList<>();
     SECTIONS.forEach(section -> all.addAll(section.functions()));
-    all.addAll(OtherFunctions.UNLISTED);
+    all.addAll(UnlistedFunctions.ALL);
+    all.addAll(EnumOverloads.UNLISTED);
+    all.addAll(SequenceFunctions.UNLISTED);
     all.addAll(RegexFunctions.UNLISTED);
+    all.addAll(DateFunctions.UNLISTED);
+    all.addAll(JsonbFunctions.UNLISTED);
+    all.addAll(ArrayFunctions.UNLISTED);
     all.forEach(FunctionTable::add);
     for (String name : FunctionFamilies.NAMES) {
       BY_NAME.computeIfAbsent(name, FunctionTable::helper);
@@ -121,6 +132,10 @@ public final class FunctionTable {
     return function != null && test.test(function);
   }
 
+  /** Whether the node calls a function that has side effects, or another result each time. */
+  public static boolean isVolatileCall(Expression node) {
+    return isCallOf(node, SqlFunction::isVolatile);
+  }
 
   /** Whether the node calls an aggregate, with or without OVER. */
   public static boolean isAggregateCall(Expression node) {

@@ -1,13 +1,16 @@
 package dev.lockstep.sql.function;
 
-import java.util.List;
 import dev.lockstep.sql.bind.tree.Meaning;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Operand;
-import java.util.function.Predicate;
-import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.type.SqlType;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One meaning of an operator or a function. Unless it says otherwise, SQLite evaluates it as
  * written. An overload is changed only while the catalog is built, so threads can share it.
@@ -20,7 +23,7 @@ public final class Overload implements Meaning {
 
   /** Gives a {@link Template} in the standard mode's SQL, which the binder inlines. */
   public interface Definition {
-    String of(Application call) throws StatementException;
+    String of(Application call) throws StatementException, SQLException;
   }
 
   /** Writes SQLite's SQL. */
@@ -53,6 +56,19 @@ public final class Overload implements Meaning {
   /** Begins an overload of operators, or of functions whose entries are elsewhere. */
   static Overload of(String name, ParameterType... parameters) {
     return takes(parameters).named(name);
+  }
+
+  /**
+   * Returns an overload that fits any arguments exactly, and refuses the calls that pass a test.
+   */
+  static Overload refusal(String message, Predicate<Application> test) {
+    return takes(ParameterType.EVERYTHING)
+        .variadic()
+        .when(test)
+        .returns(
+            call -> {
+              throw Refusal.unsupported(message);
+            });
   }
 
   /** Gives the overload these names, instead of all names of its entry. */
@@ -96,7 +112,10 @@ public final class Overload implements Meaning {
     return this;
   }
 
-  /** Defines the overload in SQL, which gives it its type. Takes a template for each number of arguments. */
+  /**
+   * Defines the overload in SQL, which gives it its type. Takes a template for each number of
+   * arguments.
+   */
   Overload definedAs(String... templates) {
     return definedBy(call -> templates[call.size() - signature.required()]);
   }
@@ -145,7 +164,7 @@ public final class Overload implements Meaning {
   }
 
   /** Returns the template to inline, or null if the overload has a lowering of its own. */
-  public @Nullable Template definition(Application call) throws StatementException {
+  public @Nullable Template definition(Application call) throws StatementException, SQLException {
     return definition == null ? null : Template.of(definition.of(call));
   }
 

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Replaces domains with their base types and checks, and the functions on enums with constants. */
+/**
+ * Replaces casts to domains with their base types and checks, and the functions on enums with
+ * constants.
+ */
 public final class UserTypeExpander extends TreeWalker<StatementException> {
   private static final Set<String> ENUM_FUNCTIONS = Set.of("enum_range", "enum_first", "enum_last");
 
@@ -45,15 +48,6 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
   }
 
   @Override
-  protected void column(Definition.Column column) throws StatementException {
-    super.column(column);
-    Domain domain = DomainSql.named(column.type().text(), types);
-    if (domain != null) {
-      text.replace(column.type().span(), DomainSql.declaration(domain, column));
-    }
-  }
-
-  @Override
   protected void select(QueryTree.Select select) throws StatementException {
     super.select(select);
     for (QueryTree.Output output : select.outputs()) {
@@ -68,7 +62,7 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
   @Override
   public void expression(Expression node) throws StatementException {
     super.expression(node);
-    Domain domain = isCast(node) ? DomainSql.named(node.name(), types) : null;
+    Domain domain = isCast(node) ? types.domainNamedBy(node.name()) : null;
     if (domain != null) {
       text.replace(node.span(), cast(node.operand(0), domain));
     } else if (node.form() == Form.CALL && ENUM_FUNCTIONS.contains(node.name())) {
@@ -95,7 +89,7 @@ public final class UserTypeExpander extends TreeWalker<StatementException> {
   }
 
   private static String checked(String value, Domain domain) {
-    return "(CASE WHEN " + DomainSql.condition(domain, value) + " THEN " + value + " END)";
+    return "(CASE WHEN " + domain.condition(value) + " THEN " + value + " END)";
   }
 
   private String enumFunction(Expression call) throws StatementException {
