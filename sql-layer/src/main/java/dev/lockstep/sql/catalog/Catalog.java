@@ -225,6 +225,14 @@ public final class Catalog {
         .toList();
   }
 
+  /** Returns the definitions of the indexes that contain a text. */
+  public List<String> indexesWith(String text) throws SQLException {
+    return rows("SELECT sql FROM sqlite_schema WHERE type = 'index' AND instr(sql, ?)", text)
+        .stream()
+        .map(row -> row.get(0))
+        .toList();
+  }
+
   /** Returns the triggers of a table or view, in the order in which they were made. */
   public List<SchemaObject> triggers(String table) throws SQLException {
     return indexesAndTriggers(table).stream()

@@ -74,7 +74,7 @@ final class AggregateFunctions {
                   "max(name)")
               .with(extreme(takes(ANY)), extreme(takes(ANY, ANY).variadic().scalar())),
           aggregate("median(x)", "The median", "median(x)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           aggregate(
                   "min(value, ...)",
                   "The least value; of several arguments, in one row",
@@ -85,7 +85,7 @@ final class AggregateFunctions {
               .nodesOnly()
               .with(takes(FLOAT)),
           aggregate("percentile(x, percent)", "An interpolated percentile", "percentile(x, 90)")
-              .with(takes(FLOAT, FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT, FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           aggregate(
                   "percentile_cont(x[, fraction])",
                   "An interpolated percentile",
@@ -119,10 +119,10 @@ final class AggregateFunctions {
           ofPairs("regr_syy", "The sum of the squared deviations of y"),
           aggregate("stddev stddev_samp(x)", "The standard deviation of a sample", "stddev(x)")
               .nodesOnly()
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           aggregate("stddev_pop(x)", "The standard deviation of a population", "stddev_pop(x)")
               .nodesOnly()
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           aggregate("stdev(x)", "Like `stddev`, but 0 for fewer than two values", "stdev(x)")
               .nodesOnly()
               .with(takes(FLOAT)),
@@ -142,22 +142,22 @@ final class AggregateFunctions {
               .partlyPortable()
               .with(takes(NUMBER).returns(Sums::typeOfSum).loweredBy(Sums::sum)),
           aggregate("total(x)", "The sum in floating point; 0 for no rows", "total(x)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           aggregate("upper_quartile(x)", "The third quartile", "upper_quartile(qty)")
               .nodesOnly()
               .with(takes(FLOAT)),
           aggregate("var_pop(x)", "The variance of a population", "var_pop(x)")
               .nodesOnly()
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           aggregate("var_samp(x)", "The variance of a sample", "var_samp(x)")
               .nodesOnly()
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           aggregate("variance(x)", "Like `var_samp`", "variance(qty)")
               .nodesOnly()
               .with(
                   takes(FLOAT)
                       .returns(SqlType.REAL)
-                      .loweredBy(call -> call.renamed("var_samp", call.arguments()))));
+                      .loweredBy(call -> call.renamed("var_samp", Floats.argumentsOf(call)))));
 
   static final List<SqlFunction> WINDOWS =
       List.of(
@@ -172,7 +172,7 @@ final class AggregateFunctions {
                   "first_value(value)",
                   "The value in the frame's first row",
                   "first_value(name) OVER (ORDER BY qty)")
-              .with(takes(ANY).returns(call -> call.type(0))),
+              .with(ofOtherRow(takes(ANY))),
           window(
                   "lag(value[, n[, default]])",
                   "The value n rows earlier",
@@ -183,7 +183,7 @@ final class AggregateFunctions {
                   "last_value(value)",
                   "The value in the frame's last row",
                   "last_value(due) OVER (ORDER BY id)")
-              .with(takes(ANY).returns(call -> call.type(0))),
+              .with(ofOtherRow(takes(ANY))),
           window(
                   "lead(value[, n[, default]])",
                   "The value n rows later",
@@ -193,7 +193,7 @@ final class AggregateFunctions {
                   "nth_value(value, n)",
                   "The value in the frame's nth row",
                   "nth_value(name, 2) OVER (ORDER BY id)")
-              .with(takes(ANY, WHOLE).returns(call -> call.type(0))),
+              .with(ofOtherRow(takes(ANY, WHOLE))),
           window("ntile(n)", "Which of n equal groups holds the row", "ntile(4) OVER (ORDER BY id)")
               .with(takes(WHOLE).returns(SqlType.INTEGER)),
           window("percent_rank()", "The rank, from 0 to 1", "percent_rank() OVER (ORDER BY paid)")
@@ -208,13 +208,21 @@ final class AggregateFunctions {
   private static SqlFunction ofPairs(String name, String description) {
     return aggregate(name + "(y, x)", description, name + "(price, x)")
         .nodesOnly()
-        .with(takes(FLOAT, FLOAT).returns(SqlType.REAL));
+        .with(takes(FLOAT, FLOAT).returns(SqlType.REAL).loweredBy(Floats::function));
   }
 
   private static Overload extreme(Overload overload) {
     return overload
         .returns(call -> Choices.orderedType(call).with(Trait.VARYING, false))
         .loweredBy(call -> call.keep(Choices.ordered(call)));
+  }
+
+  private static Overload ofOtherRow(Overload overload) {
+    return overload.returns(call -> call.type(0)).loweredBy(AggregateFunctions::firstArgument);
+  }
+
+  private static Operand firstArgument(Call call) throws StatementException {
+    return Choices.handOn(call, call.arguments(), List.of(0), call::keep);
   }
 
   /** Returns {@code lag} or {@code lead}, which miss rows in SQLite if the offset is negative. */
@@ -224,7 +232,7 @@ final class AggregateFunctions {
         .returns(
             call ->
                 call.size() == 1 ? call.type(0) : CommonTypes.of(withoutOffset(call.arguments())))
-        .loweredBy(call -> call.size() == 1 ? call.keep() : withCheckedOffset(call));
+        .loweredBy(call -> call.size() == 1 ? firstArgument(call) : withCheckedOffset(call));
   }
 
   private static Operand withCheckedOffset(Call call) throws StatementException {
@@ -236,7 +244,7 @@ final class AggregateFunctions {
         RuntimeCheck.isRangeCheck(offset.bound())
             ? offset
             : RuntimeCheck.within(offset, ValueRange.ROW_OFFSET));
-    return call.keep(values);
+    return Choices.handOn(call, values, call.size() == 2 ? List.of(0) : List.of(0, 2), call::keep);
   }
 
   private static <T> List<T> withoutOffset(List<T> arguments) {

@@ -3,6 +3,7 @@ package dev.lockstep.sql.function;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -75,7 +76,9 @@ final class Arithmetic {
       if (type.is(Kind.INTEGER) || staysDynamic(type, call.site())) {
         return call.keep(List.of(left, right)).withType(type);
       } else if (type.is(Kind.REAL) && !operator.equals("%")) {
-        return Floats.arithmetic(call.node(), left, right);
+        LongDecimals decimals = call.context().longDecimals();
+        return Floats.arithmetic(
+            call.node(), decimals.nearestReal(left), decimals.nearestReal(right));
       }
     }
     return write(call, result);

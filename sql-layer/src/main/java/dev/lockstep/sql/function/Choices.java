@@ -5,6 +5,7 @@ import static dev.lockstep.sql.function.ParameterType.ANY;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.CommonTypes;
@@ -26,7 +27,7 @@ final class Choices {
   }
 
   /** Writes a choice with the given operands. */
-  private interface Writer {
+  interface Writer {
     Operand of(List<Operand> operands) throws StatementException;
   }
 
@@ -127,14 +128,48 @@ final class Choices {
       throws StatementException {
     List<Integer> places = results.among(operands.size());
     List<Operand> values = call.context().comparisons().unify(pick(operands, places));
-    Operand rounded = writer.of(replace(operands, places, values));
-    if (!rounded.is(Kind.DECIMAL) || values.stream().noneMatch(Operand::isQuotient)) {
-      return rounded;
+    List<Operand> converted = replace(operands, places, values);
+    if (!call.type().is(Kind.DECIMAL) || values.stream().noneMatch(Operand::isQuotient)) {
+      return handOn(call, converted, places, writer);
     }
-    Operand exact =
-        writer.of(replace(operands, places, values.stream().map(Operand::withAllDigits).toList()));
+    List<Operand> digits =
+        values.stream()
+            .map(call.context().longDecimals()::digits)
+            .map(Operand::withAllDigits)
+            .toList();
+    Operand exact = writer.of(replace(operands, places, digits));
     // Dividing by one marks the calculation as a quotient.
-    return rounded.with(Calculation.of(exact).apply("/", Calculation.constant(1L)));
+    return writer.of(converted).with(Calculation.of(exact).apply("/", Calculation.constant(1L)));
+  }
+
+  /**
+   * Writes a choice, through which an enclosing operation receives all digits of a long decimal.
+   */
+  static Operand handOn(Call call, List<Operand> operands, List<Integer> places, Writer writer)
+      throws StatementException {
+    Operand result = writer.of(operands);
+    LongDecimals decimals = call.context().longDecimals();
+    List<Operand> values = pick(operands, places);
+    if (!result.is(Kind.DECIMAL) || values.stream().noneMatch(decimals::isLong)) {
+      return result;
+    }
+    SqlType type = call.node().type();
+    List<Operand> digits = values.stream().map(decimals::digits).toList();
+    Calculation exact = Calculation.of(writer.of(replace(operands, places, digits)).withType(type));
+    List<Operand> units = new ArrayList<>();
+    boolean repeatable = result.isRepeatable();
+    for (Operand value : values) {
+      Calculation branch = Calculation.of(value);
+      if (type.scale() < 0 || (branch.units() == null && !value.is(Kind.NULL))) {
+        return result.with(exact);
+      }
+      units.add(
+          value.is(Kind.NULL) ? value : value.with(branch.unitsAt(type.scale()), SqlType.BIGINT));
+      repeatable &= branch.repeatable();
+    }
+    String chosen = "(" + writer.of(replace(operands, places, units)).sql() + ")";
+    return result.with(
+        new Calculation(type, exact.formula(), exact.arguments(), chosen, true, repeatable));
   }
 
   /** Returns the type of a choice that compares its arguments with each other. */

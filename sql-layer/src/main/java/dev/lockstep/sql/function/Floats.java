@@ -50,10 +50,20 @@ final class Floats {
     return new Operand(node, first + " " + node.name() + " " + right, SqlType.REAL);
   }
 
+  /** Lowers a function that SQLite computes in floating point. */
+  static Operand function(Call call) throws StatementException {
+    return call.keep(argumentsOf(call));
+  }
+
+  static List<Operand> argumentsOf(Call call) throws StatementException {
+    return call.arguments().stream().map(call.context().longDecimals()::nearestReal).toList();
+  }
+
   /** Lowers a function that has no value for some arguments, as in {@code sqrt(-1)}. */
   static Operand withinDomain(Call call) throws StatementException {
-    Operand plain = call.keep();
-    List<String> values = call.arguments().stream().map(value -> "(" + value.sql() + ")").toList();
+    List<Operand> arguments = argumentsOf(call);
+    Operand plain = call.keep(arguments);
+    List<String> values = arguments.stream().map(value -> "(" + value.sql() + ")").toList();
     if (!plain.isRepeatable()) {
       return plain.marked(
           "lockstep_math('" + call.name() + "', " + String.join(", ", values) + ")", SqlType.REAL);

@@ -2,7 +2,9 @@ package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.type.CommonTypes;
@@ -31,6 +33,14 @@ final class NullIf {
       return byKeys(call);
     }
     Operand result = call.keep(Choices.ordered(call));
+    LongDecimals decimals = call.context().longDecimals();
+    if (decimals.isLong(call.argument(0)) && call.argument(1).literal() instanceof Long number) {
+      // The digits come as a number or as a text.
+      String exact =
+          "nullif(nullif(%s, %2$s), '%2$s')"
+              .formatted(decimals.digits(call.argument(0)).sql(), number);
+      return result.with(Calculation.of(result.with(exact, call.node().type())));
+    }
     return result.is(Kind.DATE) && call.argument(1).is(Kind.TIMESTAMP)
         ? call.marked("substr(" + result.sql() + ", 1, 10)")
         : result;

@@ -43,11 +43,11 @@ final class NumberFunctions {
               .partlyPortable()
               .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::withinDomain)),
           scalar("asinh(x)", "The inverse hyperbolic sine", "asinh(x)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("atan(x)", "The inverse tangent", "atan(x)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("atan2(y, x)", "The angle of a point", "atan2(qty, x)")
-              .with(takes(FLOAT, FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT, FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("atanh(x)", "The inverse hyperbolic tangent", "atanh(x / 10)")
               .partlyPortable()
               .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::withinDomain)),
@@ -61,9 +61,10 @@ final class NumberFunctions {
                       .loweredBy(NumberFunctions::cubeRoot)),
           scalar("ceil ceiling(x)", "Rounds up", "ceil(price)", "ceiling(x)")
               .with(Rounding.toWhole("ceil")),
-          scalar("cos(x)", "The cosine", "cos(x)").with(takes(FLOAT).returns(SqlType.REAL)),
+          scalar("cos(x)", "The cosine", "cos(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("cosh(x)", "The hyperbolic cosine", "cosh(x)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("cot(x)", "The cotangent", "cot(qty + 0.5)")
               .template("(1.0 / tan(?1))")
               .with(
@@ -90,7 +91,7 @@ final class NumberFunctions {
               "log(2.0, qty + 10)"),
           transcendental("log10(x)", "The logarithm to base 10", "log10(qty + 10)"),
           scalar("log2(x)", "The logarithm to base 2", "log2(qty + 10)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("mod(x, y)", "The remainder, with the sign of x", "mod(qty, 2)", "mod(price, -3)")
               .partlyPortable()
               .with(
@@ -105,7 +106,7 @@ final class NumberFunctions {
               "pow(2, qty)",
               "power(price, 2)"),
           scalar("radians(x)", "Degrees as radians", "radians(x)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("random()", "A random number from 0 to below 1", "random() < 1")
               .with(Volatility.RANDOM)
               .with(takes().returns(SqlType.REAL).loweredBy(call -> call.marked(RANDOM_FRACTION))),
@@ -119,15 +120,20 @@ final class NumberFunctions {
               .partlyPortable()
               .with(Rounding.toScale("round")),
           scalar("sign(x)", "-1, 0 or 1", "sign(price)", "sign(x)")
-              .with(takes(ANY).returns(SqlType.decimal(0, BigDecimal.ONE))),
-          scalar("sin(x)", "The sine", "sin(x)").with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(
+                  takes(ANY)
+                      .returns(SqlType.decimal(0, BigDecimal.ONE))
+                      .loweredBy(Floats::function)),
+          scalar("sin(x)", "The sine", "sin(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("sinh(x)", "The hyperbolic sine", "sinh(x)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           transcendental("sqrt(x)", "The square root", "sqrt(abs(x))"),
           scalar("square(x)", "x times x", "square(qty)").notIndexable().with(takes(FLOAT)),
-          scalar("tan(x)", "The tangent", "tan(x)").with(takes(FLOAT).returns(SqlType.REAL)),
+          scalar("tan(x)", "The tangent", "tan(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar("tanh(x)", "The hyperbolic tangent", "tanh(x)")
-              .with(takes(FLOAT).returns(SqlType.REAL)),
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar(
                   "trunc truncate(x[, digits])",
                   "Rounds toward zero",

@@ -22,15 +22,22 @@ final class Rounding {
 
   /** Returns {@code floor} or {@code ceil}. As in PostgreSQL, an integer gives a REAL. */
   static Overload toWhole(String step) {
-    return takes(NUMBER)
-        .returns(Rounding::typeOfWhole)
-        .loweredBy(
-            call -> {
-              Calculation value = call.argument(0).calculation();
-              return value == null || value.units() != null
-                  ? call.keep()
-                  : Arithmetic.write(call, value.then(step, call.type(), null));
-            });
+    return takes(NUMBER).returns(Rounding::typeOfWhole).loweredBy(call -> whole(call, step));
+  }
+
+  private static Operand whole(Call call, String step) throws StatementException {
+    Operand operand = call.argument(0);
+    Calculation value = operand.calculation();
+    if (value == null) {
+      return call.keep();
+    }
+    Calculation whole = value.then(step, call.node().type(), null);
+    if (value.units() == null) {
+      return Arithmetic.write(call, whole);
+    }
+    return call.context().longDecimals().isLong(operand)
+        ? call.keep(List.of(operand.with(value.ifLong(whole.call()), operand.type())))
+        : call.keep();
   }
 
   private static SqlType typeOfWhole(Application call) {
@@ -75,11 +82,14 @@ final class Rounding {
       return call.renamed(step, call.arguments());
     }
     Long digits = digitsOf(call.arguments());
-    return Arithmetic.write(
-        call,
-        digits == null
-            ? value.then(Calculation.of(call.argument(1)), step, SqlType.NUMERIC, null)
-            : value.toScale(step, digits));
+    if (digits == null) {
+      return Arithmetic.write(
+          call, value.then(Calculation.of(call.argument(1)), step, SqlType.NUMERIC, null));
+    }
+    Calculation rounded = value.toScale(step, digits);
+    return digits > 0 && operand.otherForms() instanceof Sums.InUnits sum
+        ? Arithmetic.write(call, sum.calculation().toScale(step, digits)).with(rounded)
+        : Arithmetic.write(call, rounded);
   }
 
   /** Returns the number of decimal places, or null if it is no literal. */

@@ -2,6 +2,7 @@ package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RuntimeCheck;
 import dev.lockstep.sql.runtime.compute.ValueRange;
@@ -13,6 +14,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Types and lowers {@code sum} and {@code avg}. Decimals are added exactly. */
 final class Sums {
+  /**
+   * Units of so few places overflow only if the total has 15 digits before the point, which leaves
+   * no room for a fraction. So a total that is returned or rounded needs no {@link Limbs}.
+   */
+  private static final int SMALL_SCALE_MAX = 4;
+
+  /** Bounds the SQL of nested sums, whose limbs multiply. */
+  private static final int TERM_CHARACTERS_MAX = 10_000;
+
+  /** A total of small scale as one sum of units. */
+  record InUnits(Calculation calculation) implements Operand.OtherForms {}
+
   private Sums() {}
 
   /** As in PostgreSQL, the sum of BIGINTs is a decimal, and that of smaller integers a BIGINT. */
@@ -25,7 +38,11 @@ final class Sums {
           case DECIMAL -> term.withMagnitude(SqlType.UNBOUNDED);
           case INTEGER ->
               term.size() == Long.SIZE
-                  ? SqlType.decimal(0, SqlType.LONG_MAGNITUDE)
+                  ? SqlType.decimal(
+                      0,
+                      LongDecimals.areKeptAt(call.site())
+                          ? SqlType.UNBOUNDED
+                          : SqlType.LONG_MAGNITUDE)
                   : SqlType.BIGINT.withMagnitude(term.magnitude().max(SqlType.LONG_MAGNITUDE));
           default -> SqlType.DYNAMIC;
         };
@@ -33,13 +50,42 @@ final class Sums {
   }
 
   static Operand sum(Call call) throws StatementException {
+    Operand plain = plainSum(call);
+    if (!needsLimbs(call)) {
+      return plain;
+    }
+    Calculation term = Calculation.of(call.argument(0));
+    Calculation total = Limbs.sum(call, term);
+    if (term.type().scale() < 0) {
+      return plain.with(total);
+    } else if (term.units() == null || term.type().scale() > SMALL_SCALE_MAX) {
+      return Arithmetic.write(call, total);
+    }
+    Calculation inUnits = plain.calculation();
+    return (inUnits == null ? plain : plain.with(new InUnits(inUnits))).with(total);
+  }
+
+  private static boolean needsLimbs(Call call) throws StatementException {
     Operand term = call.argument(0);
-    SqlType type = typeOfSum(call.application());
+    Calculation calculation = Calculation.of(term);
+    return LongDecimals.areKeptAt(call.site())
+        && call.type().is(Kind.DECIMAL)
+        && (term.type().scale() >= 0 || (term.calculation() != null && !term.isQuotient()))
+        && !Limbs.fitsOne(calculation)
+        && !call.application().options().distinct()
+        && !call.keep().isVolatile()
+        && calculation.call().length() <= TERM_CHARACTERS_MAX;
+  }
+
+  private static Operand plainSum(Call call) throws StatementException {
+    Operand term = call.argument(0);
     if (term.is(Kind.REAL)) {
       return RuntimeCheck.within(call.keep(), ValueRange.FINITE);
-    } else if (term.is(Kind.INTEGER) && (type.isInteger() || !term.type().mayOverflow())) {
+    } else if (term.is(Kind.INTEGER) && call.type().isInteger()) {
       // SQLite's sum() fails on overflow.
-      return call.keep().withType(type);
+      return call.keep().withType(typeOfSum(call.application()));
+    } else if (term.is(Kind.INTEGER) && !term.type().mayOverflow()) {
+      return call.keep().withType(SqlType.decimal(0, SqlType.LONG_MAGNITUDE));
     }
     Operand units = overUnits(call);
     if (units == null) {
@@ -66,7 +112,8 @@ final class Sums {
     }
     Operand units = overUnits(call);
     if (units == null) {
-      return call.renamed("lockstep_avg", List.of(term.withAllDigits()));
+      return call.renamed(
+          "lockstep_avg", List.of(call.context().longDecimals().digits(term).withAllDigits()));
     }
     Calculation unit = Calculation.constant(BigDecimal.ONE.movePointLeft(term.type().scale()));
     return Arithmetic.write(call, Calculation.of(units).apply("*", unit));

@@ -8,6 +8,7 @@ import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,8 @@ public record Calculation(
   public static final String OVERFLOW = "abs(-9223372036854775808)";
 
   private static final int UNITS_SCALE_MAX = 12;
+  private static final int FLOAT_SCALE = 60;
+  private static final Pattern ROUNDING = Pattern.compile("round|trunc|floor|ceil");
 
   /**
    * The maximum number of arguments in a lockstep_number() call that may still be merged with
@@ -112,6 +115,11 @@ public record Calculation(
             ? operand.sql()
             : "round((" + operand.sql() + ") * " + powerOfTen(type.scale()) + ")";
     return "CAST(" + whole + " AS " + UNITS_TYPE + "(" + type.scale() + "))";
+  }
+
+  /** Returns the calculation for SQL that gives an exact decimal, perhaps as a text. */
+  public static Calculation ofDigits(String sql) {
+    return new Calculation(SqlType.NUMERIC, "d", List.of(sql), null, false, false);
   }
 
   /** Returns the calculation for a constant, which must be a Long or a BigDecimal. */
@@ -233,13 +241,7 @@ public record Calculation(
     if (units != null && !mayOverflow && isRepresentable(type)) {
       sql = value();
     } else if (canRepeatUnits()) {
-      String tooLarge = "typeof(" + units + ") = 'real'";
-      if (type.scale() > 0) {
-        tooLarge += " OR abs(" + units + ") >= " + powerOfTen(Decimals.DIGITS_MAX);
-      }
-      sql =
-          "CASE WHEN %s THEN %s ELSE %s END"
-              .formatted(tooLarge, portable ? OVERFLOW : sql, value());
+      sql = ifLong(portable ? OVERFLOW : sql);
       result = portable ? bounded() : type;
     }
     result = type.isInteger() ? bounded() : result;
@@ -257,6 +259,48 @@ public record Calculation(
     return then(form, type, null).call();
   }
 
+  /** Whether the result is a decimal that may have more digits than SQLite can hold. */
+  public boolean mayBeLong() {
+    return type.is(Kind.DECIMAL) && (type.scale() < 0 || !isRepresentable(type));
+  }
+
+  /**
+   * Returns SQL for the value where the units form gives it, and otherwise evaluates {@code slow}.
+   */
+  public String ifLong(String slow) {
+    return canRepeatUnits() ? ifLong(slow, value()) : slow;
+  }
+
+  String ifLong(String slow, String fast) {
+    String isLong =
+        type.scale() > 0 ? " OR abs(" + units + ") >= " + powerOfTen(Decimals.DIGITS_MAX) : "";
+    return canRepeatUnits()
+        ? "CASE WHEN typeof(%s) = 'real'%s THEN %s ELSE %s END".formatted(units, isLong, slow, fast)
+        : slow;
+  }
+
+  /** Returns SQL for the units where they fit 64 bits, and otherwise evaluates {@code slow}. */
+  String ifOverflowing(String slow) {
+    return canRepeatUnits()
+        ? "CASE WHEN typeof(%1$s) = 'real' THEN %2$s ELSE %1$s END".formatted(units, slow)
+        : slow;
+  }
+
+  /** Returns the same value as a decimal of which all digits count, so that it can be cut up. */
+  public Calculation asDecimal() {
+    Calculation exact = this;
+    if (formula.contains("q")) {
+      // A formula refuses to round a quotient whose lost digits matter, but only its own result.
+      exact =
+          ROUNDING.matcher(formula).find()
+              ? ofDigits(unrounded("digits"))
+              : new Calculation(
+                  type, formula.replace('q', 'd'), arguments, units, mayOverflow, repeatable);
+    }
+    // A bound value may be a floating-point number.
+    return formula.contains("x") ? exact.toScale("round", FLOAT_SCALE) : exact;
+  }
+
   private SqlType bounded() {
     return type.withMagnitude(type.magnitude().min(representable(type.scale())));
   }
@@ -265,7 +309,8 @@ public record Calculation(
     return units != null && repeatable && units.length() <= Operand.REPEATED_CHARACTERS_MAX;
   }
 
-  private String call() {
+  /** Returns the SQL of the formula form. */
+  public String call() {
     return Stream.concat(Stream.of("'" + formula + "'"), arguments.stream())
         .collect(Collectors.joining(", ", "lockstep_number(", ")"));
   }
@@ -274,7 +319,8 @@ public record Calculation(
     return type.scale() == 0 ? units : units + " / " + powerOfTen(type.scale()) + ".0";
   }
 
-  private String unitsAt(int scale) {
+  /** Returns the units form for a scale that is not less than the own one. */
+  public String unitsAt(int scale) {
     return scale == type.scale()
         ? units
         : "(" + units + " * " + powerOfTen(scale - type.scale()) + ")";

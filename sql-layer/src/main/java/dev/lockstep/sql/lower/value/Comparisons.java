@@ -1,21 +1,19 @@
 package dev.lockstep.sql.lower.value;
 
-import dev.lockstep.sql.type.CommonTypes;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.TypeErrors;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts operands to a common type without rounding them. Applies to the sides of a comparison,
@@ -37,6 +35,12 @@ public final class Comparisons {
     if (custom != null) {
       return context.representation(custom).compare(operator, sides, custom);
     }
+    LongDecimals decimals = context.longDecimals();
+    List<Operand> difference = decimals.asDifference(operator, sides);
+    return difference == null ? decimals.comparable(compareBuiltIn(sides)) : difference;
+  }
+
+  private List<Operand> compareBuiltIn(List<Operand> sides) throws StatementException {
     List<Operand> operands =
         Padding.forComparison(withUnroundedQuotient(JsonValues.compared(context, sides)));
     context.parameters().requireOneDateType(operands);
@@ -100,8 +104,6 @@ public final class Comparisons {
     return unrounded;
   }
 
-
-
   private Operand adapt(Operand operand, SqlType type, @Nullable String column)
       throws StatementException {
     if (operand.is(Kind.TIMESTAMP) && type.is(Kind.DATE)) {
@@ -125,12 +127,15 @@ public final class Comparisons {
       // As in PostgreSQL, a string literal that is compared with a date is cast to DATE, which
       // drops any time of day.
       Use use = type.is(Kind.DATE) && operand.is(Form.STRING) ? Use.CAST : Use.COMPARE;
-      return operand.with(context.conversions().convert(operand, type.toConversionTarget(), use, column), type);
+      return operand.with(
+          context.conversions().convert(operand, type.toConversionTarget(), use, column), type);
     }
     return operand;
   }
 
-  /** Converts alternatives, such as the branches of a CASE, to their {@link CommonTypes#of type}. */
+  /**
+   * Converts alternatives, such as the branches of a CASE, to their {@link CommonTypes#of type}.
+   */
   public List<Operand> unify(List<Operand> alternatives) throws StatementException {
     SqlType custom = CommonTypes.customAmong(alternatives);
     List<Operand> converted =
@@ -165,7 +170,9 @@ public final class Comparisons {
     return converted;
   }
 
-  /** Converts a value of unknown type to a DATE when the statement runs, and refuses a timestamp. */
+  /**
+   * Converts a value of unknown type to a DATE when the statement runs, and refuses a timestamp.
+   */
   private Operand requireDate(Operand operand) {
     if (operand.is(Form.PARAMETER)) {
       // A bound instant stands for its day here.
@@ -175,7 +182,4 @@ public final class Comparisons {
     }
     return operand.marked("lockstep_datetime('m+n', " + operand.sql() + ", 0)", SqlType.DATE);
   }
-
-
-
 }

@@ -1,16 +1,18 @@
 package dev.lockstep.sql.lower.value;
 
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
+
 /** The state of one lowering of a statement, and the services that depend on it. */
 public final class Context {
   private final Parameters parameters;
   private final Conversions conversions = new Conversions(this);
   private final Comparisons comparisons = new Comparisons(this);
+  private final LongDecimals longDecimals = new LongDecimals(this);
   private final List<Representation> representations =
       List.of(
           new JsonValues(this),
@@ -43,6 +45,10 @@ public final class Context {
 
   public Conversions conversions() {
     return conversions;
+  }
+
+  public LongDecimals longDecimals() {
+    return longDecimals;
   }
 
   public Comparisons comparisons() {

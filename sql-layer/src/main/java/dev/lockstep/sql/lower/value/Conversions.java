@@ -1,12 +1,7 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.TypeErrors;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ColumnType.Variant;
@@ -14,11 +9,13 @@ import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
 import java.math.BigDecimal;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the conversions that {@link Casts} permits: assignments, casts, conditions and texts. */
 public final class Conversions {
@@ -93,12 +90,11 @@ public final class Conversions {
       return operand;
     } else if (type.is(Kind.CUSTOM)) {
       return context.representation(type).convert(operand, target, Use.ASSIGN, column);
-    
+
     } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
       return operand.with(convert(operand, target, Use.ASSIGN, column), type);
     }
-    Operand value =
-        approach(type.is(Kind.TEXT) ? Clocks.forTextColumn(operand) : operand, type);
+    Operand value = approach(type.is(Kind.TEXT) ? Clocks.forTextColumn(operand) : operand, type);
     // Expressions in a table definition, such as generated columns, cannot call Lockstep's
     // conversion functions. Where possible, skip the conversion and let the column's CHECK
     // constraint reject invalid values.
@@ -155,8 +151,6 @@ public final class Conversions {
     return Operand.of(fits ? value.sql() : convert(value, target, Use.CAST, null), type).marked();
   }
 
-
-
   /**
    * Converts an operand toward the target type, as far as the two types alone determine how. For
    * example, rounds a decimal to the target's scale, or cuts the time off a timestamp. The caller
@@ -169,6 +163,8 @@ public final class Conversions {
     boolean rounds = target.is(Kind.INTEGER) || (target.is(Kind.DECIMAL) && target.scale() >= 0);
     if (target.is(Kind.TEXT)) {
       return toText(target.isFixedLength() ? operand : Padding.withoutPadding(operand));
+    } else if (type.is(Kind.DECIMAL) && target.is(Kind.REAL)) {
+      return context.longDecimals().nearestReal(operand);
     } else if (type.is(Kind.REAL) && target.is(Kind.INTEGER)) {
       operand.refuseRandomAsInteger();
       return Calculation.of(operand).then("nearest", type, null).write(operand.node(), false);
@@ -245,7 +241,7 @@ public final class Conversions {
       TypeErrors.requireFixedScale(operand);
     }
     int scale = Math.max(0, operand.type().scale());
-    String sql = operand.sql();
+    String sql = context.longDecimals().digits(operand).sql();
     return switch (operand.type().kind()) {
       case CUSTOM -> context.representation(operand.type()).toText(operand);
       case DECIMAL -> operand.with("lockstep_digits(" + sql + ", " + scale + ")", SqlType.TEXT);
@@ -255,8 +251,7 @@ public final class Conversions {
               ? operand.with(convert(operand, ColumnType.TEXT, Use.COMPARE, null), operand.type())
               : operand;
       case BOOLEAN ->
-          operand.with(
-              "CASE " + sql + " WHEN 1 THEN 'true' WHEN 0 THEN 'false' END", SqlType.TEXT);
+          operand.with("CASE " + sql + " WHEN 1 THEN 'true' WHEN 0 THEN 'false' END", SqlType.TEXT);
       case TIME, TIMESTAMP ->
           scale == 0 ? operand : operand.with("lockstep_time_text(" + sql + ")", SqlType.TEXT);
       default -> withoutOverflow(operand);
@@ -264,8 +259,8 @@ public final class Conversions {
   }
 
   /**
-   * Makes the overflow of an integer an error. SQLite alone would silently
-   * switch to an inexact floating-point value.
+   * Makes the overflow of an integer an error. SQLite alone would silently switch to an inexact
+   * floating-point value.
    */
   public Operand withoutOverflow(Operand operand) {
     return operand.type().mayOverflow()

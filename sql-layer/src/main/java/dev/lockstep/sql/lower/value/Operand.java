@@ -8,6 +8,8 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.Typed;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -123,6 +125,15 @@ public record Operand(
    */
   public boolean isRepeatable() {
     return sql.length() <= REPEATED_CHARACTERS_MAX && (node == null || isRepeatable(node));
+  }
+
+  /** Whether it matters how often the SQL is evaluated. */
+  public boolean isVolatile() {
+    List<Bound> parts = new ArrayList<>();
+    if (node != null) {
+      node.forEach(parts::add);
+    }
+    return parts.stream().anyMatch(part -> part.meaning().isVolatile());
   }
 
   public static boolean isRepeatable(Bound node) {
