@@ -92,7 +92,7 @@ final class ExpressionBinder {
   }
 
   static Bound checked(Bound value) {
-    return value.type().mayOverflow() ? value.withType(value.type().withoutOverflow()) : value;
+    return value.checked();
   }
 
   /** Refuses a whole row. */
@@ -125,7 +125,12 @@ final class ExpressionBinder {
           inliner.isInlining()
               ? inliner.argument(node)
               : leaf(node, SqlType.DYNAMIC.withParameters(Set.of(Integer.valueOf(node.name()))));
-      case COLUMN, STAR -> queries.name(node, scope);
+      case COLUMN, STAR -> queries.names().bind(node, scope);
+      case SEARCHED_CASE -> {
+        Bound choice = operation(node, scope);
+        SqlType element = NameBinder.lateralElement(node, scope);
+        yield element == null ? choice : choice.withType(element);
+      }
       case GROUP -> {
         Bound inner = bind(node.operand(0), scope);
         yield new Bound(node, source(), inner.type(), List.of(inner));

@@ -63,7 +63,7 @@ final class FromBinder {
     Rows rows;
     if (join.source() instanceof QueryTree.Named named) {
       alias = alias == null ? named.name() : alias;
-      rows = withArguments(named, named(join, named), into);
+      rows = withArguments(named, named(named), into);
     } else if (join.source() instanceof QueryTree.Derived derived) {
       BoundQuery query = queries.query(derived.query(), outer);
       rows = new Rows(new BoundJoin.Derived(query), query.result());
@@ -86,14 +86,14 @@ final class FromBinder {
     return new BoundJoin(join, source, rows.origin(), matches);
   }
 
-  private Rows named(Join join, QueryTree.Named named) throws StatementException, SQLException {
+  private Rows named(QueryTree.Named named) throws StatementException, SQLException {
     CommonTable common = named.schema() == null ? outer.commonTable(named.name()) : null;
     if (common != null && (common.isVisible() || !isTable(named.name()))) {
       return new Rows(new BoundJoin.Common(common.isBeingBound()), common.relation());
     } else if (named.schema() != null && !SqlNames.same("main", named.schema())) {
       return new Rows(new BoundJoin.Table(false), Relation.UNKNOWN);
     }
-    CatalogTable table = queries.table(named.schema(), named.name(), join.span(), outer);
+    CatalogTable table = queries.table(named.schema(), named.name(), named.span(), outer);
     return new Rows(new BoundJoin.Table(common != null), queries.read(table));
   }
 

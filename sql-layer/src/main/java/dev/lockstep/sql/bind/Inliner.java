@@ -57,7 +57,7 @@ final class Inliner {
     if (++present.uses()[index] == 2) {
       present.call().requireRepeatable(index);
     }
-    Bound argument = present.call().operand(index);
+    Bound argument = present.call().operand(index).unchecked();
     boolean isSafe =
         present.template().isWholeArgument(parameter.span()) || isSelfContained(argument.written());
     return (isSafe ? argument : parenthesized(argument)).at(parameter.span());

@@ -379,6 +379,11 @@ public final class Catalog {
     return exists("SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk'", table);
   }
 
+  /** Whether SQLite itself has a function of this lower-case name. */
+  public boolean isBuiltIn(String function) throws SQLException {
+    return exists("SELECT 1 FROM pragma_function_list WHERE builtin AND name = ?", function);
+  }
+
   private boolean exists(String query, String name) throws SQLException {
     return !rows(query, name).isEmpty();
   }

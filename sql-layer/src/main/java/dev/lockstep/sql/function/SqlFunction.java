@@ -254,7 +254,7 @@ public final class SqlFunction {
 
 
   /** Returns the name of the {@linkplain #prefixed Java function}, or null. */
-  @Nullable String javaName() {
+  public @Nullable String javaName() {
     return javaName;
   }
 

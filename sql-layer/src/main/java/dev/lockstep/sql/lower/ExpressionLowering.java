@@ -47,7 +47,7 @@ final class ExpressionLowering {
 
   /** Returns the SQL for the node's place. Each call counts as another use of its parameters. */
   Operand lower(Bound node) throws StatementException {
-    Operand result = byMeaning(node);
+    Operand result = byMeaning(node.unchecked());
     copiedCharacters += result.sql().length();
     if (copiedCharacters > COPIED_CHARACTERS_MAX) {
       throw Refusal.tooDeep();

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.StatementException;

@@ -168,9 +168,9 @@ public record QueryTree(
   /** A source of rows in a FROM clause. */
   public sealed interface Source {}
 
-  /** A table, view, common table or table-valued function. The schema may be null. */
+  /** A table, view, common table or table-valued function. The schema may be null. The span is that of the name. */
   public record Named(
-      String schema, String name, List<Expression> arguments, boolean withOrdinality)
+      Span span, String schema, String name, List<Expression> arguments, boolean withOrdinality)
       implements Source {}
 
   /** A subquery. */

@@ -29,6 +29,7 @@ public final class Bound implements Typed {
   private final List<Bound> clauses;
   private final Meaning meaning;
   private final long size;
+  private final boolean isChecked;
 
   /** Binds a node of the text {@code source}. */
   public Bound(
@@ -38,7 +39,7 @@ public final class Bound implements Typed {
       List<Bound> operands,
       List<Bound> clauses,
       Meaning meaning) {
-    this(syntax, source, syntax, syntax.span(), type, operands, clauses, meaning);
+    this(syntax, source, syntax, syntax.span(), type, operands, clauses, meaning, false);
   }
 
   /** Binds a node whose meaning lies in its form. */
@@ -54,7 +55,8 @@ public final class Bound implements Typed {
       SqlType type,
       List<Bound> operands,
       List<Bound> clauses,
-      Meaning meaning) {
+      Meaning meaning, boolean isChecked) {
+    this.isChecked = isChecked;
     this.syntax = syntax;
     this.source = source;
     this.written = written;
@@ -80,16 +82,30 @@ public final class Bound implements Typed {
 
   /** Returns this expression as the body that is inlined for a call. */
   public Bound inlinedFor(Expression call) {
-    return new Bound(syntax, source, call, call.span(), type, operands, clauses, meaning);
+    return new Bound(syntax, source, call, call.span(), type, operands, clauses, meaning, isChecked);
   }
 
   /** Returns this expression in another place of another text. */
   public Bound at(Span other) {
-    return new Bound(syntax, source, written, other, type, operands, clauses, meaning);
+    return new Bound(syntax, source, written, other, type, operands, clauses, meaning, isChecked);
   }
 
   public Bound withType(SqlType other) {
-    return new Bound(syntax, source, written, place, other, operands, clauses, meaning);
+    return new Bound(syntax, source, written, place, other, operands, clauses, meaning, isChecked);
+  }
+
+  /** Returns this expression in a place that makes its overflow an error, which bounds its type. */
+  public Bound checked() {
+    return type.mayOverflow()
+        ? new Bound(syntax, source, written, place, type, operands, clauses, meaning, true)
+        : this;
+  }
+
+  /** Returns this expression with the type that it has before the check for overflow. */
+  public Bound unchecked() {
+    return isChecked
+        ? new Bound(syntax, source, written, place, type, operands, clauses, meaning, false)
+        : this;
   }
 
   /** Returns the node that this binds, whose spans refer to {@link #source}. */
@@ -116,7 +132,7 @@ public final class Bound implements Typed {
 
   @Override
   public SqlType type() {
-    return type;
+    return isChecked ? type.withoutOverflow() : type;
   }
 
   public List<Bound> operands() {

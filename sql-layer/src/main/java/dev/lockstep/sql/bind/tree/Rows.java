@@ -23,12 +23,16 @@ public final class Rows {
   public static List<? extends Typed> valuesOf(Bound side) {
     Bound inner = side.ungrouped();
     if (inner.form() == Form.SUBQUERY && inner.meaning() instanceof Subquery subquery) {
-      Relation result = subquery.query().result();
-      return result.complete()
-          ? result.columns().stream().map(column -> new Unnamed(column.type())).toList()
-          : List.of();
+      return valuesOf(subquery.query().result());
     }
     return inner.form() == Form.ROW ? inner.operands() : List.of(side);
+  }
+
+  /** Returns the columns of a query, or no values if they are unknown. */
+  public static List<? extends Typed> valuesOf(Relation result) {
+    return result.complete()
+        ? result.columns().stream().map(column -> new Unnamed(column.type())).toList()
+        : List.of();
   }
 
   private record Unnamed(SqlType type) implements Typed {

@@ -86,7 +86,7 @@ final class CallSites extends TreeWalker<RuntimeException> {
 
   private QueryTree.Join targetAs(String alias) {
     StatementTree.Target target = ChangedRows.target(statement);
-    QueryTree.Named table = new QueryTree.Named(null, target.table(), List.of(), false);
+    QueryTree.Named table = new QueryTree.Named(target.name().span(), null, target.table(), List.of(), false);
     return new QueryTree.Join(
         target.span(), Set.of(), table, alias, List.of(), null, null, List.of());
   }

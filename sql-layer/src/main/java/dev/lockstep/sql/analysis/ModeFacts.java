@@ -13,9 +13,9 @@ import java.util.UUID;
 /**
  * What the binder has found out about a statement in the standard mode.
  *
- * @param sql the text that was bound, in SQLite's dialect
+ * @param sql the text that was bound
  */
-record BoundStatement(String sql, RewrittenStatement rewritten) {
+record ModeFacts(String sql, RewrittenStatement rewritten) {
 
   /** Adds the binder's types, conversions and warnings to the facts of the lowered text. */
   AnalyzedStatement appliedTo(AnalyzedStatement compiled) {
