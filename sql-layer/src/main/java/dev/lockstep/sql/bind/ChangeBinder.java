@@ -1,32 +1,34 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import dev.lockstep.sql.type.Casts;
-import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.syntax.Expression;
-import java.util.HashSet;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.bind.tree.Rows;
-import java.sql.SQLException;
-import java.util.Set;
-import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Definition.Event;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.StatementTree;
-import java.util.stream.Stream;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.Casts;
+import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.Typed;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Binds one INSERT, UPDATE or DELETE. */
 final class ChangeBinder {
   private final QueryBinder queries;
@@ -55,7 +57,8 @@ final class ChangeBinder {
                 ? table.insertable().stream().map(CatalogTable.Column::name).toList()
                 : insert.columns());
     QueryTree tree = insert.rows();
-    boolean assignsEachRow = tree != null && tree.hasIndependentResults() && tree.orderBy().isEmpty();
+    boolean assignsEachRow =
+        tree != null && tree.hasIndependentResults() && tree.orderBy().isEmpty();
     BoundQuery rows = null;
     if (assignsEachRow) {
       rows = queries.separateRows(tree, outer);
@@ -107,7 +110,8 @@ final class ChangeBinder {
         index, set(upsert.assignments(), scope), queries.values(upsert.clauses(), scope));
   }
 
-  BoundChange searched(StatementTree.SearchedChange change) throws StatementException, SQLException {
+  BoundChange searched(StatementTree.SearchedChange change)
+      throws StatementException, SQLException {
     Scope scope = new Scope(outer);
     FromBinder sources = new FromBinder(queries, change.from(), scope, outer);
     scope.add(new Source(target.alias(), columns), List.of());

@@ -1,20 +1,22 @@
 package dev.lockstep.sql.lower;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import dev.lockstep.sql.lower.value.Comparisons;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.lower.value.EqualityKeys;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Comparisons;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.QueryTree.Connector;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The rows of a UNION, INTERSECT or EXCEPT, which SQLite can sort and merge only by their values.
  * To use keys instead, the rows are wrapped in a SELECT.

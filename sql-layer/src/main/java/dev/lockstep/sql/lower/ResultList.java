@@ -1,19 +1,21 @@
 package dev.lockstep.sql.lower;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.StatementException;
-import java.util.StringJoiner;
 import dev.lockstep.sql.text.Words;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
+
 /** The lowered results of a SELECT or of RETURNING. They may change until they are written. */
 final class ResultList {
   private final Results results;
