@@ -30,15 +30,14 @@ record Expansion(StatementCompiler compiler) implements Translator {
       if (!statement.sql().equals(written.sql())) {
         compiler.mode().countCatalogRead();
       }
-      statement =
-          next(statement, UserTypeExpander.expand(statement, compiler.mode().catalog().types()));
+      
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
 
-      statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
+      
       statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
       statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
 
-      statement = next(statement, withQueriesTranslated(statement));
+      statement = next(statement, QueryTranslation.respelled(statement, compiler.mode().catalog()));
       return statement;
     } catch (StatementException e) {
       throw e.tracedBack(statement.sql(), written.sql());
@@ -50,16 +49,6 @@ record Expansion(StatementCompiler compiler) implements Translator {
     return compiler.mode().rewriter().rewrite(of(parse(sql))).sql();
   }
 
-  private String withQueriesTranslated(ParsedStatement statement)
-      throws StatementException, SQLException {
-    try {
-      return QueryTranslation.translate(statement, compiler.mode().catalog());
-    } catch (UntranslatableException e) {
-      throw e.asRefusal();
-    } catch (SQLException e) {
-      throw new StatementException(SqliteCompiler.statementError(e));
-    }
-  }
 
   /** Returns the input of the next stage, given the text that a stage has produced. */
   ParsedStatement next(ParsedStatement statement, String sql)

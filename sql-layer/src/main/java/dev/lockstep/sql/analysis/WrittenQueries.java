@@ -1,10 +1,10 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.lower.AddedQueries;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.translate.expand.ChangeForms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,6 +61,6 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
             .anyMatch(
                 output ->
                     SqlNames.same(ONE_ROW, output.alias())
-                        || ChangeForms.DELETED.equals(output.alias()));
+                        || AddedQueries.DELETED.equals(output.alias()));
   }
 }

@@ -17,6 +17,15 @@ import java.util.function.Consumer;
 public final class AnalyticalForms {
   private AnalyticalForms() {}
 
+  public static boolean areIn(StatementTree statement) {
+    return firstIn(statement) != null;
+  }
+
+  /** Whether a form stands anywhere in an expression. */
+  public static boolean areIn(Expression expression) {
+    return first(search -> search.expression(expression)) != null;
+  }
+
   static String firstIn(StatementTree statement) {
     return first(search -> search.statement(statement));
   }
@@ -74,6 +83,7 @@ public final class AnalyticalForms {
     @Override
     protected void select(Select select) {
       note(select.qualify() != null, "QUALIFY");
+      note(!select.distinctOn().isEmpty(), "DISTINCT ON");
       note(select.distinctGroups(), "GROUP BY DISTINCT");
       for (Expression key : select.groupBy()) {
         note(key.form() == Form.ROW, "GROUP BY ()");

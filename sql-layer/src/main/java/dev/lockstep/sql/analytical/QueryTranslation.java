@@ -41,17 +41,40 @@ public final class QueryTranslation {
     return QUERIES != null;
   }
 
-  /**
-   * Translates a statement of the standard mode, whose functions and casts are already expanded.
-   *
-   * @return SQL in SQLite's dialect; the same text if nothing needs translating
-   */
-  public static String translate(ParsedStatement statement, Catalog schema)
+  /** Respells what SQLite writes otherwise in a statement of the standard mode, before it is bound. */
+  public static String respelled(ParsedStatement statement, Catalog schema)
+      throws StatementException, SQLException {
+    try {
+      return UpsertSource.terminate(withSimpleEdits(statement, Dialect.EXTENDED, schema));
+    } catch (UntranslatableException e) {
+      throw e.asRefusal();
+    }
+  }
+
+  /** Translates the analytical forms that remain in a lowered statement of the standard mode. */
+  public static String translate(String lowered, Catalog schema)
+      throws StatementException, SQLException {
+    try {
+      return translate(ParsedStatement.of(lowered, Dialect.LOWERED), schema);
+    } catch (UntranslatableException e) {
+      throw e.asRefusal();
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+  }
+
+  /** Like {@link #translate(String, Catalog)}, for an expression of a table's definition. */
+  public static String translateExpression(String lowered, Catalog schema)
+      throws StatementException, SQLException {
+    String frame = "DELETE FROM x WHERE ";
+    return translate(frame + lowered, schema).substring(frame.length());
+  }
+
+  private static String translate(ParsedStatement edited, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
-    ParsedStatement edited = withSimpleEdits(statement, Dialect.EXTENDED, schema);
     String form = AnalyticalForms.firstIn(edited.tree());
     if (form == null) {
-      return UpsertSource.terminate(edited);
+      return edited.sql();
     } else if (!hasQueries()) {
       throw withoutModule(form);
     } else if (SqlTokens.of(edited.sql()).size() > TOKENS_MAX) {

@@ -83,6 +83,8 @@ public final class Binder {
       return change(insert.target(), queries, scope).insert(insert);
     } else if (tree instanceof StatementTree.SearchedChange change) {
       return change(change.target(), queries, scope).searched(change);
+    } else if (tree instanceof StatementTree.Merge merge) {
+      return change(merge.target(), queries, scope).merge(merge);
     } else if (tree instanceof Definition.CreateTableAs table) {
       return new BoundStatement.Read(tree, sql, expressions.site(), queries.query(table.query(), scope));
     } else if (tree instanceof Definition.CreateView view) {

@@ -1,5 +1,14 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.ObjectName;
+import java.util.Objects;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundFrom;
@@ -29,7 +38,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Binds one INSERT, UPDATE or DELETE. */
+/** Binds one INSERT, UPDATE, DELETE or MERGE. */
 final class ChangeBinder {
   private final QueryBinder queries;
   private final ExpressionBinder expressions;
@@ -51,12 +60,8 @@ final class ChangeBinder {
   }
 
   BoundChange insert(StatementTree.Insert insert) throws StatementException, SQLException {
-    List<BoundChange.Target> targets =
-        targets(
-            insert.columns().isEmpty()
-                ? table.insertable().stream().map(CatalogTable.Column::name).toList()
-                : insert.columns());
     QueryTree tree = insert.rows();
+    List<BoundChange.Target> targets = targets(insert.columns(), tree);
     boolean assignsEachRow =
         tree != null && tree.hasIndependentResults() && tree.orderBy().isEmpty();
     BoundQuery rows = null;
@@ -84,7 +89,91 @@ final class ChangeBinder {
         assignsEachRow,
         referringKey(),
         upserts,
-        returning(insert.returning()));
+        returning(insert.returning(), List.of(), false));
+  }
+
+  /** Without a list of columns, rows that are shorter than the table fill its first columns. */
+  private List<BoundChange.Target> targets(List<String> listed, @Nullable QueryTree rows)
+      throws StatementException, SQLException {
+    if (!listed.isEmpty()) {
+      return targets(listed);
+    }
+    List<Output> row = rows == null ? List.of() : rows.selects().get(0).outputs();
+    boolean isCounted =
+        !row.isEmpty() && row.stream().noneMatch(value -> value.expression().form() == Form.STAR);
+    return targets(
+        table.insertable().stream()
+            .limit(isCounted ? row.size() : Long.MAX_VALUE)
+            .map(CatalogTable.Column::name)
+            .toList());
+  }
+
+  BoundChange merge(StatementTree.Merge merge) throws StatementException, SQLException {
+    Scope scope = new Scope(outer);
+    FromBinder sources = new FromBinder(queries, List.of(merge.source()), scope, outer);
+    List<BoundChange.Target> targets = List.of();
+    BoundQuery values = null;
+    ReferringKey key = referringKey();
+    // A row that is not matched sees only the source.
+    if (merge.values() != null) {
+      targets = targets(merge.columns(), null);
+      values = queries.separateRows(merge.values(), scope);
+      check(targets, values.first().results().values());
+      if (key != null && targets.stream().noneMatch(each -> key.isNamed(each.name()))) {
+        throw Refusal.of(
+            SqlState.NOT_NULL_VIOLATION, "MERGE gives no value for " + table.name() + "." + key.column());
+      }
+    }
+    scope.add(new Source(target.alias(), columns), List.of());
+    Expression deletion = merge.deletion() == null ? null : merge.deletion().condition();
+    return new BoundChange.Merge(
+        merge,
+        expressions.source(),
+        expressions.site(),
+        table,
+        with,
+        sources.finish(),
+        set(merge.assignments(), scope),
+        hasRowid(),
+        queries.values(Stream.ofNullable(deletion).toList(), scope),
+        targets,
+        values,
+        key,
+        returning(merge.returning(), List.of(merge.source()), false));
+  }
+
+  /** Whether a subquery can read the target's rowid, which no other name hides. */
+  private boolean hasRowid() throws SQLException {
+    Catalog catalog = expressions.site().catalog();
+    return catalog.isTable(table.name())
+        && !catalog.isWithoutRowid(table.name())
+        && table.column("_rowid_") == null
+        && outer.commonTable(table.name()) == null;
+  }
+
+  /** Returns the columns of the key that ON CONFLICT ON CONSTRAINT names. */
+  private List<Relation.Column> keyColumns(@Nullable ObjectName constraint)
+      throws StatementException, SQLException {
+    if (constraint == null) {
+      return List.of();
+    }
+    TableModel.Clause key =
+        table.createTable() == null
+            ? null
+            : new ConstraintNames(TableModel.of(table.createTable())).find(constraint.name());
+    List<String> names =
+        key != null
+                && (key.kind() == TableModel.Kind.PRIMARY_KEY || key.kind() == TableModel.Kind.UNIQUE)
+            ? key.columns()
+            : expressions.site().catalog().uniqueIndexes(table.name()).get(constraint.name());
+    if (names == null) {
+      throw expressions.located(
+          Refusal.of(
+              SqlState.UNDEFINED_OBJECT,
+              table.name() + " has no primary key or unique constraint " + constraint.name()),
+          constraint.span());
+    }
+    return names.stream().map(name -> Objects.requireNonNull(columns.column(name))).toList();
   }
 
   /** A BEFORE trigger may still supply the key, so the check is then left to its folding. */
@@ -106,8 +195,7 @@ final class ChangeBinder {
     List<Bound> index = queries.values(upsert.index(), scope);
     expressions.moveTo(site);
     scope.addQualified(new Source("excluded", columns));
-    return new BoundChange.Upsert(
-        index, set(upsert.assignments(), scope), queries.values(upsert.clauses(), scope));
+    return new BoundChange.Upsert(index, keyColumns(upsert.constraint()), set(upsert.assignments(), scope), queries.values(upsert.clauses(), scope));
   }
 
   BoundChange searched(StatementTree.SearchedChange change)
@@ -116,6 +204,7 @@ final class ChangeBinder {
     FromBinder sources = new FromBinder(queries, change.from(), scope, outer);
     scope.add(new Source(target.alias(), columns), List.of());
     BoundFrom from = sources.finish();
+    boolean isJoinedDelete = change instanceof StatementTree.Delete && !change.from().isEmpty();
     Set<String> read = new HashSet<>();
     List<BoundChange.Assignment> assignments =
         queries.noting(read, () -> set(change.assignments(), scope));
@@ -130,9 +219,10 @@ final class ChangeBinder {
         from,
         assignments,
         mayBeTable(read),
+        isJoinedDelete && hasRowid(),
         queries.values(clauses, scope),
         queries.limits(change.limit(), scope),
-        returning(change.returning()));
+        returning(change.returning(), change.from(), isJoinedDelete));
   }
 
   /** Any view may read the table, now or after it is replaced. */
@@ -174,8 +264,33 @@ final class ChangeBinder {
     }
   }
 
-  private Results returning(List<Output> outputs) throws StatementException, SQLException {
-    return new ResultBinder(queries, Scope.of(target.table(), columns, outer))
-        .bind(outputs, ResultBinder.Kind.LABELLED);
+  /** In RETURNING, SQLite knows the table only by its own name, and no joined table at all. */
+  private Results returning(List<Output> outputs, List<Join> joined, boolean refusesStar)
+      throws StatementException, SQLException {
+    for (Output output : outputs) {
+      Expression node = output.expression();
+      
+      if ((refusesStar && node.form() == Form.STAR && node.qualifier() == null)
+          || node.contains(part -> isOfJoined(part, joined))) {
+        throw expressions.located(
+            Refusal.unsupported(
+                "RETURNING cannot read joined tables; return columns of "
+                    + target.alias()
+                    + ", or use a subquery"),
+            node.span());
+      }
+    }
+    Scope scope = Scope.of(target.table(), columns, outer);
+    if (!SqlNames.same(target.alias(), target.table())) {
+      scope.addQualified(new Source(target.alias(), columns, Source.Role.RETURNED_ALIAS));
+    }
+    return new ResultBinder(queries, scope).bind(outputs, ResultBinder.Kind.LABELLED);
+  }
+
+  private boolean isOfJoined(Expression node, List<Join> joined) {
+    String table = node.qualifier();
+    return table != null
+        && !SqlNames.same(table, target.alias())
+        && joined.stream().anyMatch(join -> SqlNames.same(table, join.name()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.Meaning;
@@ -155,6 +156,10 @@ final class ExpressionBinder {
           ComparisonBinder.binds(node) ? comparisons.bind(node, scope) : operation(node, scope);
       case CAST, POSTFIX_CAST, TYPED_LITERAL ->
           operation(node.as(Form.CAST, TypeNames.shortened(node.name())), scope).inlinedFor(node);
+      case CALL -> {
+        String column = SetFunctions.isCall(node) ? scope.columnFor(node) : null;
+        yield column == null ? operation(node, scope) : queries.names().inlined(column, node, scope);
+      }
       default -> operation(node, scope);
     };
   }

@@ -1,5 +1,8 @@
 package dev.lockstep.sql.bind;
 
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.function.SetFunctions;
 import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundJoin;
@@ -25,6 +28,7 @@ final class FromBinder {
   private final Scope scope;
   private final List<Expression> pending = new ArrayList<>();
   private final List<BoundJoin> joins;
+  private BoundJoin.@Nullable Inlined sets;
 
   /** Adds the sources to {@code scope}. Their subqueries see only {@code outer}. */
   FromBinder(QueryBinder queries, List<Join> from, Scope scope, Scope outer)
@@ -37,7 +41,12 @@ final class FromBinder {
 
   /** Binds the ON conditions and the arguments of functions. */
   BoundFrom finish() throws StatementException, SQLException {
-    return new BoundFrom(joins, queries.values(pending, scope));
+    return new BoundFrom(joins, queries.values(pending, scope), sets);
+  }
+
+  /** Adds the set-returning functions of the select list as the last source. */
+  void addSetsOf(Select select) throws StatementException, SQLException {
+    sets = new SetBinder(queries, scope).inResults(select);
   }
 
   private List<BoundJoin> joins(List<Join> from, Scope into)
@@ -54,28 +63,27 @@ final class FromBinder {
   }
 
   /** The rows of an entry. */
-  private record Rows(BoundJoin.Origin origin, Relation relation) {}
+  record Rows(BoundJoin.Origin origin, Relation relation) {}
 
   private BoundJoin join(Join join, boolean isOptional, Scope into)
       throws StatementException, SQLException {
-    String alias = join.alias();
     Scope nested = null;
     Rows rows;
-    if (join.source() instanceof QueryTree.Named named) {
-      alias = alias == null ? named.name() : alias;
-      rows = withArguments(named, named(named), into);
-    } else if (join.source() instanceof QueryTree.Derived derived) {
-      BoundQuery query = queries.query(derived.query(), outer);
-      rows = new Rows(new BoundJoin.Derived(query), query.result());
-    } else if (join.source() instanceof QueryTree.Nested group) {
+    if (join.source() instanceof QueryTree.Nested group) {
       nested = new Scope(outer);
       List<BoundJoin> inner = joins(group.joins(), nested);
       List<Relation.Column> columns = nested.slots(null).stream().map(Scope.Slot::column).toList();
       rows = new Rows(new BoundJoin.Nested(inner), new Relation(columns, nested.isComplete(null)));
     } else {
-      throw Refusal.unsupported("PIVOT and UNPIVOT are not supported in this place");
+      rows = rowsOf(join, into);
     }
-    Source source = new Source(alias, isOptional ? rows.relation().nullable() : rows.relation());
+    boolean isInlined = rows.origin() instanceof BoundJoin.Inlined;
+    Relation relation = isInlined ? rows.relation() : renamed(rows.relation(), join);
+    Source source =
+        new Source(
+            join.name(),
+            isOptional ? relation.nullable() : relation,
+            isInlined && relation.columns().size() == 1 ? Source.Role.SCALAR : Source.Role.TABLE);
     List<BoundJoin.Match> matches = merge(join, source, into);
     List<String> merged = matches.stream().map(match -> match.right().name()).toList();
     if (nested == null) {
@@ -84,6 +92,54 @@ final class FromBinder {
       into.addNested(source, nested, merged);
     }
     return new BoundJoin(join, source, rows.origin(), matches);
+  }
+
+  private Rows rowsOf(Join join, Scope before) throws StatementException, SQLException {
+    if (join.source() instanceof QueryTree.Named named) {
+      BoundJoin.Inlined inlined = inlined(join, named, before);
+      return inlined == null
+          ? withArguments(named, named(join, named), before)
+          : new Rows(inlined, inlined.query().result());
+    } else if (join.source() instanceof QueryTree.Derived derived) {
+      boolean isLateral = derived.lateral() || join.words().contains("APPLY");
+      BoundQuery query = queries.query(derived.query(), isLateral ? before : outer);
+      return new Rows(new BoundJoin.Derived(query), query.result());
+    } else if (join.source() instanceof QueryTree.Pivot pivot) {
+      return pivots(pivot.input()).pivot(pivot);
+    }
+    QueryTree.Unpivot unpivot = (QueryTree.Unpivot) join.source();
+    return pivots(unpivot.input()).unpivot(unpivot);
+  }
+
+  private PivotBinder pivots(Join input) throws StatementException, SQLException {
+    return new PivotBinder(queries, join(input, false, new Scope(outer)), outer);
+  }
+
+  /** Returns the query that defines a function, or null if SQLite has the name. */
+  private BoundJoin.@Nullable Inlined inlined(Join join, QueryTree.Named named, Scope before)
+      throws StatementException, SQLException {
+    if (SetFunctions.isCall(named) && !queries.expressions().site().isStored()) {
+      return new SetBinder(queries, before).inFrom(join, named);
+    }
+    BoundQuery rows =
+        named.name().equals(Inliner.ROWS) ? queries.expressions().inliner().rows(outer) : null;
+    return rows == null ? null : new BoundJoin.Inlined(rows, Inliner.ROWS, false);
+  }
+
+  /** Applies the list of columns after an alias. */
+  private static Relation renamed(Relation relation, Join join) throws StatementException {
+    if (join.columns().isEmpty()) {
+      return relation;
+    }
+    List<Relation.Column> visible =
+        relation.columns().stream().filter(column -> !column.hidden()).toList();
+    if (relation.complete() && visible.size() != join.columns().size()) {
+      throw Refusal.of(
+          Refusal.SYNTAX,
+          "table %s has %s values for %s columns"
+              .formatted(join.alias(), visible.size(), join.columns().size()));
+    }
+    return new Relation(visible, relation.complete()).renamed(join.columns());
   }
 
   private Rows named(QueryTree.Named named) throws StatementException, SQLException {

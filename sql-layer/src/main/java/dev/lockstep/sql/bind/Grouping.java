@@ -42,13 +42,17 @@ final class Grouping {
   static void check(BoundSelect select, List<BoundQuery.SortKey> orderBy, Scope scope)
       throws StatementException {
     boolean groups = !select.tree().groupBy().isEmpty();
-    if (groups || select.hasAggregate()) {
+    if (groups || select.hasAggregate() || select.tree().having() != null) {
       // Without GROUP BY there is a single row, so ORDER BY has no effect.
       new Grouping(select, scope).checkClauses(groups ? orderBy : List.of());
     }
   }
 
   private void addKey(Bound key) {
+    if (key.form() == Form.GROUPING || key.form() == Form.ROW) {
+      key.operands().forEach(this::addKey);
+      return;
+    }
     keys.add(resultFor(key.bare()).bare());
     if (EqualityKeys.isKey(key)) {
       keys.add(resultFor(key.operand(0).bare()).bare());

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.syntax.Expression;
@@ -16,7 +18,10 @@ final class Inliner {
   private static final long NODES_MAX = 1 << 20;
 
   /** A definition that is being bound, and how often it has used each argument. */
-  private record Frame(Template template, Application call, int[] uses) {}
+  private record Frame(Template template, List<Bound> arguments, @Nullable Application call, int[] uses, @Nullable QueryTree rows, @Nullable Frame outer) {}
+
+  /** The table by which a definition reads the query that it takes. */
+  static final String ROWS = "lockstep_argument_rows";
 
   private final String sql;
   private final ExpressionBinder expressions;
@@ -37,16 +42,36 @@ final class Inliner {
 
   Bound inline(Template template, Application call, Scope scope)
       throws StatementException, SQLException {
-    Frame outer = frame;
-    frame = new Frame(template, call, new int[call.size()]);
+    Frame inner = new Frame(template, call.operands(), call, new int[call.size()], call.syntax().query(), frame);
+    Bound body = in(inner, () -> expressions.bind(template.body(), scope));
+    if (body.size() > NODES_MAX) {
+      throw Refusal.tooDeep();
+    }
+    return body;
+  }
+
+  /** Binds a part of a definition that evaluates each argument once, however often it names it. */
+  <T> T within(Template template, List<Bound> arguments, QueryBinder.Step<T> step)
+      throws StatementException, SQLException {
+    return in(new Frame(template, arguments, null, new int[arguments.size()], null, frame), step);
+  }
+
+  /** Binds the query that the present definition reads as {@link #ROWS}. Returns null if it takes none. */
+  @Nullable BoundQuery rows(Scope scope) throws StatementException, SQLException {
+    QueryTree rows = frame == null ? null : frame.rows();
+    return frame == null || rows == null
+        ? null
+        : in(frame.outer(), () -> expressions.queries().query(rows, scope));
+  }
+
+  private <T> T in(@Nullable Frame other, QueryBinder.Step<T> step)
+      throws StatementException, SQLException {
+    Frame before = frame;
+    frame = other;
     try {
-      Bound body = expressions.bind(template.body(), scope);
-      if (body.size() > NODES_MAX) {
-        throw Refusal.tooDeep();
-      }
-      return body;
+      return step.run();
     } finally {
-      frame = outer;
+      frame = before;
     }
   }
 
@@ -54,10 +79,10 @@ final class Inliner {
   Bound argument(Expression parameter) throws StatementException {
     Frame present = Objects.requireNonNull(frame);
     int index = Integer.parseInt(parameter.name()) - 1;
-    if (++present.uses()[index] == 2) {
+    if (++present.uses()[index] == 2 && present.call() != null) {
       present.call().requireRepeatable(index);
     }
-    Bound argument = present.call().operand(index).unchecked();
+    Bound argument = present.arguments().get(index).unchecked();
     boolean isSafe =
         present.template().isWholeArgument(parameter.span()) || isSelfContained(argument.written());
     return (isSafe ? argument : parenthesized(argument)).at(parameter.span());

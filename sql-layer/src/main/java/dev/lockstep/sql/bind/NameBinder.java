@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.syntax.Expression;
@@ -75,7 +76,10 @@ final class NameBinder {
     if (assumed != null) {
       return column(node, assumed);
     } else if (node.qualifier() == null && scope.source(node.name()) != null) {
-      return wholeRow(node, node.name(), scope);
+      Source source = Objects.requireNonNull(scope.source(node.name()));
+      return source.role() == Source.Role.SCALAR
+          ? inlined(Words.name(node.name()) + "." + Words.name(source.relation().columns().get(0).name()), node, scope)
+          : wholeRow(node, node.name(), scope);
     }
     throw expressions.located(NameErrors.noColumn(node, expressions.source(), scope), node.span());
   }
@@ -99,7 +103,7 @@ final class NameBinder {
         new WholeRow(alias, source.relation()));
   }
 
-  private Bound inlined(String definition, Expression node, Scope scope)
+  Bound inlined(String definition, Expression node, Scope scope)
       throws StatementException, SQLException {
     Application call =
         new Application(node.name(), node, List.of(), List.of(), List.of(), expressions.site());

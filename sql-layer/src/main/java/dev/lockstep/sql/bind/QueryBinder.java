@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.bind.tree.BoundFrom;
 import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
@@ -102,7 +103,9 @@ final class QueryBinder {
       orderBy.add(order.bind(key));
     }
     for (int i = 0; i < selects.size(); i++) {
-      Grouping.check(selects.get(i), selects.size() == 1 ? orderBy : List.of(), scopes.get(i));
+      List<BoundQuery.SortKey> own = selects.size() == 1 ? orderBy : List.of();
+      Grouping.check(selects.get(i), own, scopes.get(i));
+      DistinctOn.check(selects.get(i), own, expressions);
     }
     return new BoundQuery(
         query, expressions.source(), with, selects, orderBy, limits(query.limit(), common), result);
@@ -117,6 +120,7 @@ final class QueryBinder {
       Scope scope = new Scope(common);
       BoundSelect row = select(select, ResultBinder.Kind.LABELLED, scope, common);
       Grouping.check(row, List.of(), scope);
+      DistinctOn.check(row, List.of(), expressions);
       rows.add(row);
     }
     return new BoundQuery(
@@ -148,17 +152,21 @@ final class QueryBinder {
   private BoundSelect select(Select select, ResultBinder.Kind kind, Scope scope, Scope outer)
       throws StatementException, SQLException {
     FromBinder from = new FromBinder(this, select.from(), scope, outer);
+    from.addSetsOf(select);
     scope.setWhere(select.where());
+    scope.setGroupingSets(select.hasGroupingSets());
     Results results =
         new ResultBinder(this, scope)
             .bind(select.outputs(), select.isValues() ? ResultBinder.Kind.VALUES : kind);
     scope.setResults(results.relation());
     Aggregates aggregates = new Aggregates(scope);
+    BoundFrom sources = from.finish();
+    List<Bound> clauses = new DistinctOn(this, select, results, scope).keys();
+    List<Expression> written = select.clauses();
+    clauses.addAll(values(written.subList(clauses.size(), written.size()), scope));
     return new BoundSelect(
         select,
-        from.finish(),
-        results,
-        values(select.clauses(), scope),
+        sources, results, clauses,
         results.values().stream().anyMatch(value -> aggregates.firstIn(value) != null));
   }
 

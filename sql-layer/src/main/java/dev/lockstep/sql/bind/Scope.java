@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.text.Span;
 import java.util.ArrayList;
 import dev.lockstep.sql.syntax.Expression;
 import java.util.HashMap;
@@ -26,6 +27,10 @@ final class Scope {
   /** The columns that need no qualifier. One that a join merges appears once. */
   private final List<Slot> slots = new ArrayList<>();
 
+  /** The SQL of the columns that stand for the calls of set-returning functions. */
+  private final Map<Span, String> sets = new HashMap<>(0);
+
+  private boolean hasGroupingSets;
   private boolean complete = true;
   private Source results = new Source(null, Relation.UNKNOWN);
   private @Nullable Expression where;
@@ -91,6 +96,20 @@ final class Scope {
 
   Source results() {
     return results;
+  }
+
+  /** Lets a column stand for the call of a set-returning function in this query's results. */
+  void define(Expression call, String column) {
+    sets.put(call.span(), column);
+  }
+
+  @Nullable String columnFor(Expression call) {
+    return sets.get(call.span());
+  }
+
+  /** Notes that any column can be NULL in the results. */
+  void setGroupingSets(boolean arePresent) {
+    hasGroupingSets = arePresent;
   }
 
   void setWhere(@Nullable Expression condition) {
@@ -235,7 +254,6 @@ final class Scope {
 
   /** Whether a constraint or the WHERE clause keeps a column from being NULL. */
   boolean isNotNull(@Nullable String qualifier, Relation.Column column) {
-    return column.notNull()
-        || (where != null && StrictConditions.excludeNull(where, qualifier, column.name()));
+    return !hasGroupingSets && (column.notNull() || (where != null && StrictConditions.excludeNull(where, qualifier, column.name())));
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.type.NumberTypes;
 import static dev.lockstep.sql.function.NumberOperators.FLOAT;
 import static dev.lockstep.sql.function.NumberOperators.NUMBER;
 import static dev.lockstep.sql.function.Overload.takes;
@@ -202,6 +203,14 @@ final class AggregateFunctions {
               .with(takes().returns(SqlType.COUNT)),
           window("row_number()", "The row's number, from 1", "row_number() OVER (ORDER BY name)")
               .with(takes().returns(SqlType.COUNT)));
+
+  /** Calcite replaces a call with a number in each grouping set. */
+  static final SqlFunction GROUPING =
+      aggregate("grouping grouping_id(key, ...)", "")
+          .with(
+              Overload.takes(ParameterType.ANY)
+                  .variadic()
+                  .returns(call -> NumberTypes.of((1L << Math.min(call.size(), Integer.SIZE - 1)) - 1)));
 
   private AggregateFunctions() {}
 

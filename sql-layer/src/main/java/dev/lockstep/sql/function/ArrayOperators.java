@@ -34,8 +34,12 @@ final class ArrayOperators {
 
   static final List<Overload> ALL =
       List.of(
-          ArraySignature.of(ELEMENT)
-              .givesArray(ArrayOperators::constructor)
+          Overload.of("ARRAY")
+              .when(call -> call.syntax().query() != null)
+              .definedAs(
+                  "coalesce((WITH lockstep_elements (element) AS (SELECT * FROM lockstep_argument_rows)"
+                      + " SELECT array_agg(element) FROM lockstep_elements), '{}')"),
+          ArraySignature.of(ELEMENT).givesArray(ArrayOperators::constructor)
               .named("ARRAY")
               .optional(1)
               .variadic()

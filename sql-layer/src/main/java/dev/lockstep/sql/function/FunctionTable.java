@@ -65,6 +65,7 @@ public final class FunctionTable {
     List<SqlFunction> all = new ArrayList<>();
     SECTIONS.forEach(section -> all.addAll(section.functions()));
     all.addAll(UnlistedFunctions.ALL);
+    all.add(AggregateFunctions.GROUPING);
     all.addAll(EnumOverloads.UNLISTED);
     all.addAll(SequenceFunctions.UNLISTED);
     all.addAll(RegexFunctions.UNLISTED);

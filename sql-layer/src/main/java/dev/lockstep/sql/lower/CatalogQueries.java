@@ -1,5 +1,7 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.analytical.AnalyticalForms;
+import dev.lockstep.sql.function.SetFunctions;
 import java.util.ArrayList;
 import dev.lockstep.sql.system.CancelFunction;
 import dev.lockstep.sql.catalog.Catalog;
@@ -45,7 +47,7 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
     }
     CatalogQueries found = new CatalogQueries(statement.sql());
     found.query(read.query());
-    if (!found.readsCatalog || found.needsLowering) {
+    if (!found.readsCatalog || found.needsLowering || AnalyticalForms.areIn(read)) {
       return false;
     }
     for (String name : found.tables) {
@@ -73,7 +75,8 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
 
   @Override
   public void query(QueryTree query) {
-    needsLowering |= query.limit().standardSpelling() != null;
+    needsLowering |= query.limit().standardSpelling() != null
+ || query.selects().get(query.selects().size() - 1).isValues();
     super.query(query);
   }
 
@@ -82,6 +85,7 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
     if (join.source() instanceof QueryTree.Named table) {
       String name = SqlNames.lower(table.name());
       boolean isSystem = table.schema() != null && SqlNames.same(SystemTable.SCHEMA, table.schema());
+      needsLowering |= SetFunctions.isCall(table);
       readsCatalog |= isSystem || name.startsWith("sqlite_") || name.startsWith("pragma_");
       if (!isSystem && !name.startsWith("sqlite_")) {
         tables.add(name);
@@ -94,6 +98,7 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
   public void expression(Expression node) {
     if (node.form() == Form.CALL) {
       calls.add(node);
+      needsLowering |= SetFunctions.isCall(node);
     }
     needsLowering |=
         switch (node.form()) {

@@ -1,5 +1,8 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.bind.tree.Results;
 import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
@@ -56,23 +59,88 @@ final class ChangeLowering {
       new ChangeLowering(change, insert.tree().target(), queries, text).insert(insert);
     } else if (change instanceof BoundChange.Searched searched) {
       new ChangeLowering(change, searched.tree().target(), queries, text).searched(searched);
+    } else if (change instanceof BoundChange.Merge merge) {
+      new ChangeLowering(change, merge.tree().target(), queries, text).merge(merge);
     }
     new ResultList(change.returning(), queries).write(text, true);
+    for (Results.Item item : change.returning().items()) {
+      if (item.isStar()) {
+        // In RETURNING, SQLite does not know table.*.
+        text.replace(item.tree().span(), "*");
+      }
+    }
+  }
+
+
+  private void merge(BoundChange.Merge merge) throws StatementException {
+    FromLowering from = new FromLowering(queries, text);
+    from.sources(merge.from().joins());
+    from.expressions(merge.from());
+    set(merge.assignments());
+    queries.putAll(merge.deletion(), text);
+    BoundQuery row = merge.values();
+    if (row != null) {
+      text.replace(
+          row.tree().span(),
+          queries.separateRows(row, values -> assign(merge.targets(), values, merge.key())));
+    }
+    StatementTree.Merge tree = merge.tree();
+    if (tree.deletion() != null) {
+      String after = " JOIN " + text.current(tree.source().span()) + where(tree.deletion().condition());
+      text.replace(tree.span(), deleteJoined(tree.target(), merge.hasRowid(), "", after));
+    }
+  }
+
+  private String where(@Nullable Expression condition) {
+    return condition == null ? "" : " WHERE " + text.current(condition.span());
+  }
+
+  private void deleteUsing(BoundChange.Searched change) {
+    StatementTree.SearchedChange tree = change.tree();
+    Span sources = tree.from().get(0).span().through(tree.from().get(tree.from().size() - 1).span());
+    text.replace(
+        tree.target().span().through(tree.where() == null ? sources : tree.where().span()),
+        deleteJoined(
+            tree.target(), change.hasRowid(), text.current(sources) + ", ", where(tree.where())));
+  }
+
+  /**
+   * Returns a DELETE that finds its rows by a join, so that SQLite can choose the order of tables.
+   *
+   * @param before the part of the FROM clause before the target
+   * @param after the rest of the query
+   */
+  private String deleteJoined(
+      StatementTree.Target target, boolean hasRowid, String before, String after) {
+    String alias = Words.name(target.alias());
+    // A trigger's DELETE takes no alias.
+    String table =
+        text.current(target.name().span())
+            + (target.alias().equals(target.table()) ? "" : " AS " + alias);
+    return hasRowid
+        ? "DELETE FROM %s WHERE _rowid_ IN (SELECT %s._rowid_ AS %s FROM %s)"
+            .formatted(table, alias, AddedQueries.DELETED, before + table + after)
+        : "DELETE FROM %s WHERE EXISTS (SELECT 1 AS %s FROM %s(VALUES (1))%s)"
+            .formatted(table, AddedQueries.DELETED, before, after);
   }
 
   private void insert(BoundChange.Insert insert) throws StatementException {
     BoundQuery rows = insert.rows();
     ReferringKey key = insert.key();
+    List<String> names = insert.targets().stream().map(BoundChange.Target::name).toList();
     if (rows != null) {
-      boolean mayBeCopiedRaw = insert.tree().columns().isEmpty() && FullRows.mayBeCopiedRaw(rows.tree());
+      boolean mayBeCopiedRaw = insert.tree().columns().isEmpty() && names.size() == insert.table().insertable().size() && FullRows.mayBeCopiedRaw(rows.tree());
       text.replace(rows.tree().span(), rows(insert, rows) + (mayBeCopiedRaw ? " LIMIT -1" : ""));
     }
     if (key != null
         && (rows == null || insert.targets().stream().noneMatch(each -> key.isNamed(each.name())))) {
-      addOmitted(key, insert.tree());
+      addOmitted(key, insert.tree(), rows == null ? List.of() : names);
+    } else if (insert.tree().columns().isEmpty() && names.size() < insert.table().insertable().size()) {
+      Span head = insert.tree().target().span();
+      text.replace(head, text.current(head) + " (" + FromLowering.names(names) + ")");
     }
-    for (BoundChange.Upsert upsert : insert.upserts()) {
-      upsert(upsert);
+    for (int i = 0; i < insert.upserts().size(); i++) {
+      upsert(insert.upserts().get(i), insert.tree().upserts().get(i).constraint());
     }
   }
 
@@ -87,10 +155,10 @@ final class ChangeLowering {
   }
 
   /** Adds the key to an INSERT that omits it, with a value that fails at the first row. */
-  private void addOmitted(ReferringKey key, StatementTree.Insert insert) {
+  private void addOmitted(ReferringKey key, StatementTree.Insert insert, List<String> listed) {
     Span head = insert.target().span();
     String names =
-        Stream.concat(insert.columns().stream(), Stream.of(key.column()))
+        Stream.concat(listed.stream(), Stream.of(key.column()))
             .map(Words::name)
             .collect(Collectors.joining(", "));
     // WHERE keeps SQLite from taking a following ON CONFLICT for a join's condition.
@@ -102,7 +170,15 @@ final class ChangeLowering {
     text.replace(head.through(insert.source()), text.current(head) + " (" + names + ") " + rows);
   }
 
-  private void upsert(BoundChange.Upsert upsert) throws StatementException {
+  private void upsert(BoundChange.Upsert upsert, @Nullable ObjectName constraint) throws StatementException {
+    if (constraint != null) {
+      text.replace(
+          constraint.span(),
+          upsert.constraint().stream()
+              .map(column -> Operand.of(Words.name(column.name()), column))
+              .map(key -> (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql())
+              .collect(Collectors.joining(", ", "(", ")")));
+    }
     // SQLite finds the index only if the expressions are those that CREATE INDEX has stored.
     Site site = context.site();
     context.moveTo(site.with(Site.Destination.TABLE));
@@ -127,6 +203,9 @@ final class ChangeLowering {
     }
     queries.putAll(change.clauses(), text);
     queries.limit(change.tree().limit(), change.limits(), text);
+    if (change.tree() instanceof StatementTree.Delete && !change.tree().from().isEmpty()) {
+      deleteUsing(change);
+    }
   }
 
   private void set(List<BoundChange.Assignment> assignments) throws StatementException {
@@ -185,6 +264,10 @@ final class ChangeLowering {
       throws StatementException {
     for (int i = 0; i < Math.min(targets.size(), values.size()); i++) {
       BoundChange.Target target = targets.get(i);
+      if (values.get(i).is(Form.KEYWORD)) {
+        // Calcite puts in the DEFAULT of a MERGE.
+        continue;
+      }
       Operand value =
           context.conversions().assign(values.get(i), target.type(), target.label(), checksReject);
       boolean isKey = key != null && key.isNamed(target.name());

@@ -67,6 +67,12 @@ record CompoundRows(BoundQuery query) {
         && !(isWrapped() && isUnionWithKeys());
   }
 
+  /** Whether VALUES are followed by ORDER BY or LIMIT, which SQLite allows only after a SELECT. */
+  boolean isSortedValues() {
+    return query.selects().get(query.selects().size() - 1).tree().isValues()
+        && !(query.orderBy().isEmpty() && query.limits().isEmpty());
+  }
+
   void wrap(EditedText text) {
     List<Select> selects = query.tree().selects();
     Span rows = selects.get(0).span().through(selects.get(selects.size() - 1).span());
@@ -75,7 +81,7 @@ record CompoundRows(BoundQuery query) {
         "SELECT * FROM ("
             + text.current(rows)
             + ")"
-            + (isUnionWithKeys() ? SelectLowering.groupByAll(values()) : ""));
+            + (isWrapped() && isUnionWithKeys() ? SelectLowering.groupByAll(values()) : ""));
   }
 
   private boolean isUnionWithKeys() {

@@ -1,5 +1,9 @@
 package dev.lockstep.sql.lower;
 
+import java.util.HashSet;
+import java.util.Set;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.text.Words;
 import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.function.Call;
@@ -33,6 +37,11 @@ final class ExpressionLowering {
 
   private final Context context;
   private final QueryLowering queries;
+  /** The SQL of the keys of grouping sets. */
+  private final Set<String> wholeValues = new HashSet<>();
+
+  
+
   private long copiedCharacters;
 
   ExpressionLowering(Context context, QueryLowering queries) {
@@ -48,6 +57,10 @@ final class ExpressionLowering {
   /** Returns the SQL for the node's place. Each call counts as another use of its parameters. */
   Operand lower(Bound node) throws StatementException {
     Operand result = byMeaning(node.unchecked());
+    if (!wholeValues.isEmpty() && result.column() == null) {
+      Operand checked = context.conversions().withoutOverflow(result);
+      result = wholeValues.contains(checked.sql()) ? checked.with(checked.sql(), checked.type()) : result;
+    }
     copiedCharacters += result.sql().length();
     if (copiedCharacters > COPIED_CHARACTERS_MAX) {
       throw Refusal.tooDeep();
@@ -55,12 +68,18 @@ final class ExpressionLowering {
     return result;
   }
 
+  /** Makes enclosing operators use a value's SQL as it is, wherever the value occurs. */
+  void keepWhole(Operand value) {
+    wholeValues.add(value.sql());
+  }
+
+
   private Operand byMeaning(Bound node) throws StatementException {
     Meaning meaning = node.meaning();
     if (meaning instanceof Overload overload) {
       return new Call(node, overload, context, this::lower).lower();
     } else if (meaning instanceof Reference reference) {
-      return Operand.of("", reference.column()).at(node, column(node));
+      return Operand.of("", reference.column()).at(node, column(node, reference));
     } else if (meaning instanceof WholeRow row) {
       return new Operand(node, JsonValues.ofRow(context, row), node.type());
     } else if (meaning instanceof Subquery subquery) {
@@ -99,7 +118,16 @@ final class ExpressionLowering {
   }
 
   /** SQLite takes an unknown "name" for a string, but refuses an unknown `name`. */
-  private String column(Bound node) {
+  private String column(Bound node, Reference reference) {
+    String table = reference.source().alias();
+    if (reference.source().role() == Source.Role.RETURNED_ALIAS && !reference.isOuter()) {
+ return Words.name(node.name());
+    } else if (context.hasAnalyticalForm()
+        && !context.site().isTable()
+        && table != null
+        && node.syntax().qualifier() == null) {
+      return Words.name(table) + "." + Words.name(node.name());
+    }
     String sql = node.syntax().span().in(node.source());
     return node.syntax().qualifier() == null && sql.startsWith("\"") && !context.site().isTable()
         ? "`" + node.name().replace("`", "``") + "`"

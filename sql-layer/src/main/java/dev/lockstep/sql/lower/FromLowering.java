@@ -1,5 +1,10 @@
 package dev.lockstep.sql.lower;
 
+import java.util.stream.Collectors;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.syntax.EditedText;
@@ -20,6 +25,10 @@ record FromLowering(QueryLowering queries, EditedText text) {
         text.replace(derived.query().tree().span(), queries.source(derived.query()));
       } else if (origin instanceof BoundJoin.Packed packed) {
         text.replace(packed.query().tree().span(), queries.query(packed.query()));
+      } else if (origin instanceof BoundJoin.Pivot pivot) {
+        pivot(pivot);
+      } else if (origin instanceof BoundJoin.Unpivot unpivot) {
+        unpivot(unpivot);
       } else if (origin instanceof BoundJoin.Nested nested) {
         sources(nested.joins());
       } else if (origin instanceof BoundJoin.Table table && table.isHidden()) {
@@ -35,6 +44,72 @@ record FromLowering(QueryLowering queries, EditedText text) {
   /** Lowers the ON conditions and the arguments of functions. */
   void expressions(BoundFrom from) throws StatementException {
     queries.putAll(from.expressions(), text);
+    inlineFunctions(from.joins());
+  }
+
+  /** Replaces the calls with their queries. The conditions must be lowered before. */
+  private void inlineFunctions(List<BoundJoin> joins) throws StatementException {
+    for (BoundJoin join : joins) {
+      Join tree = join.tree();
+      if (join.origin() instanceof BoundJoin.Inlined function) {
+        String on = tree.on() == null ? "" : " ON " + text.current(tree.on().span());
+        String using = tree.using().isEmpty() ? "" : " USING (" + names(tree.using()) + ")";
+        text.replace(tree.span(), source(function) + on + using);
+      } else if (join.origin() instanceof BoundJoin.Nested nested) {
+        inlineFunctions(nested.joins());
+      }
+    }
+  }
+
+  String source(BoundJoin.Inlined function) throws StatementException {
+    if (function.isLateral()) {
+      queries.context().noteAnalyticalForm();
+    }
+    return "%s(%s) AS %s"
+        .formatted(
+            function.isLateral() ? "LATERAL " : "",
+            queries.source(function.query()),
+            Words.name(function.alias()));
+  }
+
+  static String names(List<String> names) {
+    return names.stream().map(Words::name).collect(Collectors.joining(", "));
+  }
+
+  private void pivot(BoundJoin.Pivot pivot) throws StatementException {
+    input(pivot.input());
+    queries.putAll(pivot.aggregates(), text);
+    for (BoundJoin.PivotValue entry : pivot.values()) {
+      Row row = queries.expressions().row(entry.value());
+      for (int i = 0; i < Math.min(pivot.keys().size(), row.values().size()); i++) {
+        Operand key = Operand.of(Words.name(pivot.keys().get(i).name()), pivot.keys().get(i));
+        List<Operand> sides =
+            queries.context().comparisons().compare("=", List.of(key, row.values().get(i)));
+        // Calcite compares the column itself, so a value that needs a key stays as it is.
+        if (sides.get(0).sql().equals(key.sql())) {
+          row.values().set(i, sides.get(1));
+        }
+      }
+      String alias = entry.name() == null ? "" : " AS " + SqlNames.quoted(entry.name());
+      text.replace(entry.value().place(), row.sql() + alias);
+    }
+  }
+
+  private void unpivot(BoundJoin.Unpivot unpivot) throws StatementException {
+    input(unpivot.input());
+    queries.putAll(unpivot.keys(), text);
+    for (List<Relation.Column> columns : unpivot.measures()) {
+      // Refuses columns that would have to be converted.
+      queries
+          .context()
+          .comparisons()
+          .unify(columns.stream().map(column -> Operand.of(column.name(), column)).toList());
+    }
+  }
+
+  private void input(BoundJoin join) throws StatementException {
+    sources(List.of(join));
+    inlineFunctions(List.of(join));
   }
 
   /** USING and NATURAL have no condition in which their columns could be converted. */

@@ -65,9 +65,9 @@ final class QueryLowering {
     boolean mergesByValue = compound.mergesByValue();
     for (int i = 0; i < selects.size(); i++) {
       selects.get(i).mergeDuplicates(query.result(), mergesByValue);
-      selects.get(i).finish(i == 0);
+      selects.get(i).finish(i == 0, query.isCompound() ? List.of() : query.orderBy());
     }
-    if (isWrapped) {
+    if (isWrapped || compound.isSortedValues()) {
       compound.wrap(text);
     }
     return text.current(query.tree().span());
@@ -96,7 +96,11 @@ final class QueryLowering {
     for (BoundSelect select : query.selects()) {
       SelectLowering row = new SelectLowering(select, this, text);
       conversion.apply(row.results().values());
-      row.finish(false);
+      row.finish(false, List.of());
+    }
+    CompoundRows rows = new CompoundRows(query);
+    if (rows.isSortedValues()) {
+      rows.wrap(text);
     }
     limit(query.tree().limit(), query.limits(), text);
     return text.current(query.tree().span());

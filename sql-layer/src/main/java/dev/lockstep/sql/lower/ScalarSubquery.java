@@ -57,6 +57,7 @@ final class ScalarSubquery {
     }
     BoundSelect select = query.first();
     return !query.isCompound()
+        && select.from().sets() == null
         && ((select.groupBy().isEmpty() && select.hasAggregate())
             || select.from().joins().stream()
                 .allMatch(
@@ -68,7 +69,10 @@ final class ScalarSubquery {
 
   private static boolean selectsByPrimaryKey(BoundSelect select) {
     Bound where = select.where();
-    if (where == null || select.from().joins().size() != 1) {
+    if (where == null
+ || select.from().joins().size() != 1
+ || select.from().sets() != null
+ || select.tree().hasGroupingSets()) {
       return false;
     }
     Source table = select.from().joins().get(0).source();

@@ -1,5 +1,11 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.bind.tree.BoundJoin;
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import java.util.stream.Collectors;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.text.Words;
 import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundSelect;
@@ -22,6 +28,7 @@ final class SelectLowering {
   private final BoundSelect select;
   private final EditedText text;
   private final ResultList results;
+  private final QueryLowering queries;
 
   /** The keys of the GROUP BY that replaces DISTINCT, if one does. */
   private @Nullable String groupBy;
@@ -31,11 +38,19 @@ final class SelectLowering {
       throws StatementException {
     this.select = select;
     this.text = text;
+    this.queries = queries;
     FromLowering from = new FromLowering(queries, text);
     from.sources(select.from().joins());
+    boolean hasSets = select.tree().hasGroupingSets();
+    for (Bound item : hasSets ? select.groupBy() : List.<Bound>of()) {
+      text.replace(item.place(), new GroupingKeys(queries.expressions()).sets(item));
+    }
     this.results = new ResultList(select.results(), queries);
     from.expressions(select.from());
-    for (Bound clause : select.clauses()) {
+    for (Bound clause : select.clauses().subList(select.distinctOn().size(), select.clauses().size())) {
+      if (hasSets && select.groupBy().contains(clause)) {
+        continue;
+      }
       Operand value = queries.expressions().checked(clause);
       text.replace(clause.place(), (select.groupBy().contains(clause) ? keyOf(value) : value).sql());
     }
@@ -99,6 +114,7 @@ final class SelectLowering {
     return tree.groupBy().isEmpty()
         && tree.having() == null
         && tree.windows().isEmpty()
+        && tree.qualify() == null
         && !select.hasAggregate()
         && values.stream().allMatch(value -> EqualityKeys.of(value) == null || value.isRepeatable())
         && select.results().values().stream()
@@ -117,12 +133,53 @@ final class SelectLowering {
   }
 
   /** Writes the results. No part of the SELECT can be edited afterwards. */
-  void finish(boolean keepsLabels) {
+  void finish(boolean keepsLabels, List<BoundQuery.SortKey> orderBy) throws StatementException {
     Select tree = select.tree();
     results.write(text, keepsLabels && !tree.isValues());
-    if (groupBy != null) {
-      Span rest = tree.outputs().get(0).span().through(tree.span());
-      text.replace(tree.span(), "SELECT " + text.current(rest) + groupBy);
+    BoundJoin.Inlined sets = select.from().sets();
+    if (sets != null) {
+      join(sets);
     }
+    String ending = select.distinctOn().isEmpty() ? groupBy : firstOfEachGroup(orderBy);
+    if (ending != null) {
+      Span rest = tree.outputs().get(0).span().through(tree.span());
+      text.replace(tree.span(), "SELECT " + text.current(rest) + ending);
+    }
+  }
+
+  /** Adds the sets of the select list as the last source, which {@code *} must leave out. */
+  private void join(BoundJoin.Inlined sets) throws StatementException {
+    List<Join> from = select.tree().from();
+    List<Output> outputs = select.tree().outputs();
+    for (Output output : outputs) {
+      if (output.expression().form() == Form.STAR && output.expression().qualifier() == null) {
+        text.replace(
+            output.span(),
+            from.stream().map(join -> Words.name(join.name()) + ".*").collect(Collectors.joining(", ")));
+      }
+    }
+    Span last = from.isEmpty() ? outputs.get(outputs.size() - 1).span() : from.get(from.size() - 1).span();
+    text.replace(
+        last,
+        text.current(last)
+            + (from.isEmpty() ? " FROM " : " CROSS JOIN ")
+            + new FromLowering(queries, text).source(sets));
+  }
+
+  /** Returns the clause that stands for DISTINCT ON. */
+  private String firstOfEachGroup(List<BoundQuery.SortKey> orderBy) throws StatementException {
+    queries.context().noteAnalyticalForm();
+    ExpressionLowering expressions = queries.expressions();
+    StringJoiner keys = new StringJoiner(", ");
+    for (Bound key : select.distinctOn()) {
+      keys.add(EqualityKeys.orValue(expressions.checked(key)).sql());
+    }
+    StringJoiner order = new StringJoiner(", ", " ORDER BY ", "").setEmptyValue("");
+    for (BoundQuery.SortKey key : orderBy) {
+      Operand value = expressions.checked(select.valueOf(key));
+      String sql = Objects.requireNonNullElse(queries.context().sortKey(value), value.sql());
+      order.add(expressions.sortKey(key.node(), value.with(sql, value.type()), key.notNull()).sql());
+    }
+    return " QUALIFY row_number() OVER (PARTITION BY " + keys + order + ") = 1";
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
@@ -27,24 +28,30 @@ final class StatementLowering {
   }
 
   /** A lowered text, and what must happen to its parameters. */
-  record Result(String sql, Parameters parameters) {}
+  record Result(String sql, Parameters parameters, boolean hasAnalyticalForm) {}
 
   static Result lower(BoundStatement statement, ParameterSpelling spelling) throws StatementException {
     Set<Integer> unconverted = new HashSet<>();
     boolean keepsNumbers = false;
+    boolean isAnalytical = AnalyticalForms.areIn(statement.tree());
     while (true) {
       Parameters parameters = new Parameters(Set.copyOf(unconverted));
       NumberedLabels labels = new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
       StatementLowering lowering =
           new StatementLowering(statement.source(), new Context(statement.site(), parameters), labels);
+      if (isAnalytical) {
+        lowering.context.noteAnalyticalForm();
+      }
       lowering.statement(statement);
-      if (unconverted.addAll(parameters.conflicting())) {
+      boolean hasFoundForm = !isAnalytical && lowering.context.hasAnalyticalForm();
+      isAnalytical |= hasFoundForm;
+      if (unconverted.addAll(parameters.conflicting()) || hasFoundForm) {
         continue;
       }
       String numbered = lowering.text.current();
       String restored = spelling.restore(numbered);
       if (restored != null || !labels.isReliedOn()) {
-        return new Result(restored == null ? numbered : restored, parameters);
+        return new Result(restored == null ? numbered : restored, parameters, isAnalytical);
       }
       keepsNumbers = true;
     }

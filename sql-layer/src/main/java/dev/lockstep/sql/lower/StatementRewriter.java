@@ -1,5 +1,7 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.analytical.AnalyticalForms;
+import dev.lockstep.sql.analytical.QueryTranslation;
 import dev.lockstep.sql.bind.Binder;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
@@ -60,14 +62,15 @@ public final class StatementRewriter {
       BoundStatement bound = binder.bind(statement);
       StatementLowering.Result lowered = StatementLowering.lower(bound, new ParameterSpelling(statement));
       Relation result = bound.result();
-      return new RewrittenStatement(
-          lowered.sql(),
+      String sql =
+ lowered.hasAnalyticalForm() ? QueryTranslation.translate(lowered.sql(), catalog) : lowered.sql();
+      return new RewrittenStatement(sql,
           lowered.parameters().coercions(),
           lowered.parameters().checks(),
           result.complete()
               ? result.columns().stream().map(column -> Padding.resultType(column.type())).toList()
               : List.of(),
-          warnings(bound.tree(), lowered.sql()));
+          warnings(bound.tree(), sql));
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();
     }
@@ -109,7 +112,8 @@ public final class StatementRewriter {
       Expression tree = new SqlParser(written, dialect).parseExpression();
       Bound value = binder.bind(tree, written, table, context.site());
       BoundChange.Target target = column == null ? null : binder.assign(value, table, column);
-      String sql = StatementLowering.lower(value, written, context, target);
+      String lowered = StatementLowering.lower(value, written, context, target);
+      String sql = AnalyticalForms.areIn(tree) ? QueryTranslation.translateExpression(lowered, catalog) : lowered;
       return new RewrittenExpression(sql, callsNodeFunctions(sql));
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();

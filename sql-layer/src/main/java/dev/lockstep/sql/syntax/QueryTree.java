@@ -96,6 +96,12 @@ public record QueryTree(
           null);
     }
 
+    /** Whether GROUP BY has ROLLUP, CUBE, GROUPING SETS or a list in parentheses. */
+    public boolean hasGroupingSets() {
+      return groupBy.stream()
+          .anyMatch(key -> key.form() == Expression.Form.GROUPING || key.form() == Expression.Form.ROW);
+    }
+
     /** Whether it has DISTINCT or GROUP BY. */
     public boolean mergesRows() {
       return distinct || !groupBy.isEmpty();
@@ -147,6 +153,11 @@ public record QueryTree(
       IndexHint hint,
       Expression on,
       List<String> using) {
+    /** Returns the name that qualifies the columns of this entry, or null if it has none. */
+    public String name() {
+      return alias == null && source instanceof Named named ? named.name() : alias;
+    }
+
     public boolean natural() {
       return words.contains("NATURAL");
     }

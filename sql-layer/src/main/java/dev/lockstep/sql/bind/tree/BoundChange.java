@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.syntax.StatementTree;
-/** An INSERT, UPDATE or DELETE whose names are resolved. */
+/** An INSERT, UPDATE, DELETE or MERGE whose names are resolved. */
 public sealed interface BoundChange extends BoundStatement {
   CatalogTable table();
 
@@ -34,9 +34,10 @@ public sealed interface BoundChange extends BoundStatement {
    * An ON CONFLICT clause.
    *
    * @param index the expressions that identify the index
+   * @param constraint the columns of the key that ON CONSTRAINT names
    * @param clauses the condition of DO UPDATE, if it has one
    */
-  record Upsert(List<Bound> index, List<Assignment> assignments, List<Bound> clauses) {}
+  record Upsert(List<Bound> index, List<Relation.Column> constraint, List<Assignment> assignments, List<Bound> clauses) {}
 
   /**
    * INSERT.
@@ -63,6 +64,7 @@ public sealed interface BoundChange extends BoundStatement {
    * UPDATE or DELETE.
    *
    * @param setReadsTable whether a subquery in SET may read the table that changes
+   * @param hasRowid whether a subquery can read the rowid of the table
    * @param clauses WHERE and the keys of ORDER BY
    * @param limits the expressions of LIMIT and OFFSET
    */
@@ -74,9 +76,32 @@ public sealed interface BoundChange extends BoundStatement {
       List<BoundQuery.CommonTable> with,
       BoundFrom from,
       List<Assignment> assignments,
-      boolean setReadsTable,
+      boolean setReadsTable, boolean hasRowid,
       List<Bound> clauses,
       List<Bound> limits,
       Results returning)
       implements BoundChange {}
+
+  /**
+   * MERGE.
+   *
+   * @param deletion the condition of WHEN MATCHED THEN DELETE, if it has one
+   * @param values the row of WHEN NOT MATCHED, for the {@code targets}
+   */
+  record Merge(
+      StatementTree.Merge tree,
+      String source,
+      Site site,
+      CatalogTable table,
+      List<BoundQuery.CommonTable> with,
+      BoundFrom from,
+      List<Assignment> assignments,
+      boolean hasRowid,
+      List<Bound> deletion,
+      List<Target> targets,
+      @Nullable BoundQuery values,
+      @Nullable ReferringKey key,
+      Results returning)
+      implements BoundChange {}
 }
+

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind.tree;
 
+import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import java.util.List;
 /**
@@ -26,6 +27,29 @@ public record BoundJoin(Join tree, Source source, Origin origin, List<Match> mer
 
   /** A LATERAL subquery that is already packed into JSON, as in a stored view. */
   public record Packed(BoundQuery query) implements Origin {}
+
+  /**
+   * The query that defines a function.
+   *
+   * @param isLateral whether the arguments read the sources before it
+   */
+  public record Inlined(BoundQuery query, String alias, boolean isLateral) implements Origin {}
+
+  /** PIVOT. */
+  public record Pivot(
+      BoundJoin input, List<Bound> aggregates, List<Relation.Column> keys, List<PivotValue> values)
+      implements Origin {}
+
+  /** An entry in the list after the IN of PIVOT, with its name unless it has an alias. */
+  public record PivotValue(Bound value, @Nullable String name) {}
+
+  /**
+   * UNPIVOT.
+   *
+   * @param measures for each new column, those whose values it receives
+   */
+  public record Unpivot(BoundJoin input, List<Bound> keys, List<List<Relation.Column>> measures)
+      implements Origin {}
 
   /** Joins in parentheses. */
   public record Nested(List<BoundJoin> joins) implements Origin {}

@@ -11,6 +11,16 @@ import dev.lockstep.sql.syntax.QueryTree.Select;
  */
 public record BoundSelect(
     Select tree, BoundFrom from, Results results, List<Bound> clauses, boolean hasAggregate) {
+  /** Returns the keys of DISTINCT ON. A key that names a result is that result. */
+  public List<Bound> distinctOn() {
+    return clauses.subList(0, tree.distinctOn().size());
+  }
+
+  /** Returns the result that a sort key names, or else its own expression. */
+  public Bound valueOf(BoundQuery.SortKey key) {
+    return key.result() < 0 ? key.node().operand(0) : results.values().get(key.result());
+  }
+
   public @Nullable Bound where() {
     return tree.where() == null ? null : clauses.get(tree.distinctOn().size());
   }

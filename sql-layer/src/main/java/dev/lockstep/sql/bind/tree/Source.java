@@ -8,10 +8,26 @@ import dev.lockstep.sql.text.SqlNames;
  * trigger. Two entries for the same table are different sources.
  */
 public final class Source {
+  /** What the source's name stands for. */
+  public enum Role {
+    TABLE,
+    /** A function with one column. Its name also stands for that column. */
+    SCALAR,
+    /** The alias of the changed table in RETURNING, where SQLite does not know it. */
+    RETURNED_ALIAS
+  }
+
   private final @Nullable String alias;
   private final Relation relation;
+  private final Role role;
 
   public Source(@Nullable String alias, Relation relation) {
+    this(alias, relation, Role.TABLE);
+  }
+
+  
+  public Source(@Nullable String alias, Relation relation, Role role) {
+ this.role = role;
     this.alias = alias;
     this.relation = relation;
   }
@@ -19,6 +35,10 @@ public final class Source {
   /** Returns the name that qualifies its columns, if it has one. */
   public @Nullable String alias() {
     return alias;
+  }
+
+  public Role role() {
+ return role;
   }
 
   public Relation relation() {

@@ -25,6 +25,7 @@ public final class Context {
   private boolean isCheck;
   private boolean computesResults;
   private boolean isInMessage;
+  private boolean hasAnalyticalForm;
 
   public Context(Site site, Parameters parameters) {
     this.site = site;
@@ -63,6 +64,15 @@ public final class Context {
   /** Returns the SQL to sort by in place of a value, or null if the value itself will do. */
   public @Nullable String sortKey(Operand value) throws StatementException {
     return value.is(Kind.CUSTOM) ? representation(value.type()).sortKey(value) : null;
+  }
+
+  /** Whether Calcite will translate the SQL further. It needs each column with its table. */
+  public boolean hasAnalyticalForm() {
+    return hasAnalyticalForm;
+  }
+
+  public void noteAnalyticalForm() {
+    hasAnalyticalForm = true;
   }
 
   /** Whether the SQL is the condition of a CHECK constraint. */

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -34,7 +35,7 @@ record BodyQuery(String sql, QueryTree tree, Catalog catalog) {
             .noneMatch(
                 value ->
                     OuterReferences.usesOtherRows(value)
-                        || value.contains(StatementForms::returnsSet));
+                        || value.contains(SetFunctions::isCall));
   }
 
   /** Returns an expression for each column of the first row, which is NULL if there is none. */

@@ -29,10 +29,7 @@ public final class StatementForms {
           List.<Pass>of(
               ImpliedAliases::new,
               RowSubqueries::new,
-              each -> new RowAddresses(each, catalog),
-              each -> new ChangeForms(each, catalog),
-              each -> new SetSources(each, catalog),
-              QueryForms::new)) {
+              each -> new RowAddresses(each, catalog))) {
         if (!pass.over(statement).expand().equals(statement.sql())) {
           statement = withNumberedParameters(statement);
           statement = statement.withText(pass.over(statement).expand(), Dialect.EXTENDED);
@@ -44,10 +41,6 @@ public final class StatementForms {
     }
   }
 
-  /** Whether a node calls a built-in function that returns rows. */
-  public static boolean returnsSet(Expression node) {
-    return SetSources.isCall(node);
-  }
 
   /** Writes each parameter as {@code ?n}, so that it can be moved and repeated. */
   public static ParsedStatement withNumberedParameters(ParsedStatement statement)

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.translate.expand;
+package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param query calls its results c1, c2 and so on, and the row's number {@code ordinal}. {@code $1}
  *     stands for the first argument, and {@code $*} for all
  */
-record SetFunction(String name, List<String> columns, String query) {
+public record SetFunction(String name, List<String> columns, String query) {
   private static final int ZIPPED_MAX = 100;
   private static final Pattern ARGUMENT = Pattern.compile("\\$([1-9*])");
 
@@ -60,7 +60,7 @@ record SetFunction(String name, List<String> columns, String query) {
   }
 
   /** Returns the query for a call. */
-  String rows(List<String> arguments) throws StatementException {
+  public String rows(List<String> arguments) throws StatementException {
     int count = arguments.size();
     if (count == 0
         || query.contains("$" + (count + 1))
@@ -79,7 +79,7 @@ record SetFunction(String name, List<String> columns, String query) {
   }
 
   /** Puts the rows of queries with one column side by side. NULL fills up the shorter ones. */
-  static String zip(List<String> queries) throws StatementException {
+  public static String zip(List<String> queries) throws StatementException {
     if (queries.size() == 1) {
       return queries.get(0);
     } else if (queries.size() > ZIPPED_MAX) {

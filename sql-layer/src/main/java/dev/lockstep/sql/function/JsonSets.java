@@ -1,4 +1,4 @@
-package dev.lockstep.sql.translate.expand;
+package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.text.SqlNames;

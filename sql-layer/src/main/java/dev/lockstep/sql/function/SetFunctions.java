@@ -1,5 +1,9 @@
-package dev.lockstep.sql.translate.expand;
+package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The set-returning functions. To add one, add an entry. */
-final class SetFunctions {
+public final class SetFunctions {
   /** Adds the step row by row, so a series takes no memory, and months add up as in PostgreSQL. */
   private static final String SERIES =
       """
@@ -46,7 +50,20 @@ final class SetFunctions {
   private SetFunctions() {}
 
   /** Returns the function with this name, or null. */
-  static SetFunction find(String name) {
+  public static @Nullable SetFunction find(String name) {
     return BY_NAME.get(SqlNames.lower(name));
+  }
+
+  public static boolean isCall(Expression node) {
+    return node.form() == Form.CALL && find(node.name()) != null;
+  }
+
+  public static boolean isCall(QueryTree.Named source) {
+    return source.withOrdinality()
+        || (source.schema() == null
+            && !source.arguments().isEmpty()
+            // With a path, the function is SQLite's.
+            && !(SqlNames.same("jsonb_each", source.name()) && source.arguments().size() > 1)
+            && find(source.name()) != null);
   }
 }

@@ -1,0 +1,190 @@
+package dev.lockstep.sql.bind;
+
+import dev.lockstep.sql.function.SetFunction;
+import dev.lockstep.sql.function.SetFunctions;
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundJoin;
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.function.FunctionTable;
+import java.util.HashMap;
+import java.util.stream.IntStream;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.error.Refusal;
+import java.sql.SQLException;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.bind.tree.WholeRow;
+import dev.lockstep.sql.text.Words;
+/**
+ * Binds the calls of {@link SetFunction}s, by inlining their queries. A call in a select list
+ * becomes the last source of its SELECT.
+ */
+final class SetBinder {
+  /** Names the source of the sets in a select list. */
+  private static final String SELECTED = "lockstep_selected";
+
+  private final QueryBinder queries;
+  private final ExpressionBinder expressions;
+  private final Scope scope;
+  private final List<Bound> arguments = new ArrayList<>();
+  private final List<String> sets = new ArrayList<>();
+
+  /** Takes the scope with the sources that the arguments can read. */
+  SetBinder(QueryBinder queries, Scope scope) {
+    this.queries = queries;
+    this.expressions = queries.expressions();
+    this.scope = scope;
+  }
+
+  /** Binds a call in FROM. */
+  BoundJoin.Inlined inFrom(Join join, QueryTree.Named call) throws StatementException, SQLException {
+    SetFunction function = SetFunctions.find(call.name());
+    if (function == null) {
+      throw expressions.located(
+          Refusal.unsupported(call.name() + " takes no WITH ORDINALITY; use row_number()"),
+          join.span());
+    }
+    List<String> names = new ArrayList<>();
+    // Only unnest takes several sets.
+    for (List<Expression> each :
+        function.name().equals("unnest")
+            ? call.arguments().stream().map(List::of).toList()
+            : List.of(call.arguments())) {
+      add(function, each);
+      names.addAll(function.columns());
+    }
+    List<String> values = new ArrayList<>(numbered("c", names.size()));
+    if (names.equals(List.of(function.name())) && join.alias() != null) {
+      names.set(0, join.alias());
+    }
+    if (call.withOrdinality()) {
+      values.add("ordinal");
+      names.add("ordinality");
+    }
+    if (join.columns().size() > names.size()) {
+      throw expressions.located(
+          Refusal.of(Refusal.SYNTAX, "too many column names for " + call.name() + "()"),
+          join.span());
+    }
+    Collections.copy(names, join.columns());
+    return inline(Objects.requireNonNullElse(join.alias(), call.name()), values, names);
+  }
+
+  /** Adds the sets of a select list to the scope. Returns null if it has none. */
+  BoundJoin.@Nullable Inlined inResults(Select select) throws StatementException, SQLException {
+    List<Expression> calls = new ArrayList<>();
+    select.outputs().forEach(output -> addCalls(output.expression(), calls));
+    if (calls.isEmpty() || expressions.site().isStored()) {
+      return null;
+    }
+    select.groupBy().forEach(key -> addCalls(key, calls));
+    select.distinctOn().forEach(key -> addCalls(key, calls));
+    Map<String, Integer> numbers = new HashMap<>();
+    for (Expression call : calls) {
+      SetFunction function = Objects.requireNonNull(SetFunctions.find(call.name()));
+      if (function.columns().size() > 1 || !canMove(call, select)) {
+        throw expressions.located(
+            Refusal.unsupported(call.name() + "() is not supported in this place; call it in FROM"),
+            call.span());
+      }
+      String key = keyOf(call);
+      if (!numbers.containsKey(key)) {
+        add(function, call.operands());
+        numbers.put(key, sets.size());
+      }
+      scope.define(call, SELECTED + ".lockstep_" + numbers.get(key));
+    }
+    BoundJoin.Inlined source =
+        inline(SELECTED, numbered("c", sets.size()), numbered("lockstep_", sets.size()));
+    scope.addQualified(new Source(SELECTED, source.query().result()));
+    return source;
+  }
+
+  /** Equal calls share their rows. Two parameters are never equal, although both read {@code ?}. */
+  private String keyOf(Expression call) {
+    StringBuilder key = new StringBuilder(call.name());
+    for (Expression operand : call.operands()) {
+      key.append(',').append(operand.span().in(expressions.source()));
+    }
+    return key.indexOf("?") < 0 ? key.toString() : call.span().toString();
+  }
+
+  private void add(SetFunction function, List<Expression> operands)
+      throws StatementException, SQLException {
+    List<String> parameters = new ArrayList<>();
+    for (Expression operand : operands) {
+      arguments.add(expressions.value(operand, scope));
+      parameters.add("?" + arguments.size());
+    }
+    sets.add(function.rows(parameters));
+  }
+
+  private BoundJoin.Inlined inline(String alias, List<String> values, List<String> names)
+      throws StatementException, SQLException {
+    String results =
+        IntStream.range(0, names.size())
+            .mapToObj(i -> values.get(i) + " AS " + Words.name(names.get(i)))
+            .collect(Collectors.joining(", "));
+    Template template = Template.of("(SELECT " + results + " FROM (" + SetFunction.zip(sets) + "))");
+    BoundQuery query =
+        expressions
+            .inliner()
+            .within(template, arguments, () -> queries.query(template.body().query(), new Scope(null)));
+    return new BoundJoin.Inlined(query, alias, readsScope());
+  }
+
+  private boolean readsScope() {
+    List<Bound> parts = new ArrayList<>();
+    arguments.forEach(argument -> argument.forEach(parts::add));
+    return parts.stream()
+        .anyMatch(
+            part ->
+                part.meaning() instanceof WholeRow
+                    || (part.meaning() instanceof Reference name && scope.owns(name)));
+  }
+
+  /** Whether a join gives the same rows. PostgreSQL computes aggregates and windows before sets. */
+  private static boolean canMove(Expression call, Select select) {
+    boolean canListStar =
+        select.from().stream()
+            .allMatch(join -> join.name() != null && !join.natural() && join.using().isEmpty());
+    return !select.isValues()
+        && call.operands().stream()
+            .noneMatch(
+                operand ->
+                    operand.contains(
+                        part -> SetFunctions.isCall(part) || FunctionTable.isAggregateCall(part)))
+        && select.outputs().stream()
+            .map(Output::expression)
+            .noneMatch(
+                value ->
+                    (value.form() == Form.STAR && value.qualifier() == null && !canListStar)
+                        || value.contains(part -> part.form() == Form.WINDOW));
+  }
+
+  private static void addCalls(Expression node, List<Expression> calls) {
+    if (SetFunctions.isCall(node)) {
+      calls.add(node);
+    } else {
+      node.operands().forEach(operand -> addCalls(operand, calls));
+    }
+  }
+
+  private static List<String> numbered(String prefix, int count) {
+    return IntStream.rangeClosed(1, count).mapToObj(i -> prefix + i).toList();
+  }
+}
