@@ -1,26 +1,27 @@
 package dev.lockstep.sql.bind;
 
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.function.SetFunctions;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.type.CommonTypes;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.QueryTree.Join;
-import dev.lockstep.sql.legacy.LateralRows;
-import java.util.List;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
-import java.sql.SQLException;
-import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.SetFunctions;
+import dev.lockstep.sql.legacy.LateralRows;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.Site;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** Binds one FROM clause: first its sources, and later the conditions, which see all of them. */
 final class FromBinder {
   private final QueryBinder queries;
@@ -98,7 +99,7 @@ final class FromBinder {
     if (join.source() instanceof QueryTree.Named named) {
       BoundJoin.Inlined inlined = inlined(join, named, before);
       return inlined == null
-          ? withArguments(named, named(join, named), before)
+          ? withArguments(named, named(named), before)
           : new Rows(inlined, inlined.query().result());
     } else if (join.source() instanceof QueryTree.Derived derived) {
       boolean isLateral = derived.lateral() || join.words().contains("APPLY");
@@ -196,7 +197,9 @@ final class FromBinder {
         Source source =
             !join.isRightOuter()
                 ? left.source()
-                : join.isLeftOuter() ? new Source(null, new Relation(List.of(merged), true)) : right;
+                : join.isLeftOuter()
+                    ? new Source(null, new Relation(List.of(merged), true))
+                    : right;
         into.replace(left, new Scope.Slot(source, merged));
         matches.add(new BoundJoin.Match(left.column(), other));
       }
