@@ -17,12 +17,14 @@ import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
+import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Calendar;
@@ -89,6 +91,12 @@ final class Conversions {
               (cell, moments) -> toMoment(cell, moments).zonedIn(moments.zone())),
           Map.entry(
               Instant.class, (cell, moments) -> toMoment(cell, moments).instant(moments.zone())),
+          Map.entry(
+              Duration.class,
+              (cell, moments) -> orRefuse(Intervals.duration(toText(cell)), cell, "a Duration")),
+          Map.entry(
+              Period.class,
+              (cell, moments) -> orRefuse(Intervals.period(toText(cell)), cell, "a Period")),
           Map.entry(UUID.class, (cell, moments) -> toUuid(cell)));
 
   private Conversions() {}
@@ -287,6 +295,13 @@ final class Conversions {
     } catch (MalformedURLException e) {
       throw notConvertible(cell, "a URL");
     }
+  }
+
+  private static Object orRefuse(Object converted, Cell cell, String wanted) throws SQLException {
+    if (converted == null) {
+      throw notConvertible(cell, wanted);
+    }
+    return converted;
   }
 
   private static UUID toUuid(Cell cell) throws SQLException {

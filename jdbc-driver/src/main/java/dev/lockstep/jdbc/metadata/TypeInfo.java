@@ -46,7 +46,7 @@ record TypeInfo(String name, String parameters, String prefix) {
 
   /** The further types of the standard SQL mode. */
   private static final List<TypeInfo> STANDARD =
-      Stream.of("UUID", "JSON", "JSONB", "TIMESTAMPTZ", "BYTEA", "CITEXT", "TEXT[]")
+      Stream.of("UUID", "JSON", "JSONB", "TIMESTAMPTZ", "BYTEA", "CITEXT", "INTERVAL", "TEXT[]")
           .map(name -> new TypeInfo(name, null, "'"))
           .toList();
 

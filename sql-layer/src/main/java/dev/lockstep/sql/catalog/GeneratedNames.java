@@ -97,12 +97,14 @@ public final class GeneratedNames {
     return name.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** Names the index on the lower case that accompanies a key or index with CITEXT columns. */
-  public static String citextIndex(String table, String columns, String definition) {
-    return "%s_%s_citext_%08x".formatted(table, columns, definition.hashCode());
+  /** Names the index that accompanies a key or index with CITEXT or INTERVAL columns. */
+  public static String companionIndex(
+      String table, String columns, boolean hasCitext, String definition) {
+    return "%s_%s_%s_%08x"
+        .formatted(table, columns, hasCitext ? "citext" : "interval_length", definition.hashCode());
   }
 
-  public static boolean isCitextIndex(String name) {
-    return name.matches("(?s).*_citext_[0-9a-f]{8}");
+  public static boolean isCompanionIndex(String name) {
+    return name.matches("(?s).*_(citext|interval_length)_[0-9a-f]{8}");
   }
 }

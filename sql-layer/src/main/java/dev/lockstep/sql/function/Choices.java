@@ -5,6 +5,7 @@ import static dev.lockstep.sql.function.ParameterType.ANY;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -129,7 +130,13 @@ final class Choices {
     List<Integer> places = results.among(operands.size());
     List<Operand> values = call.context().comparisons().unify(pick(operands, places));
     List<Operand> converted = replace(operands, places, values);
-    if (!call.type().is(Kind.DECIMAL) || values.stream().noneMatch(Operand::isQuotient)) {
+    List<Operand> released =
+        call.type().is(Kind.CUSTOM) ? IntervalValues.allReleased(values) : null;
+    if (released != null) {
+      return IntervalValues.with(
+          writer.of(converted),
+          writer.of(replace(operands, places, released)).withType(CommonTypes.widest(released)));
+    } else if (!call.type().is(Kind.DECIMAL) || values.stream().noneMatch(Operand::isQuotient)) {
       return handOn(call, converted, places, writer);
     }
     List<Operand> digits =

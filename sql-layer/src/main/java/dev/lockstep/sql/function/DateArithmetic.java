@@ -4,11 +4,13 @@ import static dev.lockstep.sql.function.ParameterType.ANY;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.Casts.Fit;
+import dev.lockstep.sql.type.IntervalTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
@@ -20,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arithmetic of dates, times and intervals. A text or a value of unknown type takes the first
- * place in which it fits, so the parameter in {@code due + ?} is a number of days.
+ * The arithmetic of dates and times. A text or a value of unknown type takes the first place in
+ * which it fits, so the parameter in {@code due + ?} is a number of days.
  */
 final class DateArithmetic {
   /** Gives the type of a result from those of the operands. */
@@ -32,11 +34,10 @@ final class DateArithmetic {
   private static final ParameterType DATE = only(SqlType.DATE);
   private static final ParameterType TIME = only(SqlType.TIME);
   private static final ParameterType TIMESTAMP = only(SqlType.TIMESTAMP);
-  private static final ParameterType DURATION = only(SqlType.DURATION);
-  private static final ParameterType INTERVAL = only(SqlType.PERIOD, SqlType::isInterval);
+
+  private static final ParameterType INTERVAL = only(IntervalTypes.INTERVAL, SqlType::isInterval);
   private static final ParameterType DATED = only(SqlType.TIMESTAMP, SqlType::hasDate);
-  private static final ParameterType FACTOR =
-      orUntyped(only(SqlType.NUMERIC, DateArithmetic::isNumber));
+  static final ParameterType FACTOR = orUntyped(only(SqlType.NUMERIC, DateArithmetic::isNumber));
   private static final ParameterType DAYS =
       only(SqlType.INTEGER, type -> isNumber(type) && type.scale() == 0);
 
@@ -61,21 +62,15 @@ final class DateArithmetic {
                   orUntyped(DATED),
                   "-",
                   orUntyped(DATED),
-                  (later, earlier) -> Intervals.DIFFERENCE),
+                  (later, earlier) -> IntervalTypes.INTERVAL),
               operation(
-                  orUntyped(TIME), "-", orUntyped(TIME), (later, earlier) -> Intervals.DIFFERENCE),
+                  orUntyped(TIME),
+                  "-",
+                  orUntyped(TIME),
+                  (later, earlier) -> IntervalTypes.INTERVAL),
               operation(orUntyped(DATED), "-", INTERVAL, DateArithmetic::timestamp),
               operation(TIME, "-", INTERVAL, DateArithmetic::time),
-              operation(DURATION, "+", DURATION, (left, right) -> SqlType.DURATION),
-              operation(DURATION, "-", DURATION, (left, right) -> SqlType.DURATION),
-              commutative(DURATION, "*", FACTOR, (interval, factor) -> SqlType.DURATION),
-              operation(INTERVAL, "+", INTERVAL, (left, right) -> SqlType.PERIOD),
-              operation(INTERVAL, "-", INTERVAL, (left, right) -> SqlType.PERIOD),
-              commutative(INTERVAL, "*", FACTOR, (interval, factor) -> SqlType.PERIOD),
               List.of(
-                  Overload.of("-", INTERVAL)
-                      .returns(call -> call.type(0))
-                      .loweredBy(DateArithmetic::negate),
                   Overload.takes(ANY, ANY)
                       .named("+", "-", "*", "/", "%")
                       .when(DateArithmetic::isTemporal)
@@ -90,7 +85,7 @@ final class DateArithmetic {
     return only(type, given -> given.is(type.kind()));
   }
 
-  private static ParameterType only(SqlType typical, Predicate<SqlType> isMember) {
+  static ParameterType only(SqlType typical, Predicate<SqlType> isMember) {
     return new ParameterType(
         typical.description(),
         typical,
@@ -164,12 +159,14 @@ final class DateArithmetic {
     return SqlType.NULL;
   }
 
-  /** Gives an untyped operand the type of its place. Only dates and times need a conversion. */
+  /** Gives an untyped operand the type of its place. */
   private static Operand operand(Call call, int index, ParameterType place)
       throws StatementException {
     Operand value = call.argument(index);
     SqlType type = place.type();
-    if (!isUntyped(value)) {
+    if (type.isInterval()) {
+      return Intervals.forDates(call, value);
+    } else if (!isUntyped(value)) {
       return value;
     } else if (!type.isMoment()) {
       return value.with(value.sql(), type);
@@ -181,19 +178,17 @@ final class DateArithmetic {
   }
 
   private static Operand lower(Call call, Operand left, Operand right) throws StatementException {
+    if (call.type().isInterval()) {
+      return IntervalValues.ofReleased(
+          Operand.of(inJava(left, call.name(), right), Intervals.DIFFERENCE).marked());
+    }
     String sql = call.site().isPortable() ? inPlainSqlite(left, call.name(), right) : null;
-    return sql != null
-        ? call.marked(sql)
-        : inJava(call, letter(left) + call.name() + letter(right), left.sql(), right.sql());
+    return call.marked(sql == null ? inJava(left, call.name(), right) : sql);
   }
 
-  private static Operand negate(Call call) throws StatementException {
-    return inJava(call, letter(call.argument(0)) + "*n", call.sql(0), "-1");
-  }
-
-  private static Operand inJava(Call call, String operation, String left, String right)
-      throws StatementException {
-    return call.callOf("lockstep_datetime", "'" + operation + "'", left, right);
+  static String inJava(Operand left, String operator, Operand right) {
+    return "lockstep_datetime('%s', %s, %s)"
+        .formatted(letter(left) + operator + letter(right), left.sql(), right.sql());
   }
 
   /** Returns the letter by which {@code lockstep_datetime} knows an operand's type. */

@@ -3,6 +3,7 @@ package dev.lockstep.sql.function;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.text.SqlNames;
@@ -11,6 +12,7 @@ import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.Set;
 
 /** EXTRACT, which gives a decimal as in PostgreSQL, and {@code date_part}, which gives a REAL. */
 final class DateFields {
@@ -33,18 +35,23 @@ final class DateFields {
 
   private static final SqlType WHOLE = SqlType.decimal(0, SqlType.largest(8, 0));
 
+  private static final SqlType WHOLE_OF_INTERVAL = SqlType.decimal(0, SqlType.largest(10, 0));
+
+  /** The fields that {@code lockstep_period_field} knows. */
+  private static final Set<String> OF_AGE =
+      Set.of("year", "month", "day", "hour", "minute", "microsecond", "epoch");
+
   private DateFields() {}
 
   static SqlType decimalType(Application call) throws StatementException {
     String field = field(call);
     SqlType source = call.type(1);
-    if (!isPlainDuration(whole(field), source) && !source.equals(Intervals.AGE)) {
-      TypeErrors.refuseInterval(source);
-      if (!source.isMoment() && !source.isUntyped()) {
-        throw TypeErrors.noFunction("EXTRACT", call.argument(1));
-      }
+    if (!source.isMoment() && !source.isInterval() && !source.isUntyped()) {
+      throw TypeErrors.noFunction("EXTRACT", call.argument(1));
     }
-    return FRACTIONAL.containsKey(field) ? SqlType.NUMERIC : WHOLE;
+    return FRACTIONAL.containsKey(field)
+        ? SqlType.NUMERIC
+        : source.isInterval() ? WHOLE_OF_INTERVAL : WHOLE;
   }
 
   static SqlType realType(Application call) throws StatementException {
@@ -54,13 +61,13 @@ final class DateFields {
 
   static Operand decimal(Call call) throws StatementException {
     String field = field(call.application());
-    String whole = wholeField(whole(field), call.argument(1));
+    Operand whole = wholeField(call, whole(field), call.argument(1));
     Long unitMicros = FRACTIONAL.get(field);
     if (unitMicros == null) {
-      return new Operand(call.node(), whole, WHOLE).marked();
+      return whole.marked();
     }
     // Only a quotient may be rounded. The seconds since 1970 have 16 digits, and a decimal has 15.
-    return Calculation.of(new Operand(call.node(), whole, SqlType.BIGINT))
+    return Calculation.of(new Operand(call.node(), whole.sql(), SqlType.BIGINT))
         .apply("/", Calculation.constant(BigDecimal.valueOf(unitMicros).setScale(6)))
         .write(call.node(), call.site().isPortable());
   }
@@ -84,21 +91,36 @@ final class DateFields {
     return FRACTIONAL.containsKey(field) && !field.equals("epoch") ? "microsecond" : field;
   }
 
-  /** Whether a number of microseconds tells the field. */
-  private static boolean isPlainDuration(String field, SqlType source) {
-    return source.is(Kind.DURATION)
-        && OF_DURATION.containsKey(field)
-        && (field.equals("epoch") || source.equals(Intervals.DIFFERENCE));
+  private static Operand wholeField(Call call, String field, Operand source)
+      throws StatementException {
+    if (!source.type().isInterval()) {
+      return Operand.of(
+          source.type().hasDate() && OF_DATE.containsKey(field)
+              ? "substr(" + source.sql() + ", " + OF_DATE.get(field) + ")"
+              : inJava("lockstep_field", field, source),
+          WHOLE);
+    }
+    Operand released = IntervalValues.released(source);
+    if (released != null && tellsField(released.type(), field)) {
+      return Operand.of(
+          released.is(Kind.DURATION)
+              ? "(" + released.sql() + ")" + OF_DURATION.get(field)
+              : inJava("lockstep_period_field", field, released),
+          WHOLE);
+    }
+    return Operand.of(
+        inJava("lockstep_interval_field", field, Intervals.of(call, source)), WHOLE_OF_INTERVAL);
   }
 
-  private static String wholeField(String field, Operand source) {
-    if (isPlainDuration(field, source.type())) {
-      return "(" + source.sql() + ")" + OF_DURATION.get(field);
-    } else if (source.type().equals(Intervals.AGE)) {
-      return "lockstep_period_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
-    }
-    return source.type().hasDate() && OF_DATE.containsKey(field)
-        ? "substr(" + source.sql() + ", " + OF_DATE.get(field) + ")"
-        : "lockstep_field(" + Coercion.literal(field) + ", " + source.sql() + ")";
+  /** Most released forms cannot tell a day from 24 hours. */
+  private static boolean tellsField(SqlType released, String field) {
+    return released.is(Kind.DURATION)
+        ? field.equals("epoch")
+            || (released.equals(Intervals.DIFFERENCE) && OF_DURATION.containsKey(field))
+        : released.equals(Intervals.AGE) && OF_AGE.contains(field);
+  }
+
+  private static String inJava(String function, String field, Operand source) {
+    return function + "(" + Coercion.literal(field) + ", " + source.sql() + ")";
   }
 }

@@ -11,6 +11,7 @@ import static dev.lockstep.sql.function.SqlFunction.scalar;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.SqlFunction.Volatility;
+import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RuntimeCheck;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -18,6 +19,7 @@ import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.IntervalTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
@@ -36,9 +38,15 @@ final class DateFunctions {
           scalar(
                   "age(a[, b])",
                   "a minus b, or today minus a, in years, months and days",
+                  "age(seen, due)",
                   "extract(YEAR FROM age(seen, due))")
               .with(takes(TIMESTAMP).definedAs("lockstep_age(CURRENT_DATE, ?1)"))
-              .inJava(takes(TIMESTAMP, TIMESTAMP).returns(Intervals.AGE)),
+              .with(
+                  takes(TIMESTAMP, TIMESTAMP)
+                      .returns(IntervalTypes.INTERVAL)
+                      .loweredBy(DateFunctions::age))
+              .prefixed()
+              .nodesOnly(),
           scalar("current_date()", "Today in UTC", "due < CURRENT_DATE")
               .template("CURRENT_DATE")
               .with(takes().definedBy(Application::template))
@@ -100,6 +108,9 @@ final class DateFunctions {
           field("hour", "The hour, from 0 to 23", "strftime('%H', ?1)"),
           scalar("julianday([value, ...])", "The Julian day", "julianday(due)")
               .with(withModifiers().returns(SqlType.REAL)),
+          justify("days", "Turns each 30 days of an interval into a month", "35 days"),
+          justify("hours", "Turns each 24 hours of an interval into a day", "27 hours"),
+          justify("interval", "Does both, and gives all parts one sign", "1 mon -1 hour"),
           scalar(
                   "localtimestamp([digits])",
                   "`now()` without a time zone",
@@ -200,10 +211,7 @@ final class DateFunctions {
   static final List<SqlFunction> UNLISTED =
       List.of(
           internal("lockstep_interval(s)")
-              .with(
-                  takes(ANY)
-                      .returns(call -> Intervals.type(call.argument(0)))
-                      .loweredBy(call -> Intervals.cast(call, call.argument(0)))),
+              .with(takes(ANY).returns(Intervals::typeOfCast).loweredBy(Intervals::cast)),
           internal("lockstep_series_start([value, ...])").with(Series.argument(Series.START)),
           internal("lockstep_series_stop([value, ...])").with(Series.argument(Series.STOP)),
           internal("lockstep_series_step([value, ...])").with(Series.argument(Series.STEP)),
@@ -218,6 +226,19 @@ final class DateFunctions {
   private static SqlFunction field(String name, String description, String template) {
     return scalar(name + "(value)", description, name + "(seen)")
         .with(takes(MOMENT).returns(SqlType.INTEGER).loweredBy(call -> call.verbatim(template)));
+  }
+
+  private static SqlFunction justify(String part, String description, String example) {
+    String name = "justify_" + part;
+    return scalar(name + "(interval)", description, name + "(INTERVAL '" + example + "')")
+        .prefixed()
+        .nodesOnly()
+        .with(IntervalOperators.inJava());
+  }
+
+  private static Operand age(Call call) throws StatementException {
+    String sql = "lockstep_age(" + String.join(", ", call.converted()) + ")";
+    return IntervalValues.ofReleased(Operand.of(sql, Intervals.AGE).marked());
   }
 
   /**

@@ -25,7 +25,9 @@ final class DateOperators {
               .loweredBy(DateUnits::floor));
 
   static final List<Overload> ALL =
-      Stream.of(FORMS, Intervals.ALL, DateArithmetic.ALL).flatMap(List::stream).toList();
+      Stream.of(FORMS, Intervals.ALL, IntervalOperators.ALL, DateArithmetic.ALL)
+          .flatMap(List::stream)
+          .toList();
 
   private DateOperators() {}
 }

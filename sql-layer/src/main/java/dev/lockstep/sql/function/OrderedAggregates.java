@@ -3,10 +3,12 @@ package dev.lockstep.sql.function;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.IntervalTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
@@ -108,24 +110,40 @@ final class OrderedAggregates {
   }
 
   static SqlType typeOfContinuous(Application call) throws StatementException {
-    TypeErrors.refuseInterval(ranked(call).type());
+    if (ranked(call).type().isInterval()) {
+      throw call.unsupported("intervals, in place of their EXTRACT(EPOCH FROM …),");
+    }
     return SqlType.REAL;
   }
 
   static Operand percentile(Call call) throws StatementException {
-    if (call.size() == 2) {
-      return call.keep();
-    }
     Operand value =
-        call.conversions().withoutOverflow(call.lower(call.node().clauses().get(0).operand(0)));
-    return call.result(aggregate(call, call.name(), value.sql() + ", " + call.sql(0)));
+        call.size() == 2
+            ? call.argument(0)
+            : call.conversions()
+                .withoutOverflow(call.lower(call.node().clauses().get(0).operand(0)));
+    if (!value.type().matches(IntervalTypes.INTERVAL)) {
+      return percentile(call, value);
+    }
+    Operand duration = IntervalValues.duration(value);
+    if (duration == null) {
+      throw call.application().unsupported("intervals, in place of their EXTRACT(EPOCH FROM …),");
+    }
+    return IntervalValues.ofReleased(percentile(call, duration).withType(duration.type()).marked());
+  }
+
+  private static Operand percentile(Call call, Operand value) throws StatementException {
+    return call.size() == 2
+        ? call.keep(List.of(value, call.argument(1)))
+        : call.result(aggregate(call, call.name(), value.sql() + ", " + call.sql(0)));
   }
 
   /** Accepts the fractions at which SQLite picks PostgreSQL's row. */
   static Operand discretePercentile(Call call) throws StatementException {
     if (call.argument(call.size() - 1).literal() instanceof Number fraction
         && List.of(0.0, 0.5, 1.0).contains(fraction.doubleValue())) {
-      return percentile(call).marked();
+      Operand result = percentile(call);
+      return result.type().matches(IntervalTypes.INTERVAL) ? result : result.marked();
     }
     throw Refusal.unsupported(
         "percentile_disc() supports only 0, 0.5 and 1; use percentile_cont(), or select the least"

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -14,6 +15,7 @@ import dev.lockstep.sql.type.NumberTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the arguments of {@code generate_series} their common type: integer, decimal or timestamp.
@@ -60,7 +62,23 @@ final class Series {
     } else if (call.type(STEP).isNumber()) {
       throw TypeErrors.noFunction("generate_series", call.argument(STEP));
     }
-    return Intervals.type(call.argument(STEP));
+    Operand constant = constantStep(call.operand(STEP));
+    return constant == null ? SqlType.PERIOD : constant.type();
+  }
+
+  /** The step is only added to timestamps, so it has the released form of an interval. */
+  private static @Nullable Operand constantStep(Bound step) {
+    String text = Intervals.textOf(step);
+    return text == null ? null : Intervals.released(text);
+  }
+
+  private static Operand step(Call call, Operand value) throws StatementException {
+    Operand constant = constantStep(value.bound());
+    if (constant != null) {
+      return value.type().isInterval() ? call.result("(" + constant.sql() + ")") : constant;
+    }
+    Operand step = Intervals.forDates(call, value);
+    return call.marked(step.is(Kind.DURATION) ? "(" + step.sql() + ") || ' us'" : step.sql());
   }
 
   private static boolean isTemporal(Application call) {
@@ -93,7 +111,7 @@ final class Series {
     Operand value = call.argument(index);
     SqlType type = call.type();
     if (type.isInterval()) {
-      return Intervals.cast(call, value);
+      return step(call, value);
     } else if (type.isInteger() && value.is(Form.PARAMETER)) {
       call.context().parameters().check(value, ParameterCheck.Rule.NO_DECIMAL);
     }

@@ -3,6 +3,7 @@ package dev.lockstep.sql.function;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.runtime.compute.CalendarInterval;
@@ -57,10 +58,11 @@ final class TimeZones {
   /** Returns SQL for the zone's offsets. */
   private static String history(Operand zone, Parameters parameters) throws StatementException {
     Bound name = zone.bound().ungrouped();
+    Operand offset = IntervalValues.duration(zone);
     if (zone.is(Kind.NULL)) {
       return zone.sql();
-    } else if (zone.is(Kind.DURATION)) {
-      return "(" + zone.sql() + ") / " + CalendarInterval.SECOND_MICROS;
+    } else if (offset != null) {
+      return "(" + offset.sql() + ") / " + CalendarInterval.SECOND_MICROS;
     } else if (name.form() == Form.CAST && zone.is(Kind.TEXT)) {
       name = name.operand(0).ungrouped();
     }

@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.EnumType;
+import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
@@ -147,6 +148,8 @@ public record DescribedType(String internalName, ColumnType type) {
     return switch (type.kind()) {
       case DATE -> 0;
       case TIME, TIMESTAMP -> type.scale();
+      case CUSTOM ->
+          type.custom() == IntervalType.INTERVAL ? (Integer) ColumnType.TIMESTAMP.scale() : null;
       default -> null;
     };
   }

@@ -1,18 +1,19 @@
 package dev.lockstep.sql.type;
 
-import java.util.List;
-import java.util.TreeSet;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ColumnType.Variant;
 import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.Decimals;
+import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The static type of an expression.
@@ -53,15 +54,9 @@ public record SqlType(
     TIME,
     DATE,
     TIMESTAMP,
-    /**
-     * An interval of fixed length (without months or years), represented as an integer number of
-     * microseconds.
-     */
+    /** An interval without months, in microseconds. See {@code IntervalValues} for its use. */
     DURATION,
-    /**
-     * An interval that may include months, and so has no fixed length. It is represented as a
-     * string, and cannot be used in comparisons.
-     */
+    /** Like DURATION, but a text, which may have months. */
     PERIOD,
     /** A {@link CustomType}, which has its own {@link TypeFamily}. */
     CUSTOM,
@@ -174,8 +169,7 @@ public record SqlType(
   }
 
   public static SqlType decimal(int scale, BigDecimal magnitude) {
-    return new SqlType(
-        Kind.DECIMAL, UNLIMITED, scale, scale == UNLIMITED ? UNBOUNDED : magnitude);
+    return new SqlType(Kind.DECIMAL, UNLIMITED, scale, scale == UNLIMITED ? UNBOUNDED : magnitude);
   }
 
   /** Returns the largest value of DECIMAL(precision, scale), such as 999.99 for DECIMAL(5, 2). */
@@ -278,7 +272,7 @@ public record SqlType(
   }
 
   public boolean isInterval() {
-    return kind == Kind.DURATION || kind == Kind.PERIOD;
+    return kind == Kind.DURATION || kind == Kind.PERIOD || custom instanceof IntervalType;
   }
 
   /**
@@ -340,7 +334,9 @@ public record SqlType(
     return isFixedLength() && size == 1;
   }
 
-  /** Whether this counts as a VARCHAR. So does an unknown type, like a bound string in PostgreSQL. */
+  /**
+   * Whether this counts as a VARCHAR. So does an unknown type, like a bound string in PostgreSQL.
+   */
   public boolean countsAsVarchar() {
     return isVarying() || is(Kind.DYNAMIC);
   }

@@ -41,14 +41,11 @@ public final class TypeErrors {
     return Refusal.of(cause.sqlState(), cause.getMessage());
   }
 
-  /** Throws if the type is an interval. Intervals are supported only as intermediate results. */
+  /** Throws for a DURATION or a PERIOD, which only the columns of older views have. */
   public static void refuseInterval(SqlType type) throws StatementException {
-    if (type.isInterval()) {
+    if (type.is(Kind.DURATION) || type.is(Kind.PERIOD)) {
       throw Refusal.unsupported(
-          type.is(SqlType.Kind.PERIOD)
-              ? "an interval that may have months can only be added to a date or subtracted from it"
-              : "an interval cannot be returned, stored or used in this place;"
-                  + " EXTRACT(EPOCH FROM interval) gives its seconds");
+          "this interval is from an older view; cast it to INTERVAL, or create the view again");
     }
   }
 

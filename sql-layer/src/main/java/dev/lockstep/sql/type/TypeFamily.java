@@ -1,11 +1,12 @@
 package dev.lockstep.sql.type;
 
-import dev.lockstep.sql.runtime.value.ColumnType;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** The rules by which the values of one family of {@link CustomType} convert and compare. */
 public abstract class TypeFamily {
   private static final Set<String> ORDERING = Set.of("<", "<=", ">", ">=");
@@ -23,7 +24,12 @@ public abstract class TypeFamily {
   private static final class Families {
     static final List<TypeFamily> ALL =
         List.of(
-            new JsonTypes(), new ArrayTypes(), new EnumTypes(), new BytesTypes(), new CitextTypes());
+            new JsonTypes(),
+            new ArrayTypes(),
+            new EnumTypes(),
+            new BytesTypes(),
+            new CitextTypes(),
+            new IntervalTypes());
   }
 
   public static boolean isOrdering(String operator) {

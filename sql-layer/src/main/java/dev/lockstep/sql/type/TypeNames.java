@@ -1,35 +1,47 @@
 package dev.lockstep.sql.type;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.BytesType;
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.EnumType;
+import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.JsonType;
-import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.Words;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** Resolves the names of types. */
 public final class TypeNames {
   private static final Map<String, CustomType> BUILT_IN =
       Map.of(
-          "JSON", JsonType.JSON,
-          "JSONB", JsonType.JSONB,
-          "BYTEA", BytesType.BYTEA,
-          "CITEXT", CitextType.CITEXT);
+          "JSON",
+          JsonType.JSON,
+          "JSONB",
+          JsonType.JSONB,
+          "BYTEA",
+          BytesType.BYTEA,
+          "CITEXT",
+          CitextType.CITEXT,
+          "INTERVAL",
+          IntervalType.INTERVAL);
 
   private static final Pattern DIMENSION =
       Pattern.compile("(?i)(?:\\bARRAY\\s*+)?\\[[\\s\\d]*+]|(?<=[\\s)])ARRAY$");
 
   private static final Pattern ZONED =
       Pattern.compile("(\\w+)\\s*+(\\([^)]*\\))?\\s*+WITH(OUT)?\\s+TIME\\s+ZONE");
+
+  /** The longer names of INTERVAL. Those with other fields or digits would have to cut values. */
+  private static final Pattern FULL_INTERVAL =
+      Pattern.compile("(?i)INTERVAL(\\s+SECOND)?\\s*+(\\(\\s*+6\\s*+\\))?");
 
   private TypeNames() {}
 
@@ -38,6 +50,9 @@ public final class TypeNames {
    * name, and for an array of several dimensions.
    */
   public static ColumnType resolve(String written, Catalog catalog) throws StatementException {
+    if (FULL_INTERVAL.matcher(written).matches()) {
+      return ColumnType.of(IntervalType.INTERVAL);
+    }
     long dimensions = DIMENSION.matcher(written).results().count();
     String element = DIMENSION.matcher(written).replaceAll("").strip();
     CustomType custom =

@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.BytesType;
 import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.runtime.value.CustomType;
+import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
@@ -28,7 +29,9 @@ final class DumpTypes {
           "bytea",
           BytesType.BYTEA,
           "citext",
-          CitextType.CITEXT);
+          CitextType.CITEXT,
+          "interval",
+          IntervalType.INTERVAL);
 
   private DumpTypes() {}
 
@@ -74,6 +77,7 @@ final class DumpTypes {
       boolean isKept =
           context.keepsTypes()
               && !element.isSubstitute()
+              && element.standardType().custom() != IntervalType.INTERVAL
               && !(element.standardType().custom() instanceof ArrayType);
       column.type = isKept ? arrayOf(element) : DumpType.textInPlaceOf(type + "[]");
       if (isKept && !element.domain().isEmpty()) {

@@ -4,6 +4,7 @@ import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
 import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
@@ -263,12 +264,13 @@ final class ExpressionTranslator {
     }
     DumpToken literal = new DumpToken(DumpToken.Type.STRING, operand.name(), false);
     String sql = ValueTranslator.constant(literal, type, context);
-    // Reject types that are imported as TEXT, such as intervals and ranges: SQLite would compare or
+    // Reject types that are imported as TEXT, such as ranges: SQLite would compare or
     // add their values as strings.
     keepsMeaning &= sql != null && (type.caveat().isEmpty() || type.equals(DumpType.ENUM));
-    // Without its cast, a document or an array would be a text.
+    // Without its cast, a document, an array or an interval would be a text.
     keepsMeaning &=
         !(type.standardType().custom() instanceof JsonType
+            || type.standardType().custom() instanceof IntervalType
             || type.standardType().custom() instanceof ArrayType);
     return new Term(String.valueOf(sql), type.kind());
   }

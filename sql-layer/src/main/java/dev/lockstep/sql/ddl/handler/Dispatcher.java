@@ -27,7 +27,7 @@ public final class Dispatcher {
   private final UserTypeChanges types;
   private final ObjectChanges objects;
   private final TableAlterations alterations;
-  private final CitextIndexes companions;
+  private final CompanionIndexes companions;
 
   /** Begins a request. */
   public Dispatcher(WrittenSchema written, Workspace workspace) {
@@ -41,7 +41,7 @@ public final class Dispatcher {
     this.types = new UserTypeChanges(patch, this::dispatch, dependents);
     this.objects = new ObjectChanges(this, written, patch, sequences, dependents);
     this.alterations = new TableAlterations(this, written, patch, sequences, types, dependents);
-    this.companions = new CitextIndexes(workspace, this::dispatch);
+    this.companions = new CompanionIndexes(workspace, this::dispatch);
   }
 
   /** Adds a statement on routines or function triggers. Returns false for any other statement. */
@@ -60,12 +60,12 @@ public final class Dispatcher {
    */
   public void define(String sql, StatementTree parsed) throws StatementException, SQLException {
     StatementTree tree = parsed == null ? SqlTexts.tryParse(sql, Dialect.EXTENDED) : parsed;
-    boolean concernsCitext = companions.mayBeAffectedBy(sql);
-    if (concernsCitext) {
+    boolean concernsCompanions = companions.mayBeAffectedBy(sql);
+    if (concernsCompanions) {
       companions.makeRoomFor(tree);
     }
     dispatch(sql, tree);
-    if (concernsCitext) {
+    if (concernsCompanions) {
       companions.renew();
     }
   }

@@ -97,7 +97,7 @@ record LikeClause(
     for (StoredDefinition index : schema.ofType("index")) {
       if (includes("INDEXES")
           && SqlNames.same(source, index.table())
-          && !GeneratedNames.isCitextIndex(index.name())) {
+          && !GeneratedNames.isCompanionIndex(index.name())) {
         steps.add(index(schema.text(index)));
       }
     }

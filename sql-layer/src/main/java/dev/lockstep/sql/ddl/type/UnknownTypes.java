@@ -32,6 +32,7 @@ public final class UnknownTypes {
           "DOUBLE",
           "FLOAT",
           "INTEGER",
+          "INTERVAL",
           "JSON",
           "JSONB",
           "NUMERIC",
@@ -82,7 +83,7 @@ public final class UnknownTypes {
         switch (name) {
           case "INET", "CIDR", "MACADDR", "MACADDR8" -> "; addresses compare as texts";
           case "XML" -> "; documents are plain texts";
-          case "INTERVAL" -> "; intervals compare as texts, so store seconds in a BIGINT";
+          case "INTERVAL" -> "; write INTERVAL without digits";
           case "TIMETZ", "TIME WITH TIME ZONE" -> "; times compare as texts, so use TIME in UTC";
           case "TSVECTOR", "TSQUERY" -> "; for text search, use an FTS5 table";
           case "OID" -> "; there are no large objects, so keep bytes in a BYTEA";

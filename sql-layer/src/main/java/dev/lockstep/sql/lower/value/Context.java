@@ -19,7 +19,8 @@ public final class Context {
           new ArrayValues(this),
           new EnumValues(this),
           new BytesValues(this),
-          new CitextValues(this));
+          new CitextValues(this),
+          new IntervalValues(this));
 
   private Site site;
   private boolean isCheck;

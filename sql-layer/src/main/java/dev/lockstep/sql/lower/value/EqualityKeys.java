@@ -1,26 +1,31 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.type.Typed;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.JsonType;
-import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.Typed;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of types whose equal values have several spellings, as 'É' and 'é' have in a CITEXT, or
- * 1 and 1.0 in a JSONB.
+ * The keys of types whose equal values have several spellings, as 'É' and 'é' have in a CITEXT, 1
+ * and 1.0 in a JSONB, or '1 day' and '24:00:00' in an INTERVAL.
  */
 public final class EqualityKeys {
   private EqualityKeys() {}
 
   public static boolean isCitext(Typed value) {
     return value.type().custom() == CitextType.CITEXT;
+  }
+
+  /** Whether indexes, too, must have the key of a value, and not the value itself. */
+  public static boolean isIndexedByKey(Typed value) {
+    return isCitext(value) || value.type().custom() == IntervalType.INTERVAL;
   }
 
   public static Operand lowerCase(Operand value) {
@@ -31,6 +36,8 @@ public final class EqualityKeys {
   public static @Nullable Operand of(Operand value) {
     if (value.type().custom() == JsonType.JSONB) {
       return value.with("lockstep_jsonb_key(" + value.sql() + ")", SqlType.DYNAMIC);
+    } else if (value.type().custom() == IntervalType.INTERVAL) {
+      return IntervalValues.key(value);
     } else if (value.type().custom() instanceof ArrayType array && hasSeveralSpellings(array)) {
       return value.with(
           "lockstep_array_key(%s, %s)"
@@ -50,6 +57,7 @@ public final class EqualityKeys {
   public static boolean isKey(Bound node) {
     return !node.operands().isEmpty()
         && (node.isCallOf("lockstep_lower")
+            || node.isCallOf(IntervalValues.KEY)
             || node.isCallOf("lockstep_jsonb_key")
             || node.isCallOf("lockstep_array_key"));
   }
@@ -60,10 +68,15 @@ public final class EqualityKeys {
   }
 
   /**
-   * Prepares a CITEXT for a place that takes no key. The statement then fails if SQLite's NOCASE
-   * cannot fold a value.
+   * Prepares a value for a place that takes no key. The statement fails if SQLite might then miss a
+   * duplicate.
    */
   public static Operand guarded(Operand value) {
+    if (value.type().custom() == IntervalType.INTERVAL) {
+      return IntervalValues.with(
+          value.marked("lockstep_interval_justified(" + value.sql() + ")", value.type()),
+          IntervalValues.released(value));
+    }
     return isCitext(value)
         ? value.marked("lockstep_citext_nocase(" + value.sql() + ") COLLATE NOCASE", value.type())
         : value;

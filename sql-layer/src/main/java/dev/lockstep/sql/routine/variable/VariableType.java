@@ -47,10 +47,7 @@ public record VariableType(ColumnType column, String name, String domain) {
     return switch (SqlNames.upper(written)) {
       case "NAME", "INET", "CIDR", "MACADDR", "XML" -> TEXT;
       case "BLOB" -> of(type);
-      case "INTERVAL" ->
-          throw Refusal.unsupported(
-              "a variable or parameter cannot be an interval; keep a number, and multiply it by"
-                  + " INTERVAL '1 second'");
+
       default ->
           throw Refusal.of(SqlState.UNDEFINED_OBJECT, "type \"" + written + "\" does not exist");
     };

@@ -8,6 +8,7 @@ import dev.lockstep.sql.text.AggregateNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The Java functions of one subject, such as arrays. A result depends on the arguments alone, and
@@ -31,8 +32,12 @@ public final class FunctionFamily {
 
   public record Aggregate(String name, int argumentCount, int format, GroupBody body) {}
 
+  /** An aggregate of one argument that keeps no rows. */
+  public record Running(String name, int format, Supplier<JavaAggregate> state) {}
+
   private final List<Scalar> scalars = new ArrayList<>();
   private final List<Aggregate> aggregates = new ArrayList<>();
+  private final List<Running> running = new ArrayList<>();
   private int format;
 
   /**
@@ -71,6 +76,13 @@ public final class FunctionFamily {
     return this;
   }
 
+  /** Adds an aggregate of one argument that takes the rows one by one. */
+  public FunctionFamily running(String name, Supplier<JavaAggregate> state) {
+    checkName(name, true);
+    running.add(new Running(name, format, state));
+    return this;
+  }
+
   private void checkName(String name, boolean isAggregate) {
     if (format == 0) {
       throw new IllegalStateException(name + " needs its first log format; call since()");
@@ -87,6 +99,10 @@ public final class FunctionFamily {
 
   public List<Aggregate> aggregates() {
     return Collections.unmodifiableList(aggregates);
+  }
+
+  public List<Running> runningAggregates() {
+    return Collections.unmodifiableList(running);
   }
 
   /** Reads an argument that is not NULL as a text. */

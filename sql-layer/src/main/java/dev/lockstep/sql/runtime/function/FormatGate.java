@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
+import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +13,8 @@ public final class FormatGate {
   private static final int MARK_FORMAT = 4;
   private static final Pattern MARK = Pattern.compile("/\\*format 4: ([^*]{1,80})\\*/");
   private static final Pattern NAME = Pattern.compile("\\blockstep_(\\w+)");
+
+  private static final String INTERVAL = SqlNames.lower(IntervalType.INTERVAL.storedName());
 
   private FormatGate() {}
 
@@ -33,7 +36,11 @@ public final class FormatGate {
     if (agreedFormat < MARK_FORMAT && mark.find()) {
       return mark.group(1);
     }
-    return NAME.matcher(SqlNames.lower(sql))
+    String lower = SqlNames.lower(sql);
+    if (agreedFormat < IntervalType.FORMAT && lower.contains(INTERVAL)) {
+      return "the type INTERVAL";
+    }
+    return NAME.matcher(lower)
         .results()
         .filter(name -> FunctionFamilies.formatOf(name.group()) > agreedFormat)
         .map(name -> name.group(1) + "()")

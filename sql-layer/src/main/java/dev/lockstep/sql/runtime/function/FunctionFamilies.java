@@ -6,6 +6,7 @@ import dev.lockstep.sql.runtime.compute.CitextFamily;
 import dev.lockstep.sql.runtime.compute.ConversionFamily;
 import dev.lockstep.sql.runtime.compute.DateFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
+import dev.lockstep.sql.runtime.compute.IntervalFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
 import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.runtime.compute.StandardFunctions;
@@ -30,6 +31,7 @@ public final class FunctionFamilies {
           CitextFamily.FUNCTIONS,
           ConversionFamily.FUNCTIONS,
           DateFamily.FUNCTIONS,
+          IntervalFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,
           RaisedError.FUNCTIONS,
           RegexFamily.FUNCTIONS,
@@ -54,6 +56,7 @@ public final class FunctionFamilies {
     for (FunctionFamily family : ALL) {
       family.scalars().forEach(each -> add(formats, each.name(), each.format()));
       family.aggregates().forEach(each -> add(formats, each.name(), each.format()));
+      family.runningAggregates().forEach(each -> add(formats, each.name(), each.format()));
     }
     return Map.copyOf(formats);
   }
@@ -82,6 +85,11 @@ public final class FunctionFamilies {
               each.name(),
               each.argumentCount(),
               arguments -> storable(each.body().apply(arguments)));
+        }
+      }
+      for (FunctionFamily.Running each : family.runningAggregates()) {
+        if (formats.test(each.format())) {
+          Function.create(connection, each.name(), each.state().get(), 1, 0);
         }
       }
       for (FunctionFamily.Aggregate each : family.aggregates()) {

@@ -18,9 +18,11 @@ public record ArrayType(ColumnType element) implements CustomType {
     return of(ColumnType.of(argument));
   }
 
-  /** Returns the array of a type. The elements of an unknown type are texts. */
+  /** Returns the array of a type. Intervals and the elements of an unknown type are texts. */
   public static ArrayType of(ColumnType element) {
-    return element.kind() == Kind.ANY ? TEXT : new ArrayType(element);
+    return element.kind() == Kind.ANY || element.custom() == IntervalType.INTERVAL
+        ? TEXT
+        : new ArrayType(element);
   }
 
   /**

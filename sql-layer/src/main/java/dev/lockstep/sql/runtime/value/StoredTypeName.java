@@ -68,6 +68,7 @@ public final class StoredTypeName {
     return switch (name.group(1)) {
       case "BYTEA" -> ColumnType.of(BytesType.BYTEA);
       case "CITEXT" -> ColumnType.of(CitextType.CITEXT);
+      case "SPAN" -> ColumnType.of(IntervalType.INTERVAL);
       case "JSON" -> ColumnType.of(JsonType.JSON);
       case "JSONB" -> ColumnType.of(JsonType.JSONB);
       // Refusing arrays of arrays bounds the recursion.

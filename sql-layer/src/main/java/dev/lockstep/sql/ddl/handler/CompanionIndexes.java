@@ -6,6 +6,7 @@ import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
@@ -17,30 +18,42 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Keeps a companion beside each key and index that has a CITEXT column. The companion indexes the
- * lower case, so it serves comparisons, and keeps 'É' and 'é' from both entering a key. Its name
- * ends in a hash of its definition.
+ * Keeps a companion beside each key and index that has a CITEXT or an INTERVAL column. The
+ * companion indexes the lower case or the length. So it serves comparisons, and keeps 'É' and 'é',
+ * or '1 day' and '24:00:00', from both entering a key. Its name ends in a hash of its definition.
  */
-record CitextIndexes(Workspace workspace, Definer steps) {
+record CompanionIndexes(Workspace workspace, Definer steps) {
 
-  /** Whether a definition, or the schema before it, mentions the type. */
+  /** The function whose result a companion indexes, by the stored name of each type. */
+  private static final Map<String, String> KEYS =
+      Map.of(
+          CitextType.CITEXT.storedName(),
+          "lower",
+          IntervalType.INTERVAL.storedName(),
+          "lockstep_interval_key");
+
+  /** Whether a definition, or the schema before it, mentions such a type. */
   boolean mayBeAffectedBy(String sql) throws StatementException, SQLException {
-    return SqlNames.lower(sql).contains("citext") || mentionsCitext();
+    String lower = SqlNames.lower(sql);
+    return lower.contains("citext")
+        || lower.contains("interval")
+        || sql.contains(IntervalType.INTERVAL.storedName())
+        || mentionsTypes();
   }
 
   /** A dump lists the companions, which their table has already brought. */
   void makeRoomFor(StatementTree definition) throws StatementException, SQLException {
     if (definition instanceof Definition.CreateIndex index
         && index.head().name() != null
-        && GeneratedNames.isCitextIndex(index.head().name().name())) {
+        && GeneratedNames.isCompanionIndex(index.head().name().name())) {
       steps.define("DROP INDEX IF EXISTS " + Words.name(index.head().name().name()));
     }
   }
@@ -51,7 +64,7 @@ record CitextIndexes(Workspace workspace, Definer steps) {
     Map<String, String> missing = new TreeMap<>();
     for (StoredDefinition table : objects) {
       if (table.type().equals("table")
-          && table.sql().contains(CitextType.CITEXT.storedName())
+          && KEYS.keySet().stream().anyMatch(table.sql()::contains)
           && SqlParser.tryParse(table.sql()) instanceof Definition.CreateTable) {
         addCompanions(TableModel.of(table.sql()), objects, missing);
       }
@@ -66,27 +79,31 @@ record CitextIndexes(Workspace workspace, Definer steps) {
     }
   }
 
-  private boolean mentionsCitext() throws StatementException, SQLException {
+  private boolean mentionsTypes() throws StatementException, SQLException {
     try (Statement statement = workspace.schema().createStatement();
         ResultSet row =
             statement.executeQuery(
-                "SELECT 1 FROM sqlite_schema WHERE instr(lower(sql), 'citext')")) {
+                "SELECT 1 FROM sqlite_schema WHERE sql LIKE '%citext%' OR sql LIKE '%interval%' OR"
+                    + " instr(sql, '"
+                    + IntervalType.INTERVAL.storedName()
+                    + "')")) {
       return row.next();
     }
   }
 
   private static boolean isCompanion(StoredDefinition object) {
-    return object.type().equals("index") && GeneratedNames.isCitextIndex(object.name());
+    return object.type().equals("index") && GeneratedNames.isCompanionIndex(object.name());
   }
 
   private static void addCompanions(
       TableModel table, List<StoredDefinition> objects, Map<String, String> companions) {
-    Set<String> citexts =
-        table.columns().stream()
-            .filter(
-                column -> table.text(column.type().span()).equals(CitextType.CITEXT.storedName()))
-            .map(column -> SqlNames.lower(column.name()))
-            .collect(Collectors.toSet());
+    Map<String, String> functions = new HashMap<>();
+    for (var column : table.columns()) {
+      String function = KEYS.get(table.text(column.type().span()));
+      if (function != null) {
+        functions.put(SqlNames.lower(column.name()), function);
+      }
+    }
     List<String> indexes = new ArrayList<>();
     for (TableModel.Clause key : table.clauses()) {
       if (key.kind() == TableModel.Kind.PRIMARY_KEY || key.kind() == TableModel.Kind.UNIQUE) {
@@ -101,15 +118,18 @@ record CitextIndexes(Workspace workspace, Definer steps) {
         .forEach(each -> indexes.add(each.sql()));
     for (String sql : indexes) {
       if (SqlParser.tryParse(sql) instanceof Definition.CreateIndex index
-          && index.key().sortKeys().stream().anyMatch(key -> isOneOf(key, citexts))) {
+          && index.key().sortKeys().stream().anyMatch(key -> functionOf(key, functions) != null)) {
         String kind = index.unique() ? "UNIQUE INDEX" : "INDEX";
-        String keys = lowerCaseKeys(sql, index, citexts);
+        String keys = keys(sql, index, functions);
         String columns =
             index.key().sortKeys().stream()
-                .filter(key -> isOneOf(key, citexts))
+                .filter(key -> functionOf(key, functions) != null)
                 .map(key -> key.operand(0).bare().name())
                 .collect(Collectors.joining("_"));
-        String name = GeneratedNames.citextIndex(table.name(), columns, kind + keys);
+        boolean hasCitext =
+            index.key().sortKeys().stream()
+                .anyMatch(key -> "lower".equals(functionOf(key, functions)));
+        String name = GeneratedNames.companionIndex(table.name(), columns, hasCitext, kind + keys);
         companions.put(
             name,
             "CREATE %s %s ON %s %s"
@@ -118,23 +138,27 @@ record CitextIndexes(Workspace workspace, Definer steps) {
     }
   }
 
-  private static String lowerCaseKeys(
-      String sql, Definition.CreateIndex index, Set<String> citexts) {
+  private static String keys(
+      String sql, Definition.CreateIndex index, Map<String, String> functions) {
     StringJoiner keys = new StringJoiner(", ", "(", ")");
     for (Expression key : index.key().sortKeys()) {
       Expression value = key.operand(0);
       String direction = new Span(value.span().end(), key.span().end()).in(sql);
+      String function = functionOf(key, functions);
       keys.add(
-          isOneOf(key, citexts)
-              ? "lower(" + Words.name(value.bare().name()) + ")" + direction
+          function != null
+              ? function + "(" + Words.name(value.bare().name()) + ")" + direction
               : key.span().in(sql));
     }
     Expression where = index.key().where();
     return keys + (where == null ? "" : " WHERE " + where.span().in(sql));
   }
 
-  private static boolean isOneOf(Expression sortKey, Set<String> columns) {
+  /** Returns the function for a key's column, or null. */
+  private static String functionOf(Expression sortKey, Map<String, String> functions) {
     Expression value = sortKey.operand(0).bare();
-    return value.form() == Expression.Form.COLUMN && columns.contains(SqlNames.lower(value.name()));
+    return value.form() == Expression.Form.COLUMN
+        ? functions.get(SqlNames.lower(value.name()))
+        : null;
   }
 }
