@@ -1,17 +1,18 @@
 package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
-import java.sql.SQLException;
-import java.util.Set;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.type.SqlType;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** A common table. It is bound at its first use, since those of one WITH may come in any order. */
 final class CommonTable {
   private final QueryTree.CommonTable tree;
@@ -46,7 +47,12 @@ final class CommonTable {
     return isPassed || tree.recursive();
   }
 
-  boolean isBeingBound() {
+  /** Returns null while the table is being bound. */
+  @Nullable BoundQuery query() {
+    return query;
+  }
+
+  private boolean isBeingBound() {
     return isBegun && query == null;
   }
 

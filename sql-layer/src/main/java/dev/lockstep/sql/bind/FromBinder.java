@@ -146,7 +146,8 @@ final class FromBinder {
   private Rows named(QueryTree.Named named) throws StatementException, SQLException {
     CommonTable common = named.schema() == null ? outer.commonTable(named.name()) : null;
     if (common != null && (common.isVisible() || !isTable(named.name()))) {
-      return new Rows(new BoundJoin.Common(common.isBeingBound()), common.relation());
+      Relation relation = common.relation();
+      return new Rows(new BoundJoin.Common(common.query()), relation);
     } else if (named.schema() != null && !SqlNames.same("main", named.schema())) {
       return new Rows(new BoundJoin.Table(false), Relation.UNKNOWN);
     }

@@ -55,11 +55,8 @@ public final class Call {
   /** Returns the lowered call. */
   public Operand lower() throws StatementException {
     Operand result = overload.lower(this);
-    SqlType lowered = result.type();
-    // The binder's type may already count on the check that the parent adds.
-    return result
-        .at(node, result.sql())
-        .withType(lowered.mayOverflow() ? lowered : node.type().narrowedTo(lowered));
+
+    return result.at(node, result.sql()).withType(node.type().narrowedTo(result.type()));
   }
 
   Bound node() {

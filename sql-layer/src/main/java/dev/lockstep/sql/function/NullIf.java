@@ -21,6 +21,9 @@ final class NullIf {
 
   static SqlType typeOf(Application call) throws StatementException {
     SqlType value = call.type(0);
+    if (value.is(Kind.CUSTOM)) {
+      CommonTypes.checkComparison("=", call.arguments());
+    }
     SqlType common = Choices.orderedType(call);
     if (value.is(Kind.DATE)) {
       return value;
@@ -55,7 +58,10 @@ final class NullIf {
         value.adapts() ? other.type() : value.is(Kind.CUSTOM) ? SqlType.TEXT : value.type();
     boolean isOtherTyped = !other.adapts() && !other.is(Kind.NULL);
     if (type.countsAsVarchar()
-        || (value.type().isSingleChar() && isOtherTyped && !other.type().isSingleChar())) {
+        || (value.type().isSingleChar()
+            && isOtherTyped
+            && !other.is(Kind.CUSTOM)
+            && !other.type().isSingleChar())) {
       type = SqlType.ANY_CHAR.with(Trait.IGNORES_CASE, type.ignoresCase());
     }
     boolean comparesTexts =

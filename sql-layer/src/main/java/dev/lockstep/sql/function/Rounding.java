@@ -6,6 +6,7 @@ import static dev.lockstep.sql.function.ParameterType.ANY;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import dev.lockstep.sql.type.NumberTypes;
@@ -87,7 +88,7 @@ final class Rounding {
           call, value.then(Calculation.of(call.argument(1)), step, SqlType.NUMERIC, null));
     }
     Calculation rounded = value.toScale(step, digits);
-    return digits > 0 && operand.otherForms() instanceof Sums.InUnits sum
+    return digits > 0 && operand.otherForms() instanceof LongDecimals.PlainSum sum
         ? Arithmetic.write(call, sum.calculation().toScale(step, digits)).with(rounded)
         : Arithmetic.write(call, rounded);
   }

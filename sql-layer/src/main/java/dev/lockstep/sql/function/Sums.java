@@ -14,17 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Types and lowers {@code sum} and {@code avg}. Decimals are added exactly. */
 final class Sums {
-  /**
-   * Units of so few places overflow only if the total has 15 digits before the point, which leaves
-   * no room for a fraction. So a total that is returned or rounded needs no {@link Limbs}.
-   */
+  /** The most places of a {@link LongDecimals.PlainSum}, which then reaches 9 × 10^14. */
   private static final int SMALL_SCALE_MAX = 4;
 
   /** Bounds the SQL of nested sums, whose limbs multiply. */
   private static final int TERM_CHARACTERS_MAX = 10_000;
-
-  /** A total of small scale as one sum of units. */
-  record InUnits(Calculation calculation) implements Operand.OtherForms {}
 
   private Sums() {}
 
@@ -62,7 +56,7 @@ final class Sums {
       return Arithmetic.write(call, total);
     }
     Calculation inUnits = plain.calculation();
-    return (inUnits == null ? plain : plain.with(new InUnits(inUnits))).with(total);
+    return (inUnits == null ? plain : plain.with(new LongDecimals.PlainSum(inUnits))).with(total);
   }
 
   private static boolean needsLimbs(Call call) throws StatementException {

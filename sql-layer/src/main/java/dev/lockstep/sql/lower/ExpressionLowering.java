@@ -1,35 +1,40 @@
 package dev.lockstep.sql.lower;
 
-import java.util.HashSet;
-import java.util.Set;
-import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.text.Words;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.function.Call;
-import dev.lockstep.sql.lower.value.Clocks;
-import dev.lockstep.sql.lower.value.Context;
-import dev.lockstep.sql.type.Site.Destination;
-import dev.lockstep.sql.syntax.Detail;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.Iterator;
-import dev.lockstep.sql.lower.value.JsonValues;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
 import dev.lockstep.sql.bind.tree.Meaning;
-import java.util.Objects;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.function.Overload;
 import dev.lockstep.sql.bind.tree.Reference;
-import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Rows;
-import dev.lockstep.sql.lower.value.Splice;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.bind.tree.WholeRow;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.Call;
+import dev.lockstep.sql.function.Overload;
+import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.Clocks;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.JsonValues;
+import dev.lockstep.sql.lower.value.LongDecimals;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Splice;
+import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.Site.Destination;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /** Lowers bound expressions. Operators and functions are lowered by their overloads. */
 final class ExpressionLowering {
   /** Bounds the time of a lowering: each level copies the text of those below it. */
@@ -37,10 +42,9 @@ final class ExpressionLowering {
 
   private final Context context;
   private final QueryLowering queries;
+
   /** The SQL of the keys of grouping sets. */
   private final Set<String> wholeValues = new HashSet<>();
-
-  
 
   private long copiedCharacters;
 
@@ -59,7 +63,10 @@ final class ExpressionLowering {
     Operand result = byMeaning(node.unchecked());
     if (!wholeValues.isEmpty() && result.column() == null) {
       Operand checked = context.conversions().withoutOverflow(result);
-      result = wholeValues.contains(checked.sql()) ? checked.with(checked.sql(), checked.type()) : result;
+      result =
+          wholeValues.contains(checked.sql())
+              ? checked.with(checked.sql(), checked.type())
+              : result;
     }
     copiedCharacters += result.sql().length();
     if (copiedCharacters > COPIED_CHARACTERS_MAX) {
@@ -73,17 +80,18 @@ final class ExpressionLowering {
     wholeValues.add(value.sql());
   }
 
-
   private Operand byMeaning(Bound node) throws StatementException {
     Meaning meaning = node.meaning();
     if (meaning instanceof Overload overload) {
       return new Call(node, overload, context, this::lower).lower();
     } else if (meaning instanceof Reference reference) {
-      return Operand.of("", reference.column()).at(node, column(node, reference));
+      Operand column = Operand.of("", reference.column()).at(node, column(node, reference));
+      return queries.digits().isColumn(reference) ? LongDecimals.ofColumn(column) : column;
     } else if (meaning instanceof WholeRow row) {
+      queries.digits().useDirectly(row.relation());
       return new Operand(node, JsonValues.ofRow(context, row), node.type());
     } else if (meaning instanceof Subquery subquery) {
-      return new Operand(node, around(node, queries.subquery(subquery)), node.type());
+      return subquery(node, subquery);
     } else if (meaning instanceof Meaning.Lowered) {
       return spliced(node, all(node.operands()), all(node.clauses()));
     }
@@ -99,6 +107,23 @@ final class ExpressionLowering {
       case WINDOW -> window(node);
       default -> spliced(node, allChecked(node.operands()), List.of());
     };
+  }
+
+  private Operand subquery(Bound node, Subquery subquery) throws StatementException {
+    boolean mayBeLong = mayBeLong(subquery);
+    String sql = around(node, queries.subquery(subquery, mayBeLong));
+    Operand value = new Operand(node, sql, node.type());
+    if (!mayBeLong || !queries.digits().areIn(subquery.query())) {
+      return value;
+    }
+    return Calculation.of(value).write(node, false);
+  }
+
+  private boolean mayBeLong(Subquery subquery) {
+    Relation result = subquery.query().result();
+    return subquery.role() == Subquery.Role.ROW
+        && result.columns().size() == 1
+        && queries.digits().mayHold(result.type(0));
   }
 
   private static Operand spliced(Bound node, List<Operand> operands, List<Operand> clauses) {
@@ -121,7 +146,7 @@ final class ExpressionLowering {
   private String column(Bound node, Reference reference) {
     String table = reference.source().alias();
     if (reference.source().role() == Source.Role.RETURNED_ALIAS && !reference.isOuter()) {
- return Words.name(node.name());
+      return Words.name(node.name());
     } else if (context.hasAnalyticalForm()
         && !context.site().isTable()
         && table != null
@@ -156,10 +181,19 @@ final class ExpressionLowering {
   }
 
   /**
-   * Makes NULL sort as the largest value, as in PostgreSQL. A key that cannot be NULL stays, because
-   * NULLS LAST on any key but the first keeps SQLite from sorting by an index.
+   * Makes NULL sort as the largest value, as in PostgreSQL. A key that cannot be NULL stays,
+   * because NULLS LAST on any key but the first keeps SQLite from sorting by an index.
    */
   Operand sortKey(Bound node, Operand value, boolean notNull) {
+    List<String> keys =
+        context.hasAnalyticalForm() ? List.of() : context.longDecimals().sortKeys(value);
+    if (!keys.isEmpty()) {
+      String sql =
+          keys.stream()
+              .map(key -> sortKey(node, value.with(key, value.type()), notNull).sql())
+              .collect(Collectors.joining(", "));
+      return new Operand(node, sql, node.type());
+    }
     Detail.Order order = (Detail.Order) Objects.requireNonNull(node.detail());
     Operand key = spliced(node, List.of(value), List.of());
     // A view or trigger must still sort correctly if the constraint is dropped later.
@@ -226,7 +260,9 @@ final class ExpressionLowering {
   /** Lowers a row value such as {@code (a, b)}, a subquery or a single value. */
   Row row(Bound node) throws StatementException {
     Bound inner = node.ungrouped();
-    if (inner.form() == Form.SUBQUERY && inner.meaning() instanceof Subquery subquery) {
+    if (inner.form() == Form.SUBQUERY
+        && inner.meaning() instanceof Subquery subquery
+        && !mayBeLong(subquery)) {
       Row row = Row.ofQuery(subquery.query(), queries.subquery(subquery), queries);
       return new Row(row.values(), values -> Splice.inGroups(node, around(inner, row.sql())));
     } else if (inner.form() == Form.ROW) {

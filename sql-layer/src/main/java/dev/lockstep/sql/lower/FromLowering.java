@@ -1,21 +1,22 @@
 package dev.lockstep.sql.lower;
 
-import java.util.stream.Collectors;
-import dev.lockstep.sql.syntax.QueryTree.Join;
-import dev.lockstep.sql.bind.tree.Relation;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundJoin;
-import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.EqualityKeys;
-import java.util.List;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Padding;
+import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Lowers a FROM clause in the text of its statement. */
 record FromLowering(QueryLowering queries, EditedText text) {
   void sources(List<BoundJoin> joins) throws StatementException {
@@ -23,6 +24,9 @@ record FromLowering(QueryLowering queries, EditedText text) {
       BoundJoin.Origin origin = join.origin();
       if (origin instanceof BoundJoin.Derived derived) {
         text.replace(derived.query().tree().span(), queries.source(derived.query()));
+        queries.digits().read(join.source(), derived.query());
+      } else if (origin instanceof BoundJoin.Common common && common.query() != null) {
+        queries.digits().read(join.source(), common.query());
       } else if (origin instanceof BoundJoin.Packed packed) {
         text.replace(packed.query().tree().span(), queries.query(packed.query()));
       } else if (origin instanceof BoundJoin.Pivot pivot) {
@@ -31,6 +35,7 @@ record FromLowering(QueryLowering queries, EditedText text) {
         unpivot(unpivot);
       } else if (origin instanceof BoundJoin.Nested nested) {
         sources(nested.joins());
+        queries.digits().useDirectly(join.source().relation());
       } else if (origin instanceof BoundJoin.Table table && table.isHidden()) {
         Span name = ((QueryTree.Named) join.tree().source()).span();
         text.replace(name, "main." + text.original(name));
@@ -115,6 +120,7 @@ record FromLowering(QueryLowering queries, EditedText text) {
   /** USING and NATURAL have no condition in which their columns could be converted. */
   private void check(BoundJoin.Match match) throws StatementException {
     String name = match.left().name();
+    queries.digits().useDirectly(name);
     Operand left = Operand.of(name, match.left());
     Operand right = Operand.of(name, match.right());
     if (EqualityKeys.isCitext(left) && EqualityKeys.isCitext(right)) {

@@ -1,20 +1,21 @@
 package dev.lockstep.sql.lower;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import java.util.stream.Collectors;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.bind.tree.Subquery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Lowers queries. Each call edits its own copy of the text, so a query can be lowered twice. */
 final class QueryLowering {
   /** Changes the values of a row in place. */
@@ -24,9 +25,11 @@ final class QueryLowering {
 
   private final Context context;
   private final NumberedLabels labels;
+  private final DigitColumns digits;
   private final ExpressionLowering expressions;
 
-  QueryLowering(Context context, NumberedLabels labels) {
+  QueryLowering(Context context, NumberedLabels labels, DigitColumns digits) {
+    this.digits = digits;
     this.context = context;
     this.labels = labels;
     this.expressions = new ExpressionLowering(context, this);
@@ -40,12 +43,20 @@ final class QueryLowering {
     return labels;
   }
 
+  DigitColumns digits() {
+    return digits;
+  }
+
   ExpressionLowering expressions() {
     return expressions;
   }
 
   /** Returns the SQL for the span of the query's tree. */
   String query(BoundQuery query) throws StatementException {
+    return query(query, false);
+  }
+
+  private String query(BoundQuery query, boolean handsOnDigits) throws StatementException {
     EditedText text = new EditedText(query.source());
     with(query.with(), text);
     List<SelectLowering> selects = new ArrayList<>();
@@ -62,6 +73,9 @@ final class QueryLowering {
       text.replace(key.node().place(), order.lower(key));
     }
     limit(query.tree().limit(), query.limits(), text);
+    if (handsOnDigits) {
+      digits.produce(query, selects.get(0).results().values());
+    }
     boolean mergesByValue = compound.mergesByValue();
     for (int i = 0; i < selects.size(); i++) {
       selects.get(i).mergeDuplicates(query.result(), mergesByValue);
@@ -75,14 +89,21 @@ final class QueryLowering {
 
   /** Lowers a query from which another one selects. */
   String source(BoundQuery query) throws StatementException {
-    return fenced(query, query(query));
+    return fenced(query, query(query, true));
   }
 
-  /** Returns the SQL for the span of the subquery's tree. For the role ROW, it fails at a second row. */
+  /**
+   * Returns the SQL for the span of the subquery's tree. For the role ROW, it fails at a second
+   * row.
+   */
   String subquery(Subquery subquery) throws StatementException {
+    return subquery(subquery, false);
+  }
+
+  String subquery(Subquery subquery, boolean handsOnDigits) throws StatementException {
     boolean computesResults = context.computesResults();
     context.setComputesResults(false);
-    String sql = query(subquery.query());
+    String sql = query(subquery.query(), handsOnDigits);
     context.setComputesResults(computesResults);
     return subquery.role() == Subquery.Role.ROW
         ? ScalarSubquery.checked(subquery.query(), sql, context.site())
@@ -106,7 +127,10 @@ final class QueryLowering {
     return text.current(query.tree().span());
   }
 
-  /** Wraps a lowered query in one that selects {@code values}, which name its columns as {@code original} does. */
+  /**
+   * Wraps a lowered query in one that selects {@code values}, which name its columns as {@code
+   * original} does.
+   */
   String converted(BoundQuery query, String sql, List<Operand> original, List<Operand> values)
       throws StatementException {
     QueryTree tree = query.tree();
@@ -177,7 +201,9 @@ final class QueryLowering {
 
   private static boolean hasVolatileResult(BoundQuery query) {
     List<Bound> parts = new ArrayList<>();
-    query.selects().forEach(select -> select.results().values().forEach(value -> value.forEach(parts::add)));
+    query
+        .selects()
+        .forEach(select -> select.results().values().forEach(value -> value.forEach(parts::add)));
     return parts.stream().anyMatch(part -> part.meaning().isVolatile());
   }
 }

@@ -10,6 +10,7 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -32,6 +33,9 @@ final class ResultList {
     for (Results.Item item : results.items()) {
       for (Bound value : item.values()) {
         ofStar.set(values.size(), item.isStar());
+        if (item.isStar() && value.type().is(Kind.DECIMAL)) {
+          queries.digits().useDirectly(value.name());
+        }
         values.add(item.isStar() ? columnOfStar(value) : queries.expressions().checked(value));
       }
     }

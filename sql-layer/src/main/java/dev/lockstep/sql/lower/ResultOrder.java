@@ -2,13 +2,14 @@ package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.text.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.bind.tree.Relation;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.Words;
+
 /**
  * Lowers the ORDER BY of a query. Some types sort by a key. That is an expression, and in an
  * expression SQLite knows no positions, and prefers columns to aliases.
@@ -21,10 +22,15 @@ record ResultOrder(QueryLowering queries, BoundQuery query, ResultList first, bo
     Operand written = queries.expressions().checked(key.node().operand(0));
     Operand sorted = key.result() < 0 ? written : resultFor(written, key.result());
     String sql = sorted == null ? null : queries.context().sortKey(sorted);
-    if (sql == null) {
+    if (sql == null && key.result() < 0 && !query.isCompound()) {
+      return queries.expressions().sortKey(key.node(), written, key.notNull()).sql();
+    } else if (sql == null) {
       sql = key.isMisread() ? Integer.toString(key.result() + 1) : written.sql();
     }
-    return queries.expressions().sortKey(key.node(), written.with(sql, written.type()), key.notNull()).sql();
+    return queries
+        .expressions()
+        .sortKey(key.node(), written.with(sql, written.type()), key.notNull())
+        .sql();
   }
 
   /** Returns a result as the operand of its sort key, or null if it has no such key. */

@@ -4,48 +4,56 @@ import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
-import dev.lockstep.sql.lower.value.Context;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.syntax.ParameterSpelling;
-import dev.lockstep.sql.lower.value.Parameters;
-import java.util.Set;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Parameters;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ParameterSpelling;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** Writes SQLite's SQL for a bound statement, or for an expression of a table's definition. */
 final class StatementLowering {
   private final Context context;
   private final QueryLowering queries;
   private final EditedText text;
 
-  private StatementLowering(String sql, Context context, NumberedLabels labels) {
+  private StatementLowering(
+      String sql, Context context, NumberedLabels labels, boolean handsOnDigits) {
     this.context = context;
-    this.queries = new QueryLowering(context, labels);
+    this.queries = new QueryLowering(context, labels, new DigitColumns(context, handsOnDigits));
     this.text = new EditedText(sql);
   }
 
   /** A lowered text, and what must happen to its parameters. */
   record Result(String sql, Parameters parameters, boolean hasAnalyticalForm) {}
 
-  static Result lower(BoundStatement statement, ParameterSpelling spelling) throws StatementException {
+  static Result lower(BoundStatement statement, ParameterSpelling spelling)
+      throws StatementException {
     Set<Integer> unconverted = new HashSet<>();
     boolean keepsNumbers = false;
+    boolean handsOnDigits = true;
     boolean isAnalytical = AnalyticalForms.areIn(statement.tree());
     while (true) {
       Parameters parameters = new Parameters(Set.copyOf(unconverted));
-      NumberedLabels labels = new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
+      NumberedLabels labels =
+          new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
       StatementLowering lowering =
-          new StatementLowering(statement.source(), new Context(statement.site(), parameters), labels);
+          new StatementLowering(
+              statement.source(), new Context(statement.site(), parameters), labels, handsOnDigits);
       if (isAnalytical) {
         lowering.context.noteAnalyticalForm();
       }
       lowering.statement(statement);
       boolean hasFoundForm = !isAnalytical && lowering.context.hasAnalyticalForm();
       isAnalytical |= hasFoundForm;
-      if (unconverted.addAll(parameters.conflicting()) || hasFoundForm) {
+      boolean hasMisusedDigits = lowering.queries.digits().isMisused();
+      handsOnDigits &= !hasMisusedDigits;
+      if (unconverted.addAll(parameters.conflicting()) || hasFoundForm || hasMisusedDigits) {
         continue;
       }
       String numbered = lowering.text.current();
@@ -57,10 +65,13 @@ final class StatementLowering {
     }
   }
 
-  /** Lowers an expression of a table's definition, for the column that receives it if there is one. */
+  /**
+   * Lowers an expression of a table's definition, for the column that receives it if there is one.
+   */
   static String lower(Bound value, String sql, Context context, BoundChange.@Nullable Target target)
       throws StatementException {
-    StatementLowering lowering = new StatementLowering(sql, context, new NumberedLabels(null, sql));
+    StatementLowering lowering =
+        new StatementLowering(sql, context, new NumberedLabels(null, sql), false);
     Operand lowered = lowering.queries.expressions().lower(value);
     if (target != null) {
       lowered = context.conversions().assign(lowered, target.type(), target.label(), true);

@@ -1,8 +1,9 @@
 package dev.lockstep.sql.bind.tree;
 
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An entry of a FROM clause.
  *
@@ -19,8 +20,12 @@ public record BoundJoin(Join tree, Source source, Origin origin, List<Match> mer
    */
   public record Table(boolean isHidden) implements Origin {}
 
-  /** A common table. The reference is recursive if it stands in that table's own query. */
-  public record Common(boolean isRecursive) implements Origin {}
+  /** A common table. The query is null if the reference stands in it, and so is recursive. */
+  public record Common(@Nullable BoundQuery query) implements Origin {
+    public boolean isRecursive() {
+      return query == null;
+    }
+  }
 
   /** A subquery. */
   public record Derived(BoundQuery query) implements Origin {}

@@ -103,6 +103,14 @@ public record Calculation(
         operand.isRepeatable());
   }
 
+  /** Returns the calculation for a column of a fixed scale that holds its long values as texts. */
+  static Calculation ofDigitColumn(String sql, SqlType type) {
+    String units =
+        "CASE WHEN typeof(%1$s) = 'text' THEN CAST(lockstep_number('d %2$s * digits', %1$s) AS NUMERIC) ELSE CAST(round(%1$s * %2$s) AS INTEGER) END"
+            .formatted(sql, powerOfTen(type.scale()));
+    return new Calculation(type, "d", List.of(sql), "(" + units + ")", true, true);
+  }
+
   private static String unitsOf(Operand operand) {
     SqlType type = operand.type();
     if (type.isInteger()) {
@@ -259,8 +267,8 @@ public record Calculation(
     return then(form, type, null).call();
   }
 
-  /** Whether the result is a decimal that may have more digits than SQLite can hold. */
-  public boolean mayBeLong() {
+  /** Whether a decimal of this type may have more digits than SQLite can hold. */
+  public static boolean mayBeLong(SqlType type) {
     return type.is(Kind.DECIMAL) && (type.scale() < 0 || !isRepresentable(type));
   }
 
@@ -305,7 +313,7 @@ public record Calculation(
     return type.withMagnitude(type.magnitude().min(representable(type.scale())));
   }
 
-  private boolean canRepeatUnits() {
+  boolean canRepeatUnits() {
     return units != null && repeatable && units.length() <= Operand.REPEATED_CHARACTERS_MAX;
   }
 

@@ -25,6 +25,12 @@ public final class LongDecimals {
   private static final Calculation FLOAT_ONE = Calculation.of(Operand.of("1", SqlType.REAL));
   private static final Calculation DECIMAL_ONE = Calculation.constant(BigDecimal.ONE);
 
+  /**
+   * A total of few decimal places as one sum of units, which is faster than the exact one. It
+   * overflows only if its digits before the point leave no room for a fraction.
+   */
+  public record PlainSum(Calculation calculation) implements Operand.OtherForms {}
+
   private final Context context;
 
   LongDecimals(Context context) {
@@ -32,7 +38,7 @@ public final class LongDecimals {
   }
 
   public static boolean areKeptAt(Site site) {
-    return Boolean.getBoolean("long") && site.destination() == Destination.STATEMENT;
+    return site.destination() == Destination.STATEMENT;
   }
 
   /** Whether a value may be too long, and other SQL may take its place. */
@@ -40,7 +46,7 @@ public final class LongDecimals {
     Calculation calculation = value.calculation();
     return calculation != null
         && areKeptAt(context.site())
-        && calculation.mayBeLong()
+        && Calculation.mayBeLong(calculation.type())
         && !value.isQuotient()
         && !mayBeIndexed(value, calculation);
   }
@@ -80,6 +86,26 @@ public final class LongDecimals {
     return value.with(exact.ifLong(exact.unrounded("digits")), value.type());
   }
 
+  /** Returns a long value of a fixed scale as the result of a subquery. */
+  public Operand digitsOfColumn(Operand value) {
+    Calculation exact = faster(value);
+    return value.with(exact.ifLong(exact.unrounded("digits")), value.type());
+  }
+
+  /** Returns the value of a column that holds {@link #digitsOfColumn}. */
+  public static Operand ofColumn(Operand column) {
+    String sql =
+        "CASE WHEN typeof(%1$s) = 'text' THEN lockstep_number('d', %1$s) ELSE %1$s END"
+            .formatted(column.sql());
+    return column
+        .at(column.node(), TypeMarker.around(sql, column.type()))
+        .with(Calculation.ofDigitColumn(column.sql(), column.type()));
+  }
+
+  private static Calculation faster(Operand value) {
+    return value.otherForms() instanceof PlainSum sum ? sum.calculation() : Calculation.of(value);
+  }
+
   /** Returns a long value as the nearest floating-point number. */
   public Operand nearestReal(Operand value) {
     return isLong(value) ? value.marked(nearestReal(Calculation.of(value)), SqlType.REAL) : value;
@@ -95,7 +121,7 @@ public final class LongDecimals {
     if (!isLong(value) || value.type().scale() == 0 || value.isVolatile()) {
       return List.of();
     }
-    Calculation exact = Calculation.of(value);
+    Calculation exact = faster(value);
     Calculation head = Calculation.ofDigits(exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call());
     String rest = "CAST(" + exact.apply("-", head).unrounded("digits") + " AS REAL)";
     return List.of(nearestReal(exact), exact.ifLong(rest, "0"));
@@ -114,6 +140,11 @@ public final class LongDecimals {
       return null;
     }
     Calculation difference = Calculation.of(sides.get(0)).apply("-", Calculation.of(sides.get(1)));
+    if (!difference.canRepeatUnits()
+        && sides.stream().anyMatch(side -> isLong(side) && Calculation.of(side).canRepeatUnits())) {
+      // That side is faster alone.
+      return null;
+    }
     String sign = difference.ifOverflowing("CAST(" + difference.unrounded("digits") + " AS REAL)");
     return List.of(sides.get(0).with(sign, SqlType.REAL), sides.get(1).with("0", SqlType.REAL));
   }
