@@ -3,6 +3,7 @@ package dev.lockstep.testkit.postgres;
 import dev.lockstep.testkit.postgres.TypedSqlGenerator.BoundSql;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Runs generated statements on PostgreSQL and on Lockstep, and collects the differences. */
 final class DifferentialRun {
@@ -185,6 +187,9 @@ final class DifferentialRun {
       return truth ? BigDecimal.ONE : BigDecimal.ZERO;
     } else if (value instanceof Number) {
       return new BigDecimal(value.toString()).stripTrailingZeros();
+    } else if (value instanceof Array array) {
+      // PostgreSQL's driver quotes the elements of an array that it has received in binary.
+      return Stream.of((Object[]) array.getArray()).map(String::valueOf).toList();
     }
     String text = result.getString(column);
 

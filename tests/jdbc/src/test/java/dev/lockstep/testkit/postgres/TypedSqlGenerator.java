@@ -88,7 +88,7 @@ final class TypedSqlGenerator {
               't',
               "($t + $v);($t - $v);($d + $v);($v + $t);($t + ($t - $t));($d)::timestamp"
                   + ";coalesce($t, $d);date_trunc('month', $t);date_trunc('week', $t)"
-                  + ";CAST($t AS TIMESTAMP(0));($d + CAST($t AS TIME))"
+                  + ";CAST($t AS TIMESTAMP(0));(($d)::date + CAST($t AS TIME))"
                   + ALTERNATIVES),
           entry(
               'v',

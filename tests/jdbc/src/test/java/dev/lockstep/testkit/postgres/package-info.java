@@ -1,2 +1,2 @@
-/** The standard mode, compared with a real PostgreSQL. */
+/** The standard mode, compared with PostgreSQL and its recorded answers. */
 package dev.lockstep.testkit.postgres;
