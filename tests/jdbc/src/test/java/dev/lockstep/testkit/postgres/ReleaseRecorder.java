@@ -34,8 +34,10 @@ final class ReleaseRecorder {
     Map<String, String> recorded = asked.expected().facts();
     Map<String, String> differing = answer.facts();
     differing.entrySet().removeAll(recorded.entrySet());
-    if (!differing.entrySet().stream()
-        .allMatch(fact -> KnownDifferences.mayBeListed(asked, fact.getKey(), fact.getValue()))) {
+    if (answer.columns().size() != asked.expected().columns().size()
+        || !differing.entrySet().stream()
+            .allMatch(
+                fact -> KnownDifferences.mayBeListed(asked, fact.getKey(), fact.getValue()))) {
       System.err.printf(
           "%s%n  PostgreSQL: %s%n  Release:    %s%n", asked.title(), asked.expected(), answer);
     } else if (!answer.columns().isEmpty()) {
