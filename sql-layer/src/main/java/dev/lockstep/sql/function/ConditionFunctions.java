@@ -35,7 +35,7 @@ final class ConditionFunctions {
                   "greatest(due, seen)")
               .prefixed()
               .partlyPortable()
-              .with(extreme("max")),
+              .with(extreme()),
           scalar("ifnull(a, b)", "Like `coalesce`", "ifnull(qty, 0)")
               .with(Choices.among(takes(ANY, ANY).variadic(), Choices::all)),
           scalar("iif if(condition, value, ...)", "A short form of `CASE`", "iif(paid, 0, price)")
@@ -43,7 +43,7 @@ final class ConditionFunctions {
           scalar("least(value, ...)", "The least value that is not NULL", "least(price, qty, 5)")
               .prefixed()
               .partlyPortable()
-              .with(extreme("min")),
+              .with(extreme()),
           scalar(
                   "likelihood(condition, probability)",
                   "The condition, with a hint for the planner",
@@ -77,27 +77,30 @@ final class ConditionFunctions {
 
   private ConditionFunctions() {}
 
-  private static Overload extreme(String function) {
+  private static Overload extreme() {
     return takes(ANY)
         .variadic()
         .returns(Choices::orderedType)
-        .loweredBy(call -> ignoringNulls(call, function));
+        .loweredBy(call -> call.result(extremeOf(call, Choices.ordered(call))));
   }
 
-  /** Lowers GREATEST or LEAST, which ignore NULL, unlike SQLite's {@code max} and {@code min}. */
-  private static Operand ignoringNulls(Call call, String function) throws StatementException {
-    List<Operand> arguments = Choices.ordered(call);
-    Operand inJava = call.renamed(call.javaName(), arguments);
-    if (call.size() < 2 || call.size() > REPEATED_ARGUMENTS_MAX || !inJava.isRepeatable()) {
+  /** Writes {@code min} or {@code max}, or else GREATEST or LEAST, which ignore NULL. */
+  static String extremeOf(Call call, List<Operand> arguments) throws StatementException {
+    String inJava = Extremes.among(call, arguments);
+    if (call.name().matches("min|max")
+        || call.size() < 2
+        || call.size() > REPEATED_ARGUMENTS_MAX
+        || !call.result(inJava).isRepeatable()) {
       return inJava;
     }
+    String function = call.name().endsWith("least") ? "min" : "max";
     List<String> values = new ArrayList<>(arguments.stream().map(Operand::sql).toList());
     StringJoiner candidates = new StringJoiner(", ", function + "(", ")");
     for (int i = 0; i < values.size(); i++) {
       candidates.add("coalesce(" + String.join(", ", values) + ")");
       Collections.rotate(values, -1);
     }
-    return call.result(candidates.toString());
+    return candidates.toString();
   }
 
   private static Overload countWhere(String test) {

@@ -172,6 +172,8 @@ final class IntervalOperators {
     return durations == null
         ? extreme
         : IntervalValues.with(
-            extreme, Operand.of(Extremes.among(call, durations), CommonTypes.widest(durations)));
+            extreme,
+            Operand.of(
+                ConditionFunctions.extremeOf(call, durations), CommonTypes.widest(durations)));
   }
 }
