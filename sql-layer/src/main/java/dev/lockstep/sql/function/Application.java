@@ -1,20 +1,21 @@
 package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import java.util.Collections;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.stream.IntStream;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.Typed;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.Typed;
+import java.util.stream.IntStream;
+
 /**
  * An operator or a function with its arguments, as the choice and the type of an overload see it.
  *
@@ -62,7 +63,7 @@ public record Application(
   String separators() {
     return String.join(
         " ",
-        syntax.detail() instanceof Detail.Keywords keywords
+        syntax.detail() instanceof Detail.Keywords keywords && size() > 0
             ? keywords.beforeOperands().subList(1, size())
             : Collections.nCopies(Math.max(0, size() - 1), ","));
   }

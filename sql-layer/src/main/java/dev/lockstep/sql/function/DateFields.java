@@ -35,6 +35,7 @@ final class DateFields {
 
   private static final SqlType WHOLE = SqlType.decimal(0, SqlType.largest(8, 0));
 
+  /** The days and hours of an interval are not limited by a larger unit. */
   private static final SqlType WHOLE_OF_INTERVAL = SqlType.decimal(0, SqlType.largest(10, 0));
 
   /** The fields that {@code lockstep_period_field} knows. */
@@ -51,7 +52,7 @@ final class DateFields {
     }
     return FRACTIONAL.containsKey(field)
         ? SqlType.NUMERIC
-        : source.isInterval() ? WHOLE_OF_INTERVAL : WHOLE;
+        : source.isInterval() && field.matches("day|hour") ? WHOLE_OF_INTERVAL : WHOLE;
   }
 
   static SqlType realType(Application call) throws StatementException {
@@ -109,7 +110,8 @@ final class DateFields {
           WHOLE);
     }
     return Operand.of(
-        inJava("lockstep_interval_field", field, Intervals.of(call, source)), WHOLE_OF_INTERVAL);
+        inJava("lockstep_interval_field", field, Intervals.of(call, source)),
+        field.matches("day|hour") ? WHOLE_OF_INTERVAL : WHOLE);
   }
 
   /** Most released forms cannot tell a day from 24 hours. */

@@ -65,7 +65,7 @@ final class DateFunctions {
                   "date(due, '+1 day')")
               .with(
                   takes(MOMENT).returns(SqlType.DATE).loweredBy(DateFunctions::date),
-                  withModifiers().returns(SqlType.DATE)),
+                  withModifiers().when(call -> call.size() != 1).returns(SqlType.DATE)),
           scalar(
                   "date_part(field, value)",
                   "Like `extract`",

@@ -10,6 +10,7 @@ import dev.lockstep.sql.type.CommonTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The operators and aggregates that compute an interval from intervals. */
@@ -64,6 +65,14 @@ final class IntervalOperators {
               .when(IntervalOperators::hasValue)
               .returns(INTERVAL)
               .loweredBy(IntervalOperators::nullIf),
+          Overload.of("count", VALUE)
+              .returns(SqlType.COUNT)
+              .loweredBy(
+                  call ->
+                      call.keep(
+                          List.of(
+                              Objects.requireNonNullElse(
+                                  IntervalValues.released(call.argument(0)), call.argument(0))))),
           Overload.of("sum", VALUE).returns(INTERVAL).loweredBy(IntervalOperators::aggregate),
           Overload.of("avg", VALUE).returns(INTERVAL).loweredBy(IntervalOperators::aggregate),
           Overload.takes(DURATION)

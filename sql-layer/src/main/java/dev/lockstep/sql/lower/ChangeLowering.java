@@ -1,32 +1,33 @@
 package dev.lockstep.sql.lower;
 
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.ObjectName;
-import dev.lockstep.sql.bind.tree.Results;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.lower.value.Context;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.catalog.FullRows;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.catalog.ReferringKey;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.lower.value.Splice;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.StatementTree;
-import java.util.stream.Stream;
-import dev.lockstep.sql.text.TwoPhaseUpdate;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Splice;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.TwoPhaseUpdate;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Lowers one INSERT, UPDATE or DELETE, and converts each assigned value to its column's type. */
 final class ChangeLowering {
   private final QueryLowering queries;
@@ -71,7 +72,6 @@ final class ChangeLowering {
     }
   }
 
-
   private void merge(BoundChange.Merge merge) throws StatementException {
     FromLowering from = new FromLowering(queries, text);
     from.sources(merge.from().joins());
@@ -86,7 +86,8 @@ final class ChangeLowering {
     }
     StatementTree.Merge tree = merge.tree();
     if (tree.deletion() != null) {
-      String after = " JOIN " + text.current(tree.source().span()) + where(tree.deletion().condition());
+      String after =
+          " JOIN " + text.current(tree.source().span()) + where(tree.deletion().condition());
       text.replace(tree.span(), deleteJoined(tree.target(), merge.hasRowid(), "", after));
     }
   }
@@ -97,7 +98,8 @@ final class ChangeLowering {
 
   private void deleteUsing(BoundChange.Searched change) {
     StatementTree.SearchedChange tree = change.tree();
-    Span sources = tree.from().get(0).span().through(tree.from().get(tree.from().size() - 1).span());
+    Span sources =
+        tree.from().get(0).span().through(tree.from().get(tree.from().size() - 1).span());
     text.replace(
         tree.target().span().through(tree.where() == null ? sources : tree.where().span()),
         deleteJoined(
@@ -129,13 +131,18 @@ final class ChangeLowering {
     ReferringKey key = insert.key();
     List<String> names = insert.targets().stream().map(BoundChange.Target::name).toList();
     if (rows != null) {
-      boolean mayBeCopiedRaw = insert.tree().columns().isEmpty() && names.size() == insert.table().insertable().size() && FullRows.mayBeCopiedRaw(rows.tree());
+      boolean mayBeCopiedRaw =
+          insert.tree().columns().isEmpty()
+              && names.size() == insert.table().insertable().size()
+              && FullRows.mayBeCopiedRaw(rows.tree());
       text.replace(rows.tree().span(), rows(insert, rows) + (mayBeCopiedRaw ? " LIMIT -1" : ""));
     }
     if (key != null
-        && (rows == null || insert.targets().stream().noneMatch(each -> key.isNamed(each.name())))) {
+        && (rows == null
+            || insert.targets().stream().noneMatch(each -> key.isNamed(each.name())))) {
       addOmitted(key, insert.tree(), rows == null ? List.of() : names);
-    } else if (insert.tree().columns().isEmpty() && names.size() < insert.table().insertable().size()) {
+    } else if (insert.tree().columns().isEmpty()
+        && names.size() < insert.table().insertable().size()) {
       Span head = insert.tree().target().span();
       text.replace(head, text.current(head) + " (" + FromLowering.names(names) + ")");
     }
@@ -170,13 +177,15 @@ final class ChangeLowering {
     text.replace(head.through(insert.source()), text.current(head) + " (" + names + ") " + rows);
   }
 
-  private void upsert(BoundChange.Upsert upsert, @Nullable ObjectName constraint) throws StatementException {
+  private void upsert(BoundChange.Upsert upsert, @Nullable ObjectName constraint)
+      throws StatementException {
     if (constraint != null) {
       text.replace(
           constraint.span(),
           upsert.constraint().stream()
               .map(column -> Operand.of(Words.name(column.name()), column))
-              .map(key -> (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql())
+              .map(
+                  key -> (EqualityKeys.isIndexedByKey(key) ? EqualityKeys.orValue(key) : key).sql())
               .collect(Collectors.joining(", ", "(", ")")));
     }
     // SQLite finds the index only if the expressions are those that CREATE INDEX has stored.
@@ -184,7 +193,8 @@ final class ChangeLowering {
     context.moveTo(site.with(Site.Destination.TABLE));
     for (Bound node : upsert.index()) {
       Operand key = expressions.checked(node);
-      text.replace(node.place(), (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql());
+      text.replace(
+          node.place(), (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql());
     }
     context.moveTo(site);
     set(upsert.assignments());
@@ -212,7 +222,8 @@ final class ChangeLowering {
     context.setComputesResults(true);
     for (BoundChange.Assignment assignment : assignments) {
       String increment = decimalIncrement(assignment);
-      text.replace(assignment.value().place(), increment == null ? assigned(assignment) : increment);
+      text.replace(
+          assignment.value().place(), increment == null ? assigned(assignment) : increment);
     }
     context.setComputesResults(false);
   }
