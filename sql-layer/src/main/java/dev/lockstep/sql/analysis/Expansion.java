@@ -1,9 +1,8 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.analytical.QueryTranslation;
-import dev.lockstep.sql.ddl.table.NextValues;
-import dev.lockstep.sql.ddl.table.SequenceCalls;
-import dev.lockstep.sql.ddl.type.DeclaredTypes;
+import dev.lockstep.sql.ddl.plan.NextValues;
+import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.ddl.type.UserTypeExpander;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -15,7 +14,6 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.translate.expand.BareFunctions;
-import dev.lockstep.sql.translate.expand.Expander;
 import dev.lockstep.sql.translate.expand.StatementForms;
 import java.sql.SQLException;
 
@@ -32,16 +30,14 @@ record Expansion(StatementCompiler compiler) implements Translator {
       if (!statement.sql().equals(written.sql())) {
         compiler.mode().countCatalogRead();
       }
-      statement =
-          next(statement, UserTypeExpander.expand(statement, compiler.mode().catalog().types()));
+      
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
-      statement =
-          next(statement, DeclaredTypes.withStoredNames(statement, compiler.mode().catalog()));
-      statement = next(statement, NextValues.withCalls(statement.sql(), statement.tree()));
+
+      
       statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
       statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
-      statement = next(statement, Expander.expand(statement));
-      statement = next(statement, withQueriesTranslated(statement));
+
+      statement = next(statement, QueryTranslation.respelled(statement, compiler.mode().catalog()));
       return statement;
     } catch (StatementException e) {
       throw e.tracedBack(statement.sql(), written.sql());
@@ -53,16 +49,6 @@ record Expansion(StatementCompiler compiler) implements Translator {
     return compiler.mode().rewriter().rewrite(of(parse(sql))).sql();
   }
 
-  private String withQueriesTranslated(ParsedStatement statement)
-      throws StatementException, SQLException {
-    try {
-      return QueryTranslation.translate(statement, compiler.mode().catalog());
-    } catch (UntranslatableException e) {
-      throw e.asRefusal();
-    } catch (SQLException e) {
-      throw new StatementException(SqliteCompiler.statementError(e));
-    }
-  }
 
   /** Returns the input of the next stage, given the text that a stage has produced. */
   ParsedStatement next(ParsedStatement statement, String sql)

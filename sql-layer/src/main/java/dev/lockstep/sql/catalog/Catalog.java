@@ -225,6 +225,14 @@ public final class Catalog {
         .toList();
   }
 
+  /** Returns the definitions of the indexes that contain a text. */
+  public List<String> indexesWith(String text) throws SQLException {
+    return rows("SELECT sql FROM sqlite_schema WHERE type = 'index' AND instr(sql, ?)", text)
+        .stream()
+        .map(row -> row.get(0))
+        .toList();
+  }
+
   /** Returns the triggers of a table or view, in the order in which they were made. */
   public List<SchemaObject> triggers(String table) throws SQLException {
     return indexesAndTriggers(table).stream()
@@ -369,6 +377,11 @@ public final class Catalog {
   /** Whether the primary key has an index of its own, so that it is not the rowid. */
   public boolean hasPrimaryKeyIndex(String table) throws SQLException {
     return exists("SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk'", table);
+  }
+
+  /** Whether SQLite itself has a function of this lower-case name. */
+  public boolean isBuiltIn(String function) throws SQLException {
+    return exists("SELECT 1 FROM pragma_function_list WHERE builtin AND name = ?", function);
   }
 
   private boolean exists(String query, String name) throws SQLException {

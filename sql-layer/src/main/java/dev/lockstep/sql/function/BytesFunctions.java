@@ -1,10 +1,16 @@
 package dev.lockstep.sql.function;
 
-import static dev.lockstep.sql.function.ResultType.BLOB;
-import static dev.lockstep.sql.function.ResultType.INTEGER;
-import static dev.lockstep.sql.function.ResultType.TEXT;
+import static dev.lockstep.sql.function.Overload.takes;
 import static dev.lockstep.sql.function.SqlFunction.scalar;
+import static dev.lockstep.sql.function.TextParameters.BYTES;
+import static dev.lockstep.sql.function.TextParameters.STRING;
+import static dev.lockstep.sql.function.TextParameters.WHOLE;
 
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.SqlFunction.Volatility;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.type.BytesTypes;
+import dev.lockstep.sql.type.SqlType;
 import java.util.List;
 
 /** The section of the function table for byte strings. */
@@ -13,49 +19,67 @@ final class BytesFunctions {
       List.of(
           scalar(
                   "convert_from(bytes, encoding)",
-                  TEXT,
                   "The text for bytes in UTF8 or LATIN1",
                   "convert_from('\\x4869', 'UTF8')")
-              .inJava(),
+              .prefixed()
+              .nodesOnly()
+              .with(takes(BYTES, STRING).returns(SqlType.TEXT).loweredBy(BytesFunctions::inJava)),
           scalar(
                   "convert_to(s, encoding)",
-                  BLOB,
                   "The bytes of a text",
                   "length(convert_to(name, 'UTF8'))")
-              .inJava(),
+              .prefixed()
+              .nodesOnly()
+              .with(
+                  takes(STRING, STRING)
+                      .returns(BytesTypes.BYTEA)
+                      .loweredBy(BytesFunctions::inJava)),
           scalar(
                   "decode(s, format)",
-                  BLOB,
                   "Reads `hex`, `base64` or `escape`",
                   "decode('SGk=', 'base64')::text")
-              .inJava(),
+              .prefixed()
+              .nodesOnly()
+              .with(
+                  takes(STRING, STRING)
+                      .returns(BytesTypes.BYTEA)
+                      .loweredBy(BytesFunctions::inJava)),
           scalar(
                   "digest(data, algorithm)",
-                  BLOB,
                   "The hash `md5`, `sha1`, or `sha224` to `sha512`",
                   "digest(name, 'sha1')")
-              .inJava(),
+              .prefixed()
+              .nodesOnly()
+              .with(
+                  takes(BYTES, STRING).returns(BytesTypes.BYTEA).loweredBy(BytesFunctions::inJava)),
           scalar(
                   "encode(bytes, format)",
-                  TEXT,
                   "Writes `hex`, `base64` or `escape`",
                   "encode('Hi', 'base64')")
-              .inJava(),
-          scalar("gen_random_bytes(n)", BLOB, "n random bytes", "length(gen_random_bytes(16))")
-              .with(SqlFunction.Volatility.RANDOM)
-              .expandedBy(call -> call.fill("CAST(randomblob(?1) AS BYTEA)")),
-          scalar("get_byte(bytes, index)", INTEGER, "One byte, counted from 0", "get_byte('Hi', 1)")
-              .inJava(),
+              .prefixed()
+              .nodesOnly()
+              .with(takes(BYTES, STRING).returns(SqlType.TEXT).loweredBy(BytesFunctions::inJava)),
+          scalar("gen_random_bytes(n)", "n random bytes", "length(gen_random_bytes(16))")
+              .with(Volatility.RANDOM)
+              .with(takes(WHOLE).definedAs("CAST(randomblob(?1) AS BYTEA)")),
+          scalar("get_byte(bytes, index)", "One byte, counted from 0", "get_byte('Hi', 1)")
+              .prefixed()
+              .nodesOnly()
+              .with(takes(BYTES, WHOLE).returns(SqlType.INTEGER).loweredBy(BytesFunctions::inJava)),
           scalar(
                   "sha224 sha256 sha384 sha512(bytes)",
-                  BLOB,
                   "A hash of the SHA-2 family",
                   "encode(sha256('Hi'), 'hex')")
               .nodesOnly()
-              .expandedBy(
-                  call ->
-                      call.fill(
-                          "lockstep_digest(CAST(?1 AS BYTEA), '" + call.node().name() + "')")));
+              .with(
+                  takes(BYTES)
+                      .definedBy(
+                          call -> "lockstep_digest(CAST(?1 AS BYTEA), '" + call.name() + "')")));
 
   private BytesFunctions() {}
+
+  /** These Java functions read a text as bytes themselves, so the arguments stay as they are. */
+  private static Operand inJava(Call call) throws StatementException {
+    return call.renamed(call.javaName(), call.arguments());
+  }
 }

@@ -1,183 +1,222 @@
 package dev.lockstep.sql.function;
 
-import static dev.lockstep.sql.function.ResultType.ANY;
-import static dev.lockstep.sql.function.ResultType.BIGINT;
-import static dev.lockstep.sql.function.ResultType.COUNT;
-import static dev.lockstep.sql.function.ResultType.DATE;
-import static dev.lockstep.sql.function.ResultType.INTEGER;
-import static dev.lockstep.sql.function.ResultType.NUMERIC;
-import static dev.lockstep.sql.function.ResultType.REAL;
-import static dev.lockstep.sql.function.ResultType.TEXT;
-import static dev.lockstep.sql.function.ResultType.TIME;
-import static dev.lockstep.sql.function.ResultType.TIMESTAMP;
+import static dev.lockstep.sql.function.Overload.takes;
+import static dev.lockstep.sql.function.ParameterType.ANY;
+import static dev.lockstep.sql.function.ParameterType.INTEGER;
+import static dev.lockstep.sql.function.ParameterType.REAL;
+import static dev.lockstep.sql.function.ParameterType.TEXT;
+import static dev.lockstep.sql.function.ParameterType.TIMESTAMP;
+import static dev.lockstep.sql.function.SqlFunction.internal;
 import static dev.lockstep.sql.function.SqlFunction.scalar;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.SqlFunction.Volatility;
-import dev.lockstep.sql.runtime.value.Coercion;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.lower.value.IntervalValues;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.IntervalTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.SqlType.Trait;
+import dev.lockstep.sql.type.Typed;
 import java.util.List;
 
 /** The functions of dates and times. */
 final class DateFunctions {
   private static final String TIMESTAMP_TEXT = clockText("%Y-%m-%d %H:%M:%f", 20);
 
+  /** SQLite's functions also read a date from a text or a number. */
+  static final ParameterType MOMENT = TIMESTAMP.unchecked();
+
   static final List<SqlFunction> ALL =
       List.of(
           scalar(
                   "age(a[, b])",
-                  ResultType.INTERVAL,
                   "a minus b, or today minus a, in years, months and days",
+                  "age(seen, due)",
                   "extract(YEAR FROM age(seen, due))")
-              .inJavaOf(TIMESTAMP, TIMESTAMP)
-              .definedAs("lockstep_age(CURRENT_DATE, ?1)", "lockstep_age(?1, ?2)"),
-          scalar("current_date()", DATE, "Today in UTC", "due < CURRENT_DATE")
+              .with(takes(TIMESTAMP).definedAs("lockstep_age(CURRENT_DATE, ?1)"))
+              .with(
+                  takes(TIMESTAMP, TIMESTAMP)
+                      .returns(IntervalTypes.INTERVAL)
+                      .loweredBy(DateFunctions::age))
+              .prefixed()
+              .nodesOnly(),
+          scalar("current_date()", "Today in UTC", "due < CURRENT_DATE")
               .template("CURRENT_DATE")
+              .with(takes().definedBy(Application::template))
               .with(Volatility.STABLE),
           scalar(
                   "current_time localtime([digits])",
-                  TIME,
                   "The time of `now()`; with digits, as a text",
                   "CURRENT_TIME(0) IS NULL")
               .template("CURRENT_TIME", clockText("%H:%M:%f", 9))
+              .with(takes(INTEGER.unchecked()).optional(1).definedBy(Application::template))
               .with(Volatility.STABLE),
           scalar(
                   "date([value, ...])",
-                  DATE,
                   "The date, after SQLite's modifiers",
                   "date(seen)",
                   "date(due, '+1 day')")
-              .with(Rule.DATE),
+              .with(
+                  takes(MOMENT).returns(SqlType.DATE).loweredBy(DateFunctions::date),
+                  withModifiers().when(call -> call.size() != 1).returns(SqlType.DATE)),
           scalar(
                   "date_part(field, value)",
-                  REAL,
                   "Like `extract`",
                   "date_part('month', due)",
                   "date_part('second', seen)")
               .prefixed()
-              .with(Rule.DATE_PART)
+              .with(
+                  takes(TEXT.unchecked(), ANY)
+                      .returns(DateFields::realType)
+                      .loweredBy(DateFields::real))
               .partlyPortable(),
           scalar(
                   "date_trunc(unit, value)",
-                  TIMESTAMP,
                   "The start of the year, week, hour or other unit",
                   "date_trunc('week', seen)")
               .prefixed()
-              .with(Rule.DATE_TRUNC)
+              .with(
+                  takes(TEXT.unchecked(), MOMENT)
+                      .returns(DateFunctions::truncatedType)
+                      .loweredBy(call -> call.renamed(call.javaName(), call.arguments())))
               .nodesOnly(),
           scalar(
                   "datetime([value, ...])",
-                  TIMESTAMP,
                   "The timestamp, after SQLite's modifiers",
                   "datetime(seen, '+1 hour')")
-              .with(Rule.WHOLE_SECONDS),
+              .with(withModifiers().returns(call -> inSeconds(call, SqlType.TIMESTAMP))),
           field("dayofmonth", "The day, from 1 to 31", "strftime('%d', ?1)"),
           scalar(
                   "extract(field, value)",
-                  NUMERIC,
                   "A field such as `YEAR`, `DOW` or `EPOCH`",
                   "extract(YEAR FROM due)",
                   "extract(DOW FROM due)",
                   "extract(EPOCH FROM seen)")
               .prefixed()
-              .expandedBy(DateFunctions::extract)
-              .with(Rule.EXTRACT)
+              .with(
+                  takes(TEXT.unchecked(), ANY)
+                      .returns(DateFields::decimalType)
+                      .loweredBy(DateFields::decimal))
               .partlyPortable(),
           field("hour", "The hour, from 0 to 23", "strftime('%H', ?1)"),
-          scalar("julianday([value, ...])", REAL, "The Julian day", "julianday(due)"),
+          scalar("julianday([value, ...])", "The Julian day", "julianday(due)")
+              .with(withModifiers().returns(SqlType.REAL)),
+          justify("days", "Turns each 30 days of an interval into a month", "35 days"),
+          justify("hours", "Turns each 24 hours of an interval into a day", "27 hours"),
+          justify("interval", "Does both, and gives all parts one sign", "1 mon -1 hour"),
           scalar(
                   "localtimestamp([digits])",
-                  TIMESTAMP,
                   "`now()` without a time zone",
                   "seen < LOCALTIMESTAMP(3)")
               .template("CURRENT_TIMESTAMP", TIMESTAMP_TEXT)
-              .expandedBy(call -> clock(call, "TIMESTAMP"))
+              .with(clock("TIMESTAMP"))
               .with(Volatility.STABLE)
               .partlyPortable(),
           scalar(
                   "make_date(year, month, day)",
-                  DATE,
                   "The date with these fields",
                   "make_date(2026, 1, id)")
-              .inJavaOf(INTEGER, INTEGER, INTEGER),
+              .inJava(takes(INTEGER, INTEGER, INTEGER).returns(SqlType.DATE)),
           scalar(
                   "make_interval([years, months, weeks, days, hours, mins, secs])",
-                  ResultType.INTERVAL,
                   "The sum of these units",
                   "seen + make_interval(days => qty)")
-              .expandedBy(IntervalConstructor::expand)
+              .with(takes(ANY).optional(1).variadic().definedBy(IntervalConstructor::define))
               .nodesOnly(),
           scalar(
                   "make_time(hour, minute, second)",
-                  TIME,
                   "The time with these fields",
                   "due + make_time(id, 30, 0)")
-              .inJavaOf(INTEGER, INTEGER, REAL),
+              .inJava(takes(INTEGER, INTEGER, REAL).returns(SqlType.TIME)),
           scalar(
                   "make_timestamp(year, month, day, hour, minute, second)",
-                  TIMESTAMP,
                   "The timestamp with these fields",
                   "make_timestamp(2026, 1, id, 12, 0, 0.5)")
-              .inJavaOf(INTEGER, INTEGER, INTEGER, INTEGER, INTEGER, REAL),
+              .inJava(
+                  takes(INTEGER, INTEGER, INTEGER, INTEGER, INTEGER, REAL)
+                      .returns(SqlType.TIMESTAMP)),
           field("minute", "The minute, from 0 to 59", "strftime('%M', ?1)"),
           field("month", "The month, from 1 to 12", "strftime('%m', ?1)"),
           scalar(
                   "now current_timestamp([digits])",
-                  TIMESTAMP,
                   "The start of the transaction, in UTC",
                   "seen < now()",
                   "seen < CURRENT_TIMESTAMP(0)")
               .template("CURRENT_TIMESTAMP", TIMESTAMP_TEXT)
-              .expandedBy(call -> clock(call, "TIMESTAMPTZ"))
+              .with(clock("TIMESTAMPTZ"))
               .with(Volatility.STABLE)
               .partlyPortable(),
           field("quarter", "The quarter, from 1 to 4", "(strftime('%m', ?1) + 2) / 3"),
-          scalar("second(value)", REAL, "The second, with milliseconds", "second(seen)")
-              .verbatim("strftime('%f', ?1)"),
-          scalar(
-              "strftime([pattern, ...])",
-              TEXT,
-              "Formats a date or time",
-              "strftime('%d.%m.%Y', due)"),
-          scalar("time([value, ...])", TIME, "The time, after SQLite's modifiers", "time(seen)")
-              .with(Rule.WHOLE_SECONDS),
-          scalar("timediff(a, b)", ANY, "a minus b, as a modifier", "timediff(seen, due)"),
+          scalar("second(value)", "The second, with milliseconds", "second(seen)")
+              .with(
+                  takes(MOMENT)
+                      .returns(SqlType.REAL)
+                      .loweredBy(call -> call.verbatim("strftime('%f', ?1)"))),
+          scalar("strftime([pattern, ...])", "Formats a date or time", "strftime('%d.%m.%Y', due)")
+              .with(withModifiers().returns(SqlType.TEXT)),
+          scalar("time([value, ...])", "The time, after SQLite's modifiers", "time(seen)")
+              .with(withModifiers().returns(call -> inSeconds(call, SqlType.TIME))),
+          scalar("timediff(a, b)", "a minus b, as a modifier", "timediff(seen, due)")
+              .with(takes(MOMENT, MOMENT)),
           scalar(
                   "timestampadd(unit, n, value)",
-                  TEXT,
                   "Adds n units, to the millisecond",
                   "timestampadd(MONTH, 1, due)",
                   "timestampadd(HOUR, qty, seen)")
-              .expandedBy(DateUnits::add),
+              .with(
+                  takes(ANY, INTEGER.unchecked(), MOMENT)
+                      .returns(SqlType.TEXT)
+                      .loweredBy(DateUnits::add)),
           scalar(
                   "timestampdiff(unit, a, b)",
-                  BIGINT,
                   "The whole units from a to b",
                   "timestampdiff(DAY, due, seen)",
                   "timestampdiff(YEAR, due, seen)")
-              .expandedBy(DateUnits::difference),
+              .with(
+                  takes(ANY, MOMENT, MOMENT)
+                      .returns(SqlType.BIGINT)
+                      .loweredBy(DateUnits::difference)),
           scalar(
                   "timezone(zone, value)",
-                  TIMESTAMP,
                   "`value AT TIME ZONE zone`",
                   "timezone('Asia/Tokyo', seen AT TIME ZONE 'UTC')")
-              .definedAs("lockstep_operator('AT TIME ZONE', ?2, ?1)")
+              .with(
+                  takes(ANY, ANY)
+                      .returns(call -> TimeZones.type(call.argument(1)))
+                      .loweredBy(call -> TimeZones.lower(call, call.argument(1), call.argument(0))))
               .partlyPortable(),
           scalar(
                   "transaction_timestamp statement_timestamp clock_timestamp()",
-                  TIMESTAMP,
                   "All three are `now()`",
                   "seen < transaction_timestamp()")
-              .definedAs("CURRENT_TIMESTAMP")
+              .with(takes().definedAs("CURRENT_TIMESTAMP"))
               .with(Volatility.STABLE),
-          scalar("unixepoch([value, ...])", COUNT, "The seconds since 1970", "unixepoch(seen)")
-              .with(Rule.WHOLE_SECONDS),
-          scalar("utc_timestamp(digits)", TEXT, "`now()` as a text", "utc_timestamp(3) IS NULL")
+          scalar("unixepoch([value, ...])", "The seconds since 1970", "unixepoch(seen)")
+              .with(withModifiers().returns(DateFunctions::epochType)),
+          scalar("utc_timestamp(digits)", "`now()` as a text", "utc_timestamp(3) IS NULL")
               .template(TIMESTAMP_TEXT)
+              .with(takes(INTEGER.unchecked()).definedBy(Application::template))
               .with(Volatility.STABLE),
           field("week", "The ISO week, from 1 to 53", "strftime('%V', ?1)"),
           field("year", "The year", "strftime('%Y', ?1)"));
+
+  /** The functions that only definitions call. */
+  static final List<SqlFunction> UNLISTED =
+      List.of(
+          internal("lockstep_interval(s)")
+              .with(takes(ANY).returns(Intervals::typeOfCast).loweredBy(Intervals::cast)),
+          internal("lockstep_series_start([value, ...])").with(Series.argument(Series.START)),
+          internal("lockstep_series_stop([value, ...])").with(Series.argument(Series.STOP)),
+          internal("lockstep_series_step([value, ...])").with(Series.argument(Series.STEP)),
+          internal("lockstep_series_rises(first, second)")
+              .with(takes(ANY, ANY).returns(SqlType.BOOLEAN).loweredBy(Series::rises)));
 
   private DateFunctions() {}
 
@@ -185,7 +224,21 @@ final class DateFunctions {
    * Returns an entry such as that of {@code year(x)}, which SQLite's mode translates as EXTRACT.
    */
   private static SqlFunction field(String name, String description, String template) {
-    return scalar(name + "(value)", INTEGER, description, name + "(seen)").verbatim(template);
+    return scalar(name + "(value)", description, name + "(seen)")
+        .with(takes(MOMENT).returns(SqlType.INTEGER).loweredBy(call -> call.verbatim(template)));
+  }
+
+  private static SqlFunction justify(String part, String description, String example) {
+    String name = "justify_" + part;
+    return scalar(name + "(interval)", description, name + "(INTERVAL '" + example + "')")
+        .prefixed()
+        .nodesOnly()
+        .with(IntervalOperators.inJava());
+  }
+
+  private static Operand age(Call call) throws StatementException {
+    String sql = "lockstep_age(" + String.join(", ", call.converted()) + ")";
+    return IntervalValues.ofReleased(Operand.of(sql, Intervals.AGE).marked());
   }
 
   /**
@@ -198,20 +251,65 @@ final class DateFunctions {
         .formatted(format, point, point - 1);
   }
 
-  private static String clock(Call call, String type) throws StatementException {
-    return call.size() == 1 && call.isUnsignedNumber(0)
-        ? "CAST(CURRENT_TIMESTAMP AS " + type + call.renamed("").strip() + ")"
-        : call.fill(call.template());
+  /** Returns the overload of a clock, whose digits round it if they are a constant. */
+  private static Overload clock(String type) {
+    return takes(INTEGER.unchecked())
+        .optional(1)
+        .definedBy(
+            call ->
+                call.size() == 1
+                        && call.operand(0).form() == Form.NUMBER
+                        && !call.operand(0).name().startsWith("-")
+                    ? "CAST(CURRENT_TIMESTAMP AS " + type + "(" + call.operand(0).name() + "))"
+                    : call.template());
   }
 
-  /** Keeps the field's letter case and the blanks, which the label of a result column shows. */
-  private static String extract(Call call) throws StatementException {
-    call.requireSeparators("FROM");
-    Span field = call.node().operand(0).span();
-    String written = call.text().original(field);
-    return "lockstep_extract("
-        + Coercion.literal(SqlTokens.of(written).get(0).unquoted(written))
-        + ","
-        + call.afterToken(field.end(), 1);
+  /** Begins the overload of one of SQLite's functions, which take any number of modifiers. */
+  private static Overload withModifiers() {
+    return takes(TEXT.unchecked()).optional(1).variadic();
+  }
+
+  /** A fraction may be ".000", unlike that of any stored TIME or TIMESTAMP. */
+  private static SqlType inSeconds(Application call, SqlType type) {
+    return call.has(DateFunctions::asksForFraction) ? SqlType.TEXT : type.withScale(0);
+  }
+
+  private static SqlType epochType(Application call) {
+    return call.size() > 1 || call.has(DateFunctions::asksForFraction)
+        ? SqlType.DYNAMIC
+        : SqlType.COUNT;
+  }
+
+  private static boolean asksForFraction(Typed modifier) {
+    return modifier.literal() instanceof String text && SqlNames.lower(text).startsWith("subsec");
+  }
+
+  private static SqlType truncatedType(Application call) {
+    return SqlType.TIMESTAMP.with(
+        Trait.ZONED, call.type(1).hasZone() || call.type(1).is(Kind.DATE));
+  }
+
+  /**
+   * Lowers {@code date(value)}. SQLite's function gives NULL or another day for an invalid text.
+   */
+  private static Operand date(Call call) throws StatementException {
+    Operand value = call.argument(0);
+    if (value.is(Form.PARAMETER)) {
+      return call.marked(call.conversions().convert(value, ColumnType.DATE, Use.CAST, null));
+    }
+    call.context().parameters().useAsDate(value.node());
+    Operand date = call.keep();
+    if (!value.is(Kind.TEXT)
+        || (value.literal() instanceof String text && SqlNames.same("now", text))) {
+      return date;
+    } else if (!date.isRepeatable()) {
+      return call.callOf("lockstep_cast", value.sql(), "'DATE'");
+    }
+    InvalidValueException error =
+        new InvalidValueException(
+            InvalidValueException.DATETIME_FORMAT,
+            "the argument of date() is no valid date in UTC; cast it to DATE or TIMESTAMPTZ");
+    String violation = date.sql() + " IS NOT substr(" + value.sql() + ", 1, 10)";
+    return call.marked(RuntimeCheck.around(date.sql(), violation, error));
   }
 }

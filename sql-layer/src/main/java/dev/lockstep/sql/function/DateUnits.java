@@ -1,14 +1,17 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.Expression.Form;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Expands TIMESTAMPADD, TIMESTAMPDIFF and {@code FLOOR(x TO unit)}. PostgreSQL lacks them, so they
+ * Lowers TIMESTAMPADD, TIMESTAMPDIFF and {@code FLOOR(x TO unit)}. PostgreSQL lacks them, so they
  * give the same results in both modes.
  */
 final class DateUnits {
@@ -54,9 +57,9 @@ final class DateUnits {
 
   private DateUnits() {}
 
-  /** Expands TIMESTAMPADD. A date stays a date, unless the unit is less than a day. */
-  static String add(Call call) throws StatementException {
-    Unit unit = unit(call);
+  /** Lowers TIMESTAMPADD. A date stays a date, unless the unit is less than a day. */
+  static Operand add(Call call) throws StatementException {
+    Unit unit = unit(call.application());
     BigDecimal amount = constantAmount(call.node().operand(1).ungrouped(), unit);
     String modifier =
         amount == null
@@ -73,11 +76,11 @@ final class DateUnits {
             + (" WHEN ?3 LIKE '%.%' THEN '%Y-%m-%d %H:%M:%f' ELSE '%Y-%m-%d " + time + "' END");
     // Without 'floor', 31 January plus one month would overflow into March.
     String overflow = unit.modifier().equals("months") ? ", 'floor'" : "";
-    return call.fillInFormatOf(2, "strftime(" + format + ", ?3, " + modifier + overflow + ")");
+    return inFormatOf(call, 2, "strftime(" + format + ", ?3, " + modifier + overflow + ")");
   }
 
   /** Returns a literal count in the unit of its modifier, or null if SQLite must compute it. */
-  private static BigDecimal constantAmount(Expression count, Unit unit) {
+  private static @Nullable BigDecimal constantAmount(Bound count, Unit unit) {
     String literal =
         unit.factor().compareTo(BigDecimal.ONE) == 0 ? "-?\\d{1,18}(\\.\\d{1,18})?" : "-?\\d{1,18}";
     if (count.form() != Form.NUMBER || !count.name().matches(literal)) {
@@ -96,23 +99,20 @@ final class DateUnits {
     return unit.isOfCalendar() ? "CAST(?2 * " + unit.factor() + " AS INTEGER)" : "?2";
   }
 
-  static String difference(Call call) throws StatementException {
-    Unit unit = unit(call);
+  static Operand difference(Call call) throws StatementException {
+    Unit unit = unit(call.application());
     if (unit.isBelowSecond()) {
-      throw unsupportedUnit(call, 0);
+      throw unsupportedUnit(call.application(), 0);
     }
     String whole =
         unit.modifier().equals("months")
             ? WHOLE_MONTHS
             : "CAST(round(unixepoch(?3, 'subsec') - unixepoch(?2, 'subsec'), 3) AS INTEGER)";
     int divisor = unit.factor().intValue() * SECONDS.getOrDefault(unit.modifier(), 1);
-    return call.fillVerbatim(whole + " / " + divisor, ResultType.BIGINT);
+    return call.verbatim(whole + " / " + divisor);
   }
 
-  static String floor(Call call) throws StatementException {
-    if (!call.separators().equals("TO")) {
-      throw Call.wrongArgumentCount(call.node());
-    }
+  static Operand floor(Call call) throws StatementException {
     String start =
         switch (call.node().operand(1).name()) {
           case "YEAR" -> "%Y-01-01 00:00:00";
@@ -121,23 +121,37 @@ final class DateUnits {
           case "HOUR" -> "%Y-%m-%d %H:00:00";
           case "MINUTE" -> "%Y-%m-%d %H:%M:00";
           case "SECOND" -> "%Y-%m-%d %H:%M:%S";
-          default -> throw unsupportedUnit(call, 1);
+          default -> throw unsupportedUnit(call.application(), 1);
         };
-    return call.fillInFormatOf(
+    return inFormatOf(
+        call,
         0,
         "substr(strftime('" + start + "', ?1), 1, CASE WHEN length(?1) <= 10 THEN 10 ELSE 19 END)");
   }
 
-  private static Unit unit(Call call) throws StatementException {
+  /**
+   * Fills a template that repeats only one operand, and only to tell a date from a timestamp. Any
+   * random draw of that operand serves this purpose.
+   */
+  private static Operand inFormatOf(Call call, int moment, String template)
+      throws StatementException {
+    if (!Operands.revealsFormat(call.node().operand(moment).written())) {
+      return call.verbatim(template);
+    }
+    List<Operand> values = call.arguments();
+    return call.marked(call.fillUnchecked(template, index -> call.enclosed(values.get(index))));
+  }
+
+  private static Unit unit(Application call) throws StatementException {
     call.requireSeparators(", ,");
-    Unit unit = UNITS.get(call.node().operand(0).name().replaceFirst("^SQL_TSI_", ""));
+    Unit unit = UNITS.get(call.operand(0).name().replaceFirst("^SQL_TSI_", ""));
     if (unit == null) {
       throw unsupportedUnit(call, 0);
     }
     return unit;
   }
 
-  private static StatementException unsupportedUnit(Call call, int operand) {
-    return call.unsupported("the unit " + call.node().operand(operand).name());
+  private static StatementException unsupportedUnit(Application call, int operand) {
+    return call.unsupported("the unit " + call.operand(operand).name());
   }
 }

@@ -1,68 +1,88 @@
 package dev.lockstep.sql.function;
 
-import static dev.lockstep.sql.function.ResultType.ANY;
-import static dev.lockstep.sql.function.ResultType.INTEGER;
-import static dev.lockstep.sql.function.ResultType.NUMBER;
-import static dev.lockstep.sql.function.ResultType.NUMERIC;
-import static dev.lockstep.sql.function.ResultType.REAL;
+import static dev.lockstep.sql.function.NumberOperators.FLOAT;
+import static dev.lockstep.sql.function.NumberOperators.NUMBER;
+import static dev.lockstep.sql.function.Overload.takes;
+import static dev.lockstep.sql.function.ParameterType.ANY;
 import static dev.lockstep.sql.function.SqlFunction.scalar;
 
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.SqlFunction.Volatility;
+import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.type.Casts;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.math.BigDecimal;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The functions of numbers. */
 final class NumberFunctions {
   private static final String CUBE_ROOT = "(sign(?1) * pow(abs(?1), 1.0 / 3))";
+
   private static final String BUCKET = "floor(((?1 - ?2) * 1.0 * ?4) / (?3 - ?2))";
+
+  /** Turns 53 bits of SQLite's random integer into a number that is at least 0 and below 1. */
+  private static final String RANDOM_FRACTION =
+      "(random() & 9007199254740991) / 9007199254740992.0";
 
   static final List<SqlFunction> ALL =
       List.of(
-          scalar("abs(x)", NUMBER, "The absolute value", "abs(price)", "abs(qty)", "abs(x)")
-              .with(Rule.ABS),
-          scalar("acos(x)", REAL, "The inverse cosine", "acos(x / 10)")
-              .with(Rule.FINITE)
-              .partlyPortable(),
-          scalar("acosh(x)", REAL, "The inverse hyperbolic cosine", "acosh(qty + 10)")
-              .with(Rule.FINITE)
-              .partlyPortable(),
-          scalar("asin(x)", REAL, "The inverse sine", "asin(x / 10)")
-              .with(Rule.FINITE)
-              .partlyPortable(),
-          scalar("asinh(x)", REAL, "The inverse hyperbolic sine", "asinh(x)"),
-          scalar("atan(x)", REAL, "The inverse tangent", "atan(x)"),
-          scalar("atan2(y, x)", REAL, "The angle of a point", "atan2(qty, x)"),
-          scalar("atanh(x)", REAL, "The inverse hyperbolic tangent", "atanh(x / 10)")
-              .with(Rule.FINITE)
-              .partlyPortable(),
-          scalar("cbrt(x)", REAL, "The cube root", "cbrt(x)", "cbrt(qty * 1000)")
-              .inSqliteMode(CUBE_ROOT)
+          scalar("abs(x)", "The absolute value", "abs(price)", "abs(qty)", "abs(x)")
+              .with(takes(NUMBER).returns(Arithmetic::typeOfSign).loweredBy(Arithmetic::absolute)),
+          scalar("acos(x)", "The inverse cosine", "acos(x / 10)")
+              .partlyPortable()
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::withinDomain)),
+          scalar("acosh(x)", "The inverse hyperbolic cosine", "acosh(qty + 10)")
+              .partlyPortable()
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::withinDomain)),
+          scalar("asin(x)", "The inverse sine", "asin(x / 10)")
+              .partlyPortable()
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::withinDomain)),
+          scalar("asinh(x)", "The inverse hyperbolic sine", "asinh(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("atan(x)", "The inverse tangent", "atan(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("atan2(y, x)", "The angle of a point", "atan2(qty, x)")
+              .with(takes(FLOAT, FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("atanh(x)", "The inverse hyperbolic tangent", "atanh(x / 10)")
+              .partlyPortable()
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::withinDomain)),
+          scalar("cbrt(x)", "The cube root", "cbrt(x)", "cbrt(qty * 1000)")
+              .template(CUBE_ROOT)
               .ifVolatile(
                   arguments -> arguments.get(0).isNeverNegative() ? "pow(?1, 1.0 / 3)" : null)
-              .expandedBy(NumberFunctions::cubeRoot),
-          scalar("ceil ceiling(x)", NUMBER, "Rounds up", "ceil(price)", "ceiling(x)")
-              .with(Rule.CEIL),
-          scalar("cos(x)", REAL, "The cosine", "cos(x)"),
-          scalar("cosh(x)", REAL, "The hyperbolic cosine", "cosh(x)"),
-          scalar("cot(x)", REAL, "The cotangent", "cot(qty + 0.5)")
-              .inSqliteMode("(1.0 / tan(?1))")
-              // Unlike a division, the power is infinite at 0.
-              .verbatim("pow(tan(?1), -1)"),
-          scalar("degrees(x)", REAL, "Radians as degrees", "degrees(x)")
-              .with(Rule.FINITE)
-              .partlyPortable(),
+              .with(
+                  takes(ANY)
+                      .returns(call -> Casts.cast(call.argument(0), "REAL"))
+                      .loweredBy(NumberFunctions::cubeRoot)),
+          scalar("ceil ceiling(x)", "Rounds up", "ceil(price)", "ceiling(x)")
+              .with(Rounding.toWhole("ceil")),
+          scalar("cos(x)", "The cosine", "cos(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("cosh(x)", "The hyperbolic cosine", "cosh(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("cot(x)", "The cotangent", "cot(qty + 0.5)")
+              .template("(1.0 / tan(?1))")
+              .with(
+                  // Unlike a division, the power is infinite at 0.
+                  takes(FLOAT)
+                      .returns(SqlType.REAL)
+                      .loweredBy(call -> call.verbatim("pow(tan(?1), -1)"))),
+          scalar("degrees(x)", "Radians as degrees", "degrees(x)")
+              .partlyPortable()
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::withinDomain)),
           transcendental("exp(x)", "e to the power of x", "exp(x)"),
           scalar(
                   "floor(x[, unit])",
-                  NUMBER,
                   "Rounds down. `floor(due TO MONTH)` gives a date's text",
                   "floor(price)",
                   "floor(x)",
                   "floor(seen TO MONTH)")
-              .expandedBy(call -> call.size() == 1 ? null : DateUnits.floor(call))
-              .with(Rule.FLOOR),
+              .with(Rounding.toWhole("floor")),
           transcendental("ln(x)", "The natural logarithm", "ln(qty + 10)"),
           transcendental(
               "log(x[, y])",
@@ -70,58 +90,63 @@ final class NumberFunctions {
               "log(qty + 10)",
               "log(2.0, qty + 10)"),
           transcendental("log10(x)", "The logarithm to base 10", "log10(qty + 10)"),
-          scalar("log2(x)", REAL, "The logarithm to base 2", "log2(qty + 10)"),
-          scalar(
-                  "mod(x, y)",
-                  NUMBER,
-                  "The remainder, with the sign of x",
-                  "mod(qty, 2)",
-                  "mod(price, -3)")
-              .with(Rule.MOD)
-              .partlyPortable(),
-          scalar("pi()", REAL, "The number π", "pi()"),
+          scalar("log2(x)", "The logarithm to base 2", "log2(qty + 10)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("mod(x, y)", "The remainder, with the sign of x", "mod(qty, 2)", "mod(price, -3)")
+              .partlyPortable()
+              .with(
+                  takes(NUMBER, NUMBER)
+                      .returns(call -> Arithmetic.typeOf("%", call))
+                      .loweredBy(Arithmetic::remainder)),
+          scalar("pi()", "The number π", "pi()").with(takes().returns(SqlType.REAL)),
           transcendental(
               "power pow(x, y)",
               "x to the power of y",
               "power(x, 2)",
               "pow(2, qty)",
               "power(price, 2)"),
-          scalar("radians(x)", REAL, "Degrees as radians", "radians(x)"),
-          scalar("random()", REAL, "A random number from 0 to below 1", "random() < 1")
-              .with(Rule.RANDOM)
-              .with(Volatility.RANDOM),
+          scalar("radians(x)", "Degrees as radians", "radians(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("random()", "A random number from 0 to below 1", "random() < 1")
+              .with(Volatility.RANDOM)
+              .with(takes().returns(SqlType.REAL).loweredBy(call -> call.marked(RANDOM_FRACTION))),
           scalar(
                   "round(x[, digits])",
-                  NUMBER,
                   "Rounds to so many decimal places",
                   "round(price, 1)",
                   "round(price)",
                   "round(x)",
                   "round(price, qty)")
-              .with(Rule.ROUND)
-              .partlyPortable(),
-          scalar("sign(x)", NUMERIC, "-1, 0 or 1", "sign(price)", "sign(x)").with(Rule.SIGN),
-          scalar("sin(x)", REAL, "The sine", "sin(x)"),
-          scalar("sinh(x)", REAL, "The hyperbolic sine", "sinh(x)"),
+              .partlyPortable()
+              .with(Rounding.toScale("round")),
+          scalar("sign(x)", "-1, 0 or 1", "sign(price)", "sign(x)")
+              .with(
+                  takes(ANY)
+                      .returns(SqlType.decimal(0, BigDecimal.ONE))
+                      .loweredBy(Floats::function)),
+          scalar("sin(x)", "The sine", "sin(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("sinh(x)", "The hyperbolic sine", "sinh(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           transcendental("sqrt(x)", "The square root", "sqrt(abs(x))"),
-          scalar("square(x)", ANY, "x times x", "square(qty)").notIndexable(),
-          scalar("tan(x)", REAL, "The tangent", "tan(x)"),
-          scalar("tanh(x)", REAL, "The hyperbolic tangent", "tanh(x)"),
+          scalar("square(x)", "x times x", "square(qty)").notIndexable().with(takes(FLOAT)),
+          scalar("tan(x)", "The tangent", "tan(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
+          scalar("tanh(x)", "The hyperbolic tangent", "tanh(x)")
+              .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::function)),
           scalar(
                   "trunc truncate(x[, digits])",
-                  NUMBER,
                   "Rounds toward zero",
                   "trunc(price, 1)",
                   "trunc(x)",
                   "trunc(price, qty)")
-              .inSqliteMode("trunc(?1)", truncate())
+              .template("trunc(?1)", truncate())
               .ifVolatile(NumberFunctions::truncateOnce)
               .prefixed()
-              .with(Rule.TRUNC)
-              .partlyPortable(),
+              .partlyPortable()
+              .with(Rounding.toScale("trunc")),
           scalar(
                   "width_bucket(x, low, high, n)",
-                  INTEGER,
                   "Which of n equal ranges holds x",
                   "width_bucket(price, 0, 20, 4)",
                   "width_bucket(qty, 7, -3, 5)")
@@ -131,36 +156,55 @@ final class NumberFunctions {
                       + " CASE WHEN ?1 = ?2 THEN 1 ELSE 0 END END"
                       + (" ELSE CAST(" + BUCKET + " AS INTEGER) + 1 END"))
               .ifVolatile(arguments -> "(CAST(max(-1, min(?4, " + BUCKET + ")) AS INTEGER) + 1)")
-              .expandedBy(NumberFunctions::bucket)
-              .nodesOnly());
+              .nodesOnly()
+              .with(takes(ANY, ANY, ANY, ANY).definedBy(NumberFunctions::bucket)));
 
   private NumberFunctions() {}
 
+  /** Returns a power, root or logarithm. Decimal arguments give a decimal result of 15 digits. */
   private static SqlFunction transcendental(
       String signature, String description, String... examples) {
-    return scalar(signature, NUMBER, description, examples)
-        .with(Rule.TRANSCENDENTAL)
-        .partlyPortable();
+    return scalar(signature, description, examples)
+        .partlyPortable()
+        .with(
+            takes(NUMBER, NUMBER)
+                .optional(1)
+                .returns(
+                    call ->
+                        call.has(value -> value.is(Kind.DECIMAL))
+                                && !call.has(value -> value.is(Kind.REAL))
+                            ? SqlType.NUMERIC
+                            : SqlType.REAL)
+                .loweredBy(NumberFunctions::approximate));
+  }
+
+  private static Operand approximate(Call call) throws StatementException {
+    Operand real = Floats.withinDomain(call);
+    return call.type().is(Kind.REAL)
+        ? real
+        : Arithmetic.write(call, Calculation.of(real.withType(SqlType.NUMERIC)));
   }
 
   /** Refuses empty ranges, and gives NULL for an unknown count, as PostgreSQL does. */
-  private static String bucket(Call call) throws StatementException {
+  private static String bucket(Application call) {
     String failure =
         new InvalidValueException(
                 SqlState.INVALID_PARAMETER_VALUE.code(),
                 "width_bucket() needs two different bounds and a positive count")
             .raisingSql();
-    return call.fill(
-        "CASE WHEN ?4 <= 0 OR ?2 = ?3 THEN %s WHEN ?4 IS NOT NULL THEN %s END"
-            .formatted(Verbatim.typed(failure, INTEGER), call.template()));
+    return "CASE WHEN ?4 <= 0 OR ?2 = ?3 THEN CAST(%s AS LOCKSTEP_INTEGER) WHEN ?4 IS NOT NULL THEN %s END"
+        .formatted(failure, call.template());
   }
 
   /** Adds one step of Newton's method, without which the root of 1000 is slightly below 10. */
-  private static String cubeRoot(Call call) throws StatementException {
-    return call.fillWithFloats(
-        call.argument(0).isVolatile()
-            ? call.template()
-            : "coalesce(%1$s - (%1$s - ?1 / pow(%1$s, 2)) / 3, %1$s)".formatted(CUBE_ROOT));
+  private static Operand cubeRoot(Call call) throws StatementException {
+    Application written = call.application();
+    String template =
+        written.facts(0).isVolatile()
+            ? written.template()
+            : "coalesce(%1$s - (%1$s - ?1 / pow(%1$s, 2)) / 3, %1$s)".formatted(CUBE_ROOT);
+    String real = "(" + call.conversions().cast(call.argument(0), "REAL").sql() + ")";
+    return call.marked(call.fill(template, index -> real));
   }
 
   /**
@@ -175,7 +219,7 @@ final class NumberFunctions {
         + (" ELSE " + units + " / pow(10, ?2) END");
   }
 
-  private static String truncateOnce(List<Argument> arguments) {
+  private static @Nullable String truncateOnce(List<Argument> arguments) {
     // printf() would turn NULL into 0, so 1e308 stands in for NULL.
     return arguments.size() == 1
         ? null

@@ -1,77 +1,103 @@
 package dev.lockstep.sql.lower;
 
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.bind.tree.BoundJoin;
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Comparisons;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.QueryTree.Connector;
+import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.SqlType;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The rows of a UNION, INTERSECT or EXCEPT, which SQLite can sort and merge only by their values.
  * To use keys instead, the rows are wrapped in a SELECT.
  */
-record CompoundRows(QueryTree query, Relation result, NameScope scope) {
+record CompoundRows(BoundQuery query) {
+  /** Converts the results of all SELECTs to their common types. */
+  void unify(List<SelectLowering> selects, Comparisons comparisons) throws StatementException {
+    int width = query.result().columns().size();
+    List<ResultList> known = new ArrayList<>();
+    for (int i = 0; i < selects.size(); i++) {
+      Relation own = query.selects().get(i).results().relation();
+      if (own.complete() && own.columns().size() == width) {
+        known.add(selects.get(i).results());
+      }
+    }
+    for (int column = 0; column < width; column++) {
+      List<Operand> alternatives = new ArrayList<>();
+      for (ResultList row : known) {
+        Operand value = row.values().get(column);
+        // Without a node, a value that would have to be converted is refused.
+        alternatives.add(row.isOfStar(column) ? value.at(null, value.sql()) : value);
+      }
+      List<Operand> converted = comparisons.unify(alternatives);
+      for (int i = 0; i < known.size(); i++) {
+        if (!known.get(i).isOfStar(column)) {
+          known.get(i).values().set(column, converted.get(i));
+        }
+      }
+    }
+  }
+
   boolean isWrapped() {
-    return !query.connectors().isEmpty()
-        && result.columns().stream().anyMatch(column -> column.type().is(OperandType.Kind.CUSTOM))
+    List<Relation.Column> columns = query.result().columns();
+    return query.isCompound()
+        && columns.stream().anyMatch(column -> column.is(SqlType.Kind.CUSTOM))
         && (!query.orderBy().isEmpty() || isUnionWithKeys())
-        && result.complete()
-        && result.columns().stream().map(column -> SqlNames.lower(column.name())).distinct().count()
-            == result.columns().size()
-        && query.orderBy().stream().allMatch(key -> namesResult(key.operand(0)))
-        && !mayBeRecursive();
+        && query.result().complete()
+        && columns.stream().map(column -> SqlNames.lower(column.name())).distinct().count()
+            == columns.size()
+        && query.orderBy().stream().allMatch(key -> key.result() >= 0)
+        && !isRecursive();
   }
 
   /** Whether SQLite's comparison of the values decides which rows are equal. */
   boolean mergesByValue() {
-    return query.connectors().stream()
+    return query.tree().connectors().stream()
             .anyMatch(each -> each != Connector.UNION_ALL && each != Connector.NEXT_ROW)
         && !(isWrapped() && isUnionWithKeys());
   }
 
-  void wrap(RewriteContext context) {
-    Span rows =
-        query
-            .selects()
-            .get(0)
-            .span()
-            .through(query.selects().get(query.selects().size() - 1).span());
-    context.text.replace(
+  /** Whether VALUES are followed by ORDER BY or LIMIT, which SQLite allows only after a SELECT. */
+  boolean isSortedValues() {
+    return query.selects().get(query.selects().size() - 1).tree().isValues()
+        && !(query.orderBy().isEmpty() && query.limits().isEmpty());
+  }
+
+  void wrap(EditedText text) {
+    List<Select> selects = query.tree().selects();
+    Span rows = selects.get(0).span().through(selects.get(selects.size() - 1).span());
+    text.replace(
         rows,
         "SELECT * FROM ("
-            + context.text.current(rows)
+            + text.current(rows)
             + ")"
-            + (isUnionWithKeys() ? Duplicates.groupByAll(values()) : ""));
+            + (isWrapped() && isUnionWithKeys() ? SelectLowering.groupByAll(values()) : ""));
   }
 
   private boolean isUnionWithKeys() {
-    return query.connectors().stream().allMatch(Connector.UNION::equals)
+    return query.tree().connectors().stream().allMatch(Connector.UNION::equals)
         && values().stream().anyMatch(value -> EqualityKeys.of(value) != null);
   }
 
   private List<Operand> values() {
-    return result.columns().stream()
-        .map(column -> column.operand(Words.name(column.name())))
+    return query.result().columns().stream()
+        .map(column -> Operand.of(Words.name(column.name()), column))
         .toList();
   }
 
-  private boolean namesResult(Expression key) {
-    return key.form() == Form.NUMBER
-        || (key.form() == Form.COLUMN
-            && key.qualifier() == null
-            && result.column(key.name()) != null);
-  }
-
-  private boolean mayBeRecursive() {
+  private boolean isRecursive() {
     return query.selects().stream()
-        .skip(1)
-        .flatMap(select -> select.from().stream())
-        .anyMatch(
-            join ->
-                join.source() instanceof QueryTree.Named named
-                    && scope.commonTable(named.name()) != null);
+        .flatMap(select -> select.from().joins().stream())
+        .anyMatch(join -> join.origin() instanceof BoundJoin.Common table && table.isRecursive());
   }
 }

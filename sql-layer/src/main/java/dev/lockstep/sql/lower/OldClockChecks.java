@@ -1,5 +1,6 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.StatementException;
@@ -36,7 +37,7 @@ final class OldClockChecks {
                             node.form() == Form.COLUMN
                                 && coarse.contains(SqlNames.lower(node.name())));
         if (readsDefault
-            || (mayReadClock(check) && !rewriter.rewriteCheck(check, table).sql().equals(check))) {
+            || (mayReadClock(check) && !rewriter.rewriteCheck(check, Dialect.UNAMBIGUOUS_SQLITE, table).sql().equals(check))) {
           return true;
         }
       }

@@ -1,63 +1,52 @@
 package dev.lockstep.sql.lower;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.bind.tree.BoundJoin;
+import dev.lockstep.sql.bind.tree.BoundQuery;
 import java.util.List;
-
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Words;
 /**
- * Sorts a query by values whose type has a {@linkplain TypeRules#sortKey sort key}. A key is an
- * expression, and in an expression SQLite knows no positions, and prefers columns to aliases.
+ * Lowers the ORDER BY of a query. Some types sort by a key. That is an expression, and in an
+ * expression SQLite knows no positions, and prefers columns to aliases.
+ *
+ * @param first the results of the first SELECT
+ * @param isWrapped whether the rows of a compound query are wrapped in a SELECT
  */
-record ResultOrder(CustomRules customs, Relation result, boolean isCompound, boolean isWrapped) {
-  /**
-   * Rewrites one value of ORDER BY.
-   *
-   * @param values the results of the first SELECT
-   */
-  void sortBy(Operand sorted, List<Operand> values, NameScope scope) throws StatementException {
-    int index = indexOf(sorted);
-    if (index < 0) {
-      customs.sortBy(sorted);
-      return;
+record ResultOrder(QueryLowering queries, BoundQuery query, ResultList first, boolean isWrapped) {
+  String lower(BoundQuery.SortKey key) throws StatementException {
+    Operand written = queries.expressions().checked(key.node().operand(0));
+    Operand sorted = key.result() < 0 ? written : resultFor(written, key.result());
+    String sql = sorted == null ? null : queries.context().sortKey(sorted);
+    if (sql == null) {
+      sql = key.isMisread() ? Integer.toString(key.result() + 1) : written.sql();
     }
-    Relation.Column column = result.columns().get(index);
-    Operand named = sorted.with(Words.name(column.name()), column.type());
-    if (customs.sortKey(named) == null) {
-      return;
-    }
-    Operand value = values.get(index);
-    if (isWrapped) {
-      customs.sortBy(named);
-    } else if (isCompound) {
-      throw refusal(column);
-    } else if (value.node() != null && value.isRepeatable()) {
-      customs.sortBy(sorted.with(value.sql(), column.type()));
-    } else if (value.node() == null || scope.sourceOf(null, column.name()) == null) {
-      customs.sortBy(named);
-    } else {
-      throw refusal(column);
-    }
+    return queries.expressions().sortKey(key.node(), written.with(sql, written.type()), key.notNull()).sql();
   }
 
-  /** Returns the index of the result that a position or a name refers to, or -1. */
-  private int indexOf(Operand sorted) {
-    if (sorted.literal() instanceof Long position) {
-      return result.complete() && position > 0 && position <= result.columns().size()
-          ? position.intValue() - 1
-          : -1;
+  /** Returns a result as the operand of its sort key, or null if it has no such key. */
+  private @Nullable Operand resultFor(Operand written, int index) throws StatementException {
+    Relation.Column column = query.result().columns().get(index);
+    Operand named = written.with(Words.name(column.name()), column.type());
+    Operand value = first.values().get(index);
+    if (queries.context().sortKey(named) == null) {
+      return null;
+    } else if (isWrapped) {
+      return named;
+    } else if (!query.isCompound() && value.isRepeatable()) {
+      return written.with(value.sql(), column.type());
+    } else if (!query.isCompound() && !hasColumn(query.first().from().joins(), column.name())) {
+      return named;
     }
-    Expression name = sorted.node().ungrouped();
-    Relation.Column column =
-        name.form() == Form.COLUMN && name.qualifier() == null ? result.column(name.name()) : null;
-    return column == null ? -1 : result.columns().indexOf(column);
-  }
-
-  private static StatementException refusal(Relation.Column column) {
-    return Refusal.unsupported(
+    throw Refusal.unsupported(
         "this query cannot be sorted by its result %s of type %s; write SELECT * FROM (…) AS q ORDER BY …"
             .formatted(column.name(), column.type().description()));
+  }
+
+  private static boolean hasColumn(List<BoundJoin> joins, String name) {
+    return joins.stream().anyMatch(join -> join.source().relation().column(name) != null);
   }
 }

@@ -1,22 +1,23 @@
 package dev.lockstep.sql.lower;
 
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.lower.RewriteContext.Destination;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.syntax.QueryTree.Select;
-import java.util.List;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundJoin;
+import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.bind.tree.BoundSelect;
 import java.util.stream.Collectors;
+import dev.lockstep.sql.syntax.Expression.Form;
 import java.util.stream.IntStream;
-
-/**
- * Makes a scalar subquery, as in {@code x = (SELECT …)}, fail if it returns more than one row.
- * SQLite would silently use the first row.
- */
-public final class ScalarSubquery {
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import java.util.List;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.error.SqlState;
+/** Makes a subquery that is used as a value fail at a second row. SQLite would take the first. */
+final class ScalarSubquery {
   private static final InvalidValueException SEVERAL_ROWS =
       new InvalidValueException(
           SqlState.CARDINALITY_VIOLATION.code(),
@@ -25,90 +26,80 @@ public final class ScalarSubquery {
 
   private ScalarSubquery() {}
 
-  /** Returns whether the query cannot have several rows, so that it needs no check. */
-  static boolean hasAtMostOneRow(RewriteContext context, QueryTree query, NameScope scope) {
-    // A lookup by primary key also returns at most one row. Do not rely on that inside a view or
-    // trigger, because its SQL is stored and the key may be dropped later.
-    return hasOneRowByForm(query, scope)
-        || (context.destination == Destination.STATEMENT
-            && query.selects().size() == 1
-            && selectsByPrimaryKey(query.selects().get(0), scope));
-  }
-
-  private static boolean hasOneRowByForm(QueryTree query, NameScope scope) {
-    List<Expression> limits = query.limits();
-    if (limits.size() == 1
-        && limits.get(0).form() == Form.NUMBER
-        && limits.get(0).name().equals("1")) {
-      return true;
+  /** Adds a check, which reads at most two rows, unless the query cannot have several. */
+  static String checked(BoundQuery query, String sql, Site site) {
+    // A view or trigger must not rely on a key, which may be dropped later.
+    if (hasOneRowByForm(query)
+        || (site.destination() == Site.Destination.STATEMENT
+            && !query.isCompound()
+            && selectsByPrimaryKey(query.first()))) {
+      return sql;
     }
-    Select select = query.selects().get(0);
-    return query.selects().size() == 1
-        && ((select.groupBy().isEmpty() && Grouping.hasAggregate(select, scope))
-            || select.from().stream()
-                .allMatch(
-                    join ->
-                        !join.isRightOuter()
-                            && join.source() instanceof QueryTree.Derived derived
-                            && hasOneRowByForm(derived.query(), scope)));
-  }
-
-  private static boolean selectsByPrimaryKey(Select select, NameScope scope) {
-    List<String> key =
-        scope.onlySource() == null ? List.of() : scope.onlySource().relation().primaryKey();
-    return select.where() != null
-        && !key.isEmpty()
-        && key.stream().allMatch(column -> fixes(select.where(), column, scope));
-  }
-
-  /**
-   * Returns whether the condition is {@code column = value}, alone or as part of an AND, where the
-   * value is the same for all rows.
-   */
-  private static boolean fixes(Expression condition, String column, NameScope scope) {
-    Expression test = condition.ungrouped();
-    List<Expression> sides = test.operands();
-    if (test.form() == Form.PREDICATE && test.name().equals("AND")) {
-      return sides.stream().anyMatch(side -> fixes(side, column, scope));
-    }
-    return test.form() == Form.COMPARISON
-        && test.name().equals("=")
-        && sides.stream().anyMatch(side -> scope.isColumn(side, scope.onlySource(), column))
-        && sides.stream().anyMatch(side -> isSameForAllRows(side, scope))
-        && sides.stream().noneMatch(side -> ignoresCase(side, scope));
-  }
-
-  /** Returns whether the value is a NOCASE column, which can equal both keys 'a' and 'A'. */
-  private static boolean ignoresCase(Expression value, NameScope scope) {
-    Relation.Column column =
-        value.form() == Form.COLUMN ? scope.resolve(value.qualifier(), value.name()) : null;
-    return column != null && column.type().ignoresCase();
-  }
-
-  private static boolean isSameForAllRows(Expression value, NameScope scope) {
-    return switch (value.form()) {
-      case PARAMETER, NUMBER, STRING, BLOB -> true;
-      case COLUMN -> !scope.mayDefine(value);
-      default -> false;
-    };
-  }
-
-  /**
-   * Wraps a scalar subquery in SQL that raises an error if the subquery returns more than one row.
-   * The check reads at most two rows.
-   */
-  static void addCheck(RewriteContext context, QueryTree query, Relation result) {
-    List<Output> outputs = query.selects().get(0).outputs();
-    int width = result.complete() ? result.columns().size() : outputs.size();
+    Relation result = query.result();
+    int width = result.complete() ? result.columns().size() : query.first().results().items().size();
     List<String> names = IntStream.range(0, width).mapToObj(i -> "c" + i).toList();
-
     String values =
         names.stream()
             .map(name -> RuntimeCheck.around(name, "count(*) > 1", SEVERAL_ROWS))
             .collect(Collectors.joining(", "));
-    context.text.replace(
-        query.span(),
-        "WITH lockstep_scalar (%s) AS (%s) SELECT %s FROM (SELECT * FROM lockstep_scalar LIMIT 2)"
-            .formatted(String.join(", ", names), context.text.current(query.span()), values));
+    return "WITH lockstep_scalar (%s) AS (%s) SELECT %s FROM (SELECT * FROM lockstep_scalar LIMIT 2)"
+        .formatted(String.join(", ", names), sql, values);
+  }
+
+  private static boolean hasOneRowByForm(BoundQuery query) {
+    QueryTree.Limit limit = query.tree().limit();
+    if (limit.count() != null
+        && limit.offset() == null
+        && !limit.withTies()
+        && limit.count().form() == Form.NUMBER
+        && limit.count().name().equals("1")) {
+      return true;
+    }
+    BoundSelect select = query.first();
+    return !query.isCompound()
+        && select.from().sets() == null
+        && ((select.groupBy().isEmpty() && select.hasAggregate())
+            || select.from().joins().stream()
+                .allMatch(
+                    join ->
+                        !join.tree().isRightOuter()
+                            && join.origin() instanceof BoundJoin.Derived derived
+                            && hasOneRowByForm(derived.query())));
+  }
+
+  private static boolean selectsByPrimaryKey(BoundSelect select) {
+    Bound where = select.where();
+    if (where == null
+ || select.from().joins().size() != 1
+ || select.from().sets() != null
+ || select.tree().hasGroupingSets()) {
+      return false;
+    }
+    Source table = select.from().joins().get(0).source();
+    List<String> key = table.relation().primaryKey();
+    return !key.isEmpty() && key.stream().allMatch(column -> fixes(where, table, column));
+  }
+
+  /** Whether the condition has {@code column = value}, with a value that is the same for all rows. */
+  private static boolean fixes(Bound condition, Source table, String column) {
+    Bound test = condition.ungrouped();
+    List<Bound> sides = test.operands();
+    if (test.form() == Form.PREDICATE && test.name().equals("AND")) {
+      return sides.stream().anyMatch(side -> fixes(side, table, column));
+    }
+    // A NOCASE column can equal both keys 'a' and 'A'.
+    return test.form() == Form.COMPARISON
+        && test.name().equals("=")
+        && sides.stream().anyMatch(side -> table.isColumn(side, column))
+        && sides.stream().anyMatch(ScalarSubquery::isSameForAllRows)
+        && sides.stream().noneMatch(side -> side.form() == Form.COLUMN && side.type().ignoresCase());
+  }
+
+  private static boolean isSameForAllRows(Bound value) {
+    return switch (value.form()) {
+      case PARAMETER, NUMBER, STRING, BLOB -> true;
+      case COLUMN -> !(value.meaning() instanceof Reference name) || name.isOuter();
+      default -> false;
+    };
   }
 }

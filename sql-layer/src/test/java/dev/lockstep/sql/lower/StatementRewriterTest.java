@@ -15,7 +15,6 @@ import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.AggregateNames;
-import dev.lockstep.sql.translate.expand.Expander;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -514,10 +513,17 @@ final class StatementRewriterTest {
     StatementRewriter rewriter = new StatementRewriter(catalog);
     CatalogTable table = catalog.table("t");
 
-    assertThat(rewriter.rewriteExpression("1.005", table, "price").sql()).isEqualTo("1.01");
-    assertThat(rewriter.rewriteExpression("qty * 1.075", table, "price").callsNodeFunctions())
+    assertThat(rewriter.rewriteExpression("1.005", Dialect.EXTENDED, table, "price").sql())
+        .isEqualTo("1.01");
+    assertThat(
+            rewriter
+                .rewriteExpression("qty * 1.075", Dialect.EXTENDED, table, "price")
+                .callsNodeFunctions())
         .isFalse();
-    assertThat(rewriter.rewriteExpression("price / qty > 0", table, null).callsNodeFunctions())
+    assertThat(
+            rewriter
+                .rewriteExpression("price / qty > 0", Dialect.EXTENDED, table, null)
+                .callsNodeFunctions())
         .isTrue();
   }
 
@@ -531,7 +537,7 @@ final class StatementRewriterTest {
 
   private RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
     return new StatementRewriter(new Catalog(connection))
-        .rewrite(Expander.expand(ParsedStatement.of(sql, Dialect.EXTENDED)));
+        .rewrite(ParsedStatement.of(sql, Dialect.EXTENDED));
   }
 
   /** The first value of a statement's result, or the SQLSTATE of its failure. */

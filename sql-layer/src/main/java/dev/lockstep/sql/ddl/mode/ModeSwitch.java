@@ -3,7 +3,7 @@ package dev.lockstep.sql.ddl.mode;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.FullRows;
-import dev.lockstep.sql.ddl.table.TableDefinition;
+import dev.lockstep.sql.ddl.plan.TableDefinition;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -19,7 +19,6 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.expand.Expander;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -103,9 +102,7 @@ public final class ModeSwitch {
       return;
     }
     String rewritten =
-        rewriter
-            .rewrite(Expander.expand(ParsedStatement.of(definition.sql(), Dialect.SQLITE)))
-            .sql();
+        rewriter.rewrite(ParsedStatement.of(definition.sql(), Dialect.UNAMBIGUOUS_SQLITE)).sql();
     if (definition.type().equals("trigger")) {
       changes.add(rewritten);
     } else if (!TypedTable.isSameExpression(rewritten, definition.sql())) {
@@ -117,10 +114,7 @@ public final class ModeSwitch {
   private void convertTable(StoredDefinition stored)
       throws StatementException, InvalidStatementException, SQLException {
     // Another program may have copied short rows into the table.
-    TypedTable table =
-        new TypedTable(
-            Expander.expand(ParsedStatement.of(FullRows.unmarked(stored.sql()), Dialect.SQLITE)),
-            rewriter);
+    TypedTable table = TypedTable.ofStored(FullRows.unmarked(stored.sql()), rewriter);
     if (!table.changedGeneratedColumns().isEmpty()) {
       throw Refusal.unsupported(
           "the generated column "

@@ -2,25 +2,20 @@ package dev.lockstep.sql.ddl.mode;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.FullRows;
-import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
-import dev.lockstep.sql.ddl.table.ColumnTyping;
+import dev.lockstep.sql.ddl.plan.ColumnTyping;
+import dev.lockstep.sql.ddl.plan.Skeleton;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.RewrittenStatement;
 import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.syntax.Alteration;
-import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
-import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
@@ -29,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rewrites and checks CREATE, ALTER and DROP TABLE for the standard mode. An instance is valid for
- * one version of the schema.
+ * Rewrites the definitions of tables for the standard mode, and guards what relies on their types.
+ * An instance is valid for one version of the schema.
  */
 public final class TypedDefinitions implements ColumnTyping {
   private final Catalog catalog;
@@ -44,97 +39,71 @@ public final class TypedDefinitions implements ColumnTyping {
     this.dependents = new Dependents(connection);
   }
 
-  /**
-   * Rejects DDL that could change the column types on which an existing view or trigger relies. Two
-   * cases are checked: dropping a table, and giving a table or view a name that is not in use.
-   *
-   * @param newName the name that the statement gives to a table or view, or an empty string
-   */
-  public void checkDependents(String sql, String newName) throws StatementException, SQLException {
-    if (SqlParser.tryParse(sql) instanceof Definition.Drop drop
-        && drop.kind() == Definition.ObjectKind.TABLE
-        && catalog.isTable(drop.name().name())) {
+  /** Refuses to drop a table on whose column types a view relies. */
+  public void checkDrop(Definition.Drop drop) throws StatementException, SQLException {
+    if (drop.kind() == Definition.ObjectKind.TABLE && catalog.isTable(drop.name().name())) {
       dependents.checkDrop(drop.name().name());
-    } else if (!newName.isEmpty() && !catalog.isUsed(newName)) {
-      dependents.checkNewName(newName);
     }
   }
 
   /**
-   * Rewrites a DDL statement that SQLite has already compiled.
+   * Refuses an unused name that a view or trigger still refers to.
    *
-   * @return the statements to run instead, or null unless the statement is CREATE or ALTER TABLE
+   * @param name the name that a statement gives to a table or view, or an empty string
    */
-  public List<String> rewrite(String sql) throws StatementException, SQLException {
-    StatementTree tree = new SqlParser(sql, Dialect.SQLITE).parseStatement();
-    if (tree instanceof Definition.AlterTable alter) {
-      return List.of(alteration(new SourceText(sql), alter.name().name(), alter.actions().get(0)));
-    } else if (tree instanceof Definition.CreateTable table) {
-      return List.of(catalog.isUsed(table.head().name().name()) ? sql : created(sql));
-    } else if (tree instanceof Definition.CreateTableAs table) {
-      return catalog.isUsed(table.head().name().name()) ? List.of(sql) : tableFromQuery(sql, table);
+  public void checkNewName(String name) throws StatementException, SQLException {
+    if (!name.isEmpty() && !catalog.isUsed(name)) {
+      dependents.checkNewName(name);
     }
-    return null;
   }
 
-  private String created(String createTable) throws StatementException, SQLException {
-    String typed = new TypedTable(createTable, rewriter).sql();
-    return SequenceUpdate.isSequence(createTable) ? typed : FullRows.marked(typed);
-  }
-
-  private String alteration(SourceText text, String table, Alteration action)
+  /** Returns the stored form of a CREATE TABLE with a user's expressions. */
+  public String created(String sql, Definition.CreateTable tree)
       throws StatementException, SQLException {
-    if (action instanceof Alteration.AddConstraint add
-        && add.constraint().rule() instanceof Constraint.Check check) {
-      Span condition = check.condition().span();
-      return text.replace(
-          condition,
-          new TypedTable(catalog.definition(table).sql(), rewriter).condition(text.of(condition)));
-    } else if (action instanceof Alteration.AddColumn add) {
-      Span column = add.column().span();
-      String extended =
-          new TableEditor(TableModel.of(catalog.definition(table).sql()))
-              .withColumn(text.of(column));
-      TableModel typed = TableModel.of(new TypedTable(extended, rewriter).sql());
-      return text.replace(
-          column, typed.text(typed.columns().get(typed.columns().size() - 1).span()));
-    }
-    return text.sql();
+    TableModel scope = TableModel.parse(Skeleton.of(sql, tree), Dialect.SQLITE);
+    String typed =
+        new TypedTable(
+                new TableModel(new SourceText(sql), tree),
+                TableExpressions.written(scope, rewriter))
+            .sql();
+    return SequenceUpdate.isSequence(sql) ? typed : FullRows.marked(typed);
   }
 
   /**
    * Splits CREATE TABLE … AS SELECT into a CREATE TABLE with explicit column types and an INSERT.
    * If SQLite chose the types, date and decimal columns would get its generic numeric type NUM.
+   *
+   * @param query the lowered query
+   * @param types those of its columns, as far as they are known
    */
-  private List<String> tableFromQuery(String sql, Definition.CreateTableAs table)
+  public List<String> fromQuery(
+      String sql, Definition.CreateTableAs table, String query, List<ColumnType> types)
       throws StatementException, SQLException {
-    RewrittenStatement query = rewriter.rewrite(table.query().span().in(sql));
     ObjectName name = table.head().name();
     List<String> labels;
     try {
-      labels = catalog.labels("SELECT * FROM (" + query.sql() + ")");
+      labels = catalog.labels("SELECT * FROM (" + query + ")");
     } catch (InvalidStatementException e) {
       throw Refusal.of(e.sqlState(), e.getMessage());
     }
     List<String> columns = new ArrayList<>();
     for (int i = 0; i < labels.size(); i++) {
-      ColumnType type =
-          i < query.resultTypes().size() ? query.resultTypes().get(i) : ColumnType.ANY;
+      ColumnType type = i < types.size() ? types.get(i) : ColumnType.ANY;
       columns.add(
           SqlNames.quoted(labels.get(i)) + (type.equals(ColumnType.ANY) ? "" : " " + type.sql()));
     }
     return List.of(
-        new TypedTable(
+        TypedTable.ofStored(
                 sql.substring(0, name.span().end()) + " (" + String.join(", ", columns) + ")",
                 rewriter)
             .sql(),
-        "INSERT INTO " + Words.name(name.name()) + " " + query.sql());
+        "INSERT INTO " + Words.name(name.name()) + " " + query);
   }
 
   @Override
   public String typed(String createTable) throws InvalidStatementException, SQLException {
     try {
-      return new TypedTable(createTable, rewriter).sql();
+      return TypedTable.ofStored(createTable, rewriter).sql();
     } catch (StatementException e) {
       throw invalid(e);
     }
@@ -144,10 +113,51 @@ public final class TypedDefinitions implements ColumnTyping {
   public String expression(String table, String expression)
       throws InvalidStatementException, SQLException {
     try {
-      return rewriter.rewriteExpression(expression, catalog.table(table), null).sql();
+      return rewriter
+          .rewriteExpression(expression, Dialect.EXTENDED, catalog.table(table), null)
+          .sql();
     } catch (StatementException e) {
       throw invalid(e);
     }
+  }
+
+  @Override
+  public String condition(String createTable, String condition)
+      throws InvalidStatementException, SQLException {
+    try {
+      return written(createTable).condition(condition);
+    } catch (StatementException e) {
+      throw invalid(e);
+    }
+  }
+
+  @Override
+  public String column(String createTable, String declaration)
+      throws InvalidStatementException, SQLException {
+    try {
+      TableExpressions expressions = written(createTable);
+      String head = "CREATE TABLE " + Words.name(expressions.table().name()) + " (";
+      String typed =
+          new TypedTable(TableModel.parse(head + declaration + ")", Dialect.EXTENDED), expressions)
+              .sql();
+      return typed.substring(head.length(), typed.length() - 1);
+    } catch (StatementException e) {
+      throw invalid(e);
+    }
+  }
+
+  @Override
+  public String columnDefault(String createTable, String column, String sql, Expression value)
+      throws InvalidStatementException, SQLException {
+    try {
+      return written(createTable).columnDefault(sql, value, column);
+    } catch (StatementException e) {
+      throw invalid(e);
+    }
+  }
+
+  private TableExpressions written(String createTable) throws StatementException {
+    return TableExpressions.written(TableModel.parse(createTable, Dialect.SQLITE), rewriter);
   }
 
   @Override

@@ -1,0 +1,65 @@
+package dev.lockstep.sql.bind.tree;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.text.SqlNames;
+/**
+ * An entry of a FROM clause, or another row that names can refer to, such as {@code new} in a
+ * trigger. Two entries for the same table are different sources.
+ */
+public final class Source {
+  /** What the source's name stands for. */
+  public enum Role {
+    TABLE,
+    /** A function with one column. Its name also stands for that column. */
+    SCALAR,
+    /** The alias of the changed table in RETURNING, where SQLite does not know it. */
+    RETURNED_ALIAS
+  }
+
+  private final @Nullable String alias;
+  private final Relation relation;
+  private final Role role;
+
+  public Source(@Nullable String alias, Relation relation) {
+    this(alias, relation, Role.TABLE);
+  }
+
+  
+  public Source(@Nullable String alias, Relation relation, Role role) {
+ this.role = role;
+    this.alias = alias;
+    this.relation = relation;
+  }
+
+  /** Returns the name that qualifies its columns, if it has one. */
+  public @Nullable String alias() {
+    return alias;
+  }
+
+  public Role role() {
+ return role;
+  }
+
+  public Relation relation() {
+    return relation;
+  }
+
+  public boolean isNamed(String name) {
+    return alias != null && SqlNames.same(name, alias);
+  }
+
+  /** Whether the node names this column of this source. */
+  public boolean isColumn(Bound node, String name) {
+    return node.meaning() instanceof Reference reference
+        && reference.source() == this
+        && SqlNames.same(node.name(), name);
+  }
+
+  /** Whether the source has a primary key, and all its columns are among the values. */
+  public boolean hasKeyAmong(List<Bound> values) {
+    return !relation.primaryKey().isEmpty()
+        && relation.primaryKey().stream()
+            .allMatch(name -> values.stream().anyMatch(value -> isColumn(value, name)));
+  }
+}

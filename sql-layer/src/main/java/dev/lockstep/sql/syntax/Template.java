@@ -1,0 +1,44 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Span;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The definition of a function in SQL: one self-contained expression, in which {@code ?1}, {@code
+ * ?2} and so on stand for the arguments.
+ */
+public record Template(String sql, Expression body) {
+  private static final int CACHED_MAX = 1_000;
+  private static final int CACHED_CHARACTERS_MAX = 1_000;
+  private static final Map<String, Template> CACHE = new ConcurrentHashMap<>();
+
+  /** Returns a definition, which is parsed only once. */
+  public static Template of(String sql) throws StatementException {
+    Template template = CACHE.get(sql);
+    if (template == null) {
+      template = parse(sql);
+      if (sql.length() <= CACHED_CHARACTERS_MAX && CACHE.size() < CACHED_MAX) {
+        CACHE.put(sql, template);
+      }
+    }
+    return template;
+  }
+
+  private static Template parse(String sql) throws StatementException {
+    SqlParser parser = new SqlParser(sql, Dialect.EXTENDED);
+    Expression body = parser.parseExpression();
+    // The check of a domain is as its author wrote it.
+    EditedText respelled = new EditedText(sql);
+    parser.synonyms().forEach(respelled::replace);
+    return respelled.current().equals(sql) ? new Template(sql, body) : parse(respelled.current());
+  }
+
+  /** Whether a parameter is a whole argument of a call, so that no operator can tear it apart. */
+  public boolean isWholeArgument(Span parameter) {
+    return (sql.startsWith("(", parameter.start() - 1)
+            || sql.startsWith(", ", parameter.start() - 2))
+        && (sql.startsWith(")", parameter.end()) || sql.startsWith(",", parameter.end()));
+  }
+}
