@@ -41,11 +41,12 @@ public final class QueryTranslation {
     return QUERIES != null;
   }
 
-  /** Respells what SQLite writes otherwise in a statement of the standard mode, before it is bound. */
-  public static String respelled(ParsedStatement statement, Catalog schema)
-      throws StatementException, SQLException {
+  /**
+   * Respells what SQLite writes otherwise in a statement of the standard mode, before it is bound.
+   */
+  public static String respelled(ParsedStatement statement) throws StatementException {
     try {
-      return UpsertSource.terminate(withSimpleEdits(statement, Dialect.EXTENDED, schema));
+      return Spellings.respell(statement);
     } catch (UntranslatableException e) {
       throw e.asRefusal();
     }
@@ -103,7 +104,7 @@ public final class QueryTranslation {
     try {
       ParsedStatement statement = ParsedStatement.of(sql, Dialect.EXTENDED_SQLITE);
       if (hasQueries()) {
-        return asFarAsNeeded(withSimpleEdits(statement, Dialect.EXTENDED_SQLITE, schema), schema);
+        return asFarAsNeeded(withSimpleEdits(statement, schema), schema);
       }
       String form = AnalyticalForms.firstIn(statement.tree());
       if (form != null) {
@@ -131,11 +132,11 @@ public final class QueryTranslation {
     return translated == null ? part : translated.substring(frame.length() + 1);
   }
 
-  private static ParsedStatement withSimpleEdits(
-      ParsedStatement statement, Dialect dialect, Catalog schema)
+  private static ParsedStatement withSimpleEdits(ParsedStatement statement, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
-    ParsedStatement respelled = statement.withText(Spellings.respell(statement), dialect);
-    return respelled.withText(DefaultValues.replace(respelled, schema), dialect);
+    ParsedStatement respelled =
+        statement.withText(Spellings.respell(statement), Dialect.EXTENDED_SQLITE);
+    return respelled.withText(DefaultValues.replace(respelled, schema), Dialect.EXTENDED_SQLITE);
   }
 
   /**

@@ -1,24 +1,26 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.function.Application;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.bind.tree.Rows;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.function.Operators;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import java.util.Objects;
-import dev.lockstep.sql.function.Operators;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.bind.tree.Rows;
-import java.sql.SQLException;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import java.util.StringJoiner;
-import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.NumberTypes;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.type.Typed;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+
 /** Binds comparisons, whose sides may be rows, subqueries, or quantified lists and arrays. */
 record ComparisonBinder(ExpressionBinder expressions) {
   static boolean binds(Expression node) {
@@ -48,20 +50,31 @@ record ComparisonBinder(ExpressionBinder expressions) {
         sides.add(set(side, scope));
       } else {
         sides.add(
-            ExpressionBinder.checked(expressions.requireValue(expressions.operand(node, i, scope))));
+            ExpressionBinder.checked(
+                expressions.requireValue(expressions.operand(node, i, scope))));
       }
     }
     ExpressionBinder.refuseOtherPrecedence(node, sides);
-    Bound comparison = new Bound(node, expressions.source(), SqlType.BOOLEAN, sides);
+    Bound comparison = new Bound(node, expressions.source(), typeOf(node), sides);
     check(node, Rows.sidesOf(comparison).stream().map(Rows::valuesOf).toList());
     return comparison;
+  }
+
+  /** Released programs get the result of {@code x > ALL (…)} as the integer 0 or 1. */
+  private static SqlType typeOf(Expression node) {
+    return isQuantified(node) && !isMembership(node) ? NumberTypes.of(1L) : SqlType.BOOLEAN;
+  }
+
+  private static boolean isMembership(Expression node) {
+    return Operators.symbolOf(node).equals(Operators.nameOf(node).equals("ALL") ? "<>" : "=");
   }
 
   private void check(Expression node, List<List<? extends Typed>> rows) throws StatementException {
     int width = rows.stream().mapToInt(List::size).min().orElse(0);
     if (width > 0 && rows.stream().anyMatch(row -> row.size() != width)) {
       throw expressions.located(
-          Refusal.of(Refusal.SYNTAX, "the sides of the comparison have different numbers of columns"),
+          Refusal.of(
+              Refusal.SYNTAX, "the sides of the comparison have different numbers of columns"),
           node.span());
     }
     for (int i = 0; i < width; i++) {
@@ -78,7 +91,9 @@ record ComparisonBinder(ExpressionBinder expressions) {
     List<Bound> members = new ArrayList<>();
     for (Expression member : quantified.operands()) {
       members.add(
-          quantified.operands().size() == 1 ? set(member, scope) : expressions.value(member, scope));
+          quantified.operands().size() == 1
+              ? set(member, scope)
+              : expressions.value(member, scope));
     }
     return members;
   }
@@ -122,9 +137,7 @@ record ComparisonBinder(ExpressionBinder expressions) {
       element = element.replace("%s", "CAST(%s AS " + type + ")");
       list = list.operand(0).ungrouped();
     }
-    if (list.form() != Form.ARRAY
-        || list.operands().isEmpty()
-        || !(test.equals("= ANY") || test.equals("<> ALL"))) {
+    if (list.form() != Form.ARRAY || list.operands().isEmpty() || !isMembership(node)) {
       operands.add(expressions.value(array, scope));
       return expressions.apply(node, operands, List.of(), scope);
     }
@@ -136,6 +149,9 @@ record ComparisonBinder(ExpressionBinder expressions) {
     }
     Application call =
         new Application(test, node, operands, List.of(), operands, expressions.site());
-    return expressions.inliner().inline(Template.of(members.toString()), call, scope).inlinedFor(node);
+    return expressions
+        .inliner()
+        .inline(Template.of(members.toString()), call, scope)
+        .inlinedFor(node);
   }
 }

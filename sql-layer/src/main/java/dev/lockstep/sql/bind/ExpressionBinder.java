@@ -1,6 +1,5 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.Meaning;
@@ -11,6 +10,7 @@ import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.function.Operators;
 import dev.lockstep.sql.function.Overload;
 import dev.lockstep.sql.function.Overloads;
+import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Precedence;
@@ -158,7 +158,9 @@ final class ExpressionBinder {
           operation(node.as(Form.CAST, TypeNames.shortened(node.name())), scope).inlinedFor(node);
       case CALL -> {
         String column = SetFunctions.isCall(node) ? scope.columnFor(node) : null;
-        yield column == null ? operation(node, scope) : queries.names().inlined(column, node, scope);
+        yield column == null
+            ? operation(node, scope)
+            : queries.names().inlined(column, node, scope);
       }
       default -> operation(node, scope);
     };
@@ -198,7 +200,10 @@ final class ExpressionBinder {
   private Bound operation(Expression node, Scope scope) throws StatementException, SQLException {
     List<Bound> operands = new ArrayList<>(node.operands().size());
     for (int i = 0; i < node.operands().size(); i++) {
-      Bound operand = operand(node, i, scope);
+      Bound operand =
+          namesResult(node, i, scope)
+              ? leaf(node.operand(i), SqlType.DYNAMIC)
+              : operand(node, i, scope);
       if (node.form() != Form.CALL) {
         requireValue(operand);
       }
@@ -206,6 +211,14 @@ final class ExpressionBinder {
     }
     refuseOtherPrecedence(node, operands);
     return apply(node, operands, values(node.clauses(), scope), scope);
+  }
+
+  /** Whether GROUPING takes the alias of a result, which Calcite then looks up. */
+  private static boolean namesResult(Expression call, int index, Scope scope) {
+    Expression key = call.operand(index);
+    return (call.isCallOf("grouping") || call.isCallOf("grouping_id"))
+        && key.isWord(key.name())
+        && scope.resolve(null, key.name()) == null;
   }
 
   /** Binds an operand, in parentheses if SQLite would group it otherwise than the tree does. */

@@ -1,9 +1,12 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.analytical.DefaultValues;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.bind.tree.BoundSelect;
 import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.error.StatementException;
@@ -25,6 +28,7 @@ import dev.lockstep.sql.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,7 @@ final class ChangeLowering {
   private final ExpressionLowering expressions;
   private final Context context;
   private final EditedText text;
+  private final CatalogTable table;
 
   /**
    * Whether a value that violates its column's CHECK is certain to fail the statement. OR IGNORE
@@ -47,6 +52,7 @@ final class ChangeLowering {
     this.expressions = queries.expressions();
     this.context = queries.context();
     this.text = text;
+    this.table = change.table();
     this.checksReject =
         !target.orIgnore()
             && change.site().destination() != Site.Destination.TRIGGER
@@ -82,7 +88,7 @@ final class ChangeLowering {
     if (row != null) {
       text.replace(
           row.tree().span(),
-          queries.separateRows(row, values -> assign(merge.targets(), values, merge.key())));
+          queries.separateRows(row, values -> assign(merge.targets(), values, merge.key()), null));
     }
     StatementTree.Merge tree = merge.tree();
     if (tree.deletion() != null) {
@@ -116,45 +122,80 @@ final class ChangeLowering {
       StatementTree.Target target, boolean hasRowid, String before, String after) {
     String alias = Words.name(target.alias());
     // A trigger's DELETE takes no alias.
-    String table =
+    String name =
         text.current(target.name().span())
             + (target.alias().equals(target.table()) ? "" : " AS " + alias);
     return hasRowid
         ? "DELETE FROM %s WHERE _rowid_ IN (SELECT %s._rowid_ AS %s FROM %s)"
-            .formatted(table, alias, AddedQueries.DELETED, before + table + after)
+            .formatted(name, alias, AddedQueries.DELETED, before + name + after)
         : "DELETE FROM %s WHERE EXISTS (SELECT 1 AS %s FROM %s(VALUES (1))%s)"
-            .formatted(table, AddedQueries.DELETED, before, after);
+            .formatted(name, AddedQueries.DELETED, before, after);
   }
 
   private void insert(BoundChange.Insert insert) throws StatementException {
+    StatementTree.Insert tree = insert.tree();
     BoundQuery rows = insert.rows();
-    ReferringKey key = insert.key();
-    List<String> names = insert.targets().stream().map(BoundChange.Target::name).toList();
+    List<Integer> given = givenColumns(insert);
+    List<String> names = given.stream().map(i -> insert.targets().get(i).name()).toList();
+    boolean listsOtherColumns =
+        names.size()
+            < (tree.columns().isEmpty() ? insert.table().insertable() : tree.columns()).size();
     if (rows != null) {
       boolean mayBeCopiedRaw =
-          insert.tree().columns().isEmpty()
-              && names.size() == insert.table().insertable().size()
-              && FullRows.mayBeCopiedRaw(rows.tree());
-      text.replace(rows.tree().span(), rows(insert, rows) + (mayBeCopiedRaw ? " LIMIT -1" : ""));
+          tree.columns().isEmpty() && !listsOtherColumns && FullRows.mayBeCopiedRaw(rows.tree());
+      if (!insert.upserts().isEmpty()) {
+        queries.precedeUpsert(rows);
+      }
+      text.replace(
+          rows.tree().span(), rows(insert, rows, given) + (mayBeCopiedRaw ? " LIMIT -1" : ""));
     }
-    if (key != null
-        && (rows == null
-            || insert.targets().stream().noneMatch(each -> key.isNamed(each.name())))) {
-      addOmitted(key, insert.tree(), rows == null ? List.of() : names);
-    } else if (insert.tree().columns().isEmpty()
-        && names.size() < insert.table().insertable().size()) {
-      Span head = insert.tree().target().span();
-      text.replace(head, text.current(head) + " (" + FromLowering.names(names) + ")");
+    ReferringKey key = insert.key();
+    if (key != null && (rows == null || names.stream().noneMatch(key::isNamed))) {
+      addOmitted(key, tree, rows == null ? List.of() : names);
+    } else if (listsOtherColumns) {
+      Span head = tree.target().span();
+      text.replace(
+          new Span(head.start(), tree.source().start()),
+          text.current(head) + " (" + FromLowering.names(names) + ") ");
     }
     for (int i = 0; i < insert.upserts().size(); i++) {
-      upsert(insert.upserts().get(i), insert.tree().upserts().get(i).constraint());
+      upsert(insert.upserts().get(i), tree.upserts().get(i).constraint());
     }
   }
 
-  private String rows(BoundChange.Insert insert, BoundQuery rows) throws StatementException {
+  /**
+   * Returns the indexes of the targets, without those that are DEFAULT in every row if any other
+   * remains.
+   */
+  private static List<Integer> givenColumns(BoundChange.Insert insert) {
+    List<Integer> all = IntStream.range(0, insert.targets().size()).boxed().toList();
+    BoundQuery rows = insert.rows();
+    if (rows == null || !insert.assignsEachRow()) {
+      return all;
+    }
+    List<Integer> given =
+        all.stream()
+            .filter(i -> !rows.selects().stream().allMatch(row -> isDefault(row, i, all.size())))
+            .toList();
+    return given.isEmpty() ? all : given;
+  }
+
+  private static boolean isDefault(BoundSelect row, int index, int width) {
+    List<Results.Item> items = row.results().items();
+    return row.tree().isValues()
+        && items.size() == width
+        && !items.get(index).isStar()
+        && items.get(index).values().get(0).is(Form.KEYWORD);
+  }
+
+  private String rows(BoundChange.Insert insert, BoundQuery rows, List<Integer> given)
+      throws StatementException {
     if (insert.assignsEachRow()) {
       // Converted in its place, a value is rounded once, and a parameter needs no function.
-      return queries.separateRows(rows, values -> assign(insert.targets(), values, insert.key()));
+      return queries.separateRows(
+          rows,
+          values -> assign(insert.targets(), values, insert.key()),
+          given.size() < insert.targets().size() ? given : null);
     }
     Row row = Row.ofQuery(rows, queries.query(rows), queries);
     assign(insert.targets(), row.values(), insert.key());
@@ -269,18 +310,24 @@ final class ChangeLowering {
         : null;
   }
 
+  /** Returns a column's default, which was converted to its type when it was stored. */
+  private String defaultOf(BoundChange.Target target) {
+    CatalogTable.Column column = table.column(target.name());
+    return column == null ? "NULL" : DefaultValues.expressionOf(column);
+  }
+
   /** Converts a row's values to the types of their columns. The key must not get NULL. */
   private void assign(
       List<BoundChange.Target> targets, List<Operand> values, @Nullable ReferringKey key)
       throws StatementException {
     for (int i = 0; i < Math.min(targets.size(), values.size()); i++) {
       BoundChange.Target target = targets.get(i);
-      if (values.get(i).is(Form.KEYWORD)) {
-        // Calcite puts in the DEFAULT of a MERGE.
-        continue;
-      }
       Operand value =
-          context.conversions().assign(values.get(i), target.type(), target.label(), checksReject);
+          values.get(i).is(Form.KEYWORD)
+              ? Operand.of(defaultOf(target), SqlType.of(target.type()))
+              : context
+                  .conversions()
+                  .assign(values.get(i), target.type(), target.label(), checksReject);
       boolean isKey = key != null && key.isNamed(target.name());
       values.set(i, isKey ? value.with(key.required(value.sql()), value.type()) : value);
     }

@@ -1,20 +1,26 @@
 package dev.lockstep.sql.lower;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import java.util.stream.Collectors;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.bind.tree.Subquery;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /** Lowers queries. Each call edits its own copy of the text, so a query can be lowered twice. */
 final class QueryLowering {
   /** Changes the values of a row in place. */
@@ -25,6 +31,7 @@ final class QueryLowering {
   private final Context context;
   private final NumberedLabels labels;
   private final ExpressionLowering expressions;
+  private final Set<BoundSelect> beforeUpserts = Collections.newSetFromMap(new IdentityHashMap<>());
 
   QueryLowering(Context context, NumberedLabels labels) {
     this.context = context;
@@ -73,12 +80,26 @@ final class QueryLowering {
     return text.current(query.tree().span());
   }
 
+  /** Notes that ON CONFLICT follows a query. */
+  void precedeUpsert(BoundQuery query) {
+    if (query.orderBy().isEmpty() && query.limits().isEmpty()) {
+      beforeUpserts.add(query.selects().get(query.selects().size() - 1));
+    }
+  }
+
+  boolean precedesUpsert(BoundSelect select) {
+    return beforeUpserts.contains(select);
+  }
+
   /** Lowers a query from which another one selects. */
   String source(BoundQuery query) throws StatementException {
     return fenced(query, query(query));
   }
 
-  /** Returns the SQL for the span of the subquery's tree. For the role ROW, it fails at a second row. */
+  /**
+   * Returns the SQL for the span of the subquery's tree. For the role ROW, it fails at a second
+   * row.
+   */
   String subquery(Subquery subquery) throws StatementException {
     boolean computesResults = context.computesResults();
     context.setComputesResults(false);
@@ -89,14 +110,25 @@ final class QueryLowering {
         : sql;
   }
 
-  /** Lowers rows that are converted one by one, and whose labels nobody sees. */
-  String separateRows(BoundQuery query, RowConversion conversion) throws StatementException {
+  /**
+   * Lowers rows that are converted one by one, and whose labels nobody sees.
+   *
+   * @param kept the indexes of the values that remain in each row, unless all do
+   */
+  String separateRows(BoundQuery query, RowConversion conversion, @Nullable List<Integer> kept)
+      throws StatementException {
     EditedText text = new EditedText(query.source());
     with(query.with(), text);
     for (BoundSelect select : query.selects()) {
       SelectLowering row = new SelectLowering(select, this, text);
       conversion.apply(row.results().values());
       row.finish(false, List.of());
+      if (kept != null) {
+        List<Output> values = select.tree().outputs();
+        text.replace(
+            values.get(0).span().through(values.get(values.size() - 1).span()),
+            list(kept.stream().map(row.results().values()::get).toList()));
+      }
     }
     CompoundRows rows = new CompoundRows(query);
     if (rows.isSortedValues()) {
@@ -106,7 +138,10 @@ final class QueryLowering {
     return text.current(query.tree().span());
   }
 
-  /** Wraps a lowered query in one that selects {@code values}, which name its columns as {@code original} does. */
+  /**
+   * Wraps a lowered query in one that selects {@code values}, which name its columns as {@code
+   * original} does.
+   */
   String converted(BoundQuery query, String sql, List<Operand> original, List<Operand> values)
       throws StatementException {
     QueryTree tree = query.tree();
@@ -177,7 +212,9 @@ final class QueryLowering {
 
   private static boolean hasVolatileResult(BoundQuery query) {
     List<Bound> parts = new ArrayList<>();
-    query.selects().forEach(select -> select.results().values().forEach(value -> value.forEach(parts::add)));
+    query
+        .selects()
+        .forEach(select -> select.results().values().forEach(value -> value.forEach(parts::add)));
     return parts.stream().anyMatch(part -> part.meaning().isVolatile());
   }
 }

@@ -1,28 +1,29 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.syntax.QueryTree.Join;
-import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.text.Words;
-import java.util.ArrayList;
-import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /** Lowers one SELECT. DISTINCT and GROUP BY are made to compare {@link EqualityKeys}. */
 final class SelectLowering {
   private final BoundSelect select;
@@ -47,12 +48,14 @@ final class SelectLowering {
     }
     this.results = new ResultList(select.results(), queries);
     from.expressions(select.from());
-    for (Bound clause : select.clauses().subList(select.distinctOn().size(), select.clauses().size())) {
+    for (Bound clause :
+        select.clauses().subList(select.distinctOn().size(), select.clauses().size())) {
       if (hasSets && select.groupBy().contains(clause)) {
         continue;
       }
       Operand value = queries.expressions().checked(clause);
-      text.replace(clause.place(), (select.groupBy().contains(clause) ? keyOf(value) : value).sql());
+      text.replace(
+          clause.place(), (select.groupBy().contains(clause) ? keyOf(value) : value).sql());
     }
   }
 
@@ -120,7 +123,8 @@ final class SelectLowering {
         && select.results().values().stream()
             .noneMatch(
                 value ->
-                    value.contains(part -> part.form() == Form.WINDOW || part.meaning().isVolatile()));
+                    value.contains(
+                        part -> part.form() == Form.WINDOW || part.meaning().isVolatile()));
   }
 
   static String groupByAll(List<Operand> values) {
@@ -140,11 +144,26 @@ final class SelectLowering {
     if (sets != null) {
       join(sets);
     }
+    // Without WHERE, SQLite would take a following ON CONFLICT for the condition of a join.
+    String where = queries.precedesUpsert(select) && endsWithSource() ? " WHERE true" : "";
     String ending = select.distinctOn().isEmpty() ? groupBy : firstOfEachGroup(orderBy);
     if (ending != null) {
       Span rest = tree.outputs().get(0).span().through(tree.span());
-      text.replace(tree.span(), "SELECT " + text.current(rest) + ending);
+      text.replace(tree.span(), "SELECT " + text.current(rest) + where + ending);
+    } else if (!where.isEmpty()) {
+      text.replace(tree.span(), text.current(tree.span()) + where);
     }
+  }
+
+  private boolean endsWithSource() {
+    List<Join> from = select.tree().from();
+    boolean hasClauses = select.clauses().size() > select.distinctOn().size();
+    if (hasClauses || select.from().sets() != null) {
+      return !hasClauses;
+    }
+    return !from.isEmpty()
+        && from.get(from.size() - 1).on() == null
+        && from.get(from.size() - 1).using().isEmpty();
   }
 
   /** Adds the sets of the select list as the last source, which {@code *} must leave out. */
@@ -155,10 +174,13 @@ final class SelectLowering {
       if (output.expression().form() == Form.STAR && output.expression().qualifier() == null) {
         text.replace(
             output.span(),
-            from.stream().map(join -> Words.name(join.name()) + ".*").collect(Collectors.joining(", ")));
+            from.stream()
+                .map(join -> Words.name(join.name()) + ".*")
+                .collect(Collectors.joining(", ")));
       }
     }
-    Span last = from.isEmpty() ? outputs.get(outputs.size() - 1).span() : from.get(from.size() - 1).span();
+    Span last =
+        from.isEmpty() ? outputs.get(outputs.size() - 1).span() : from.get(from.size() - 1).span();
     text.replace(
         last,
         text.current(last)
@@ -178,7 +200,8 @@ final class SelectLowering {
     for (BoundQuery.SortKey key : orderBy) {
       Operand value = expressions.checked(select.valueOf(key));
       String sql = Objects.requireNonNullElse(queries.context().sortKey(value), value.sql());
-      order.add(expressions.sortKey(key.node(), value.with(sql, value.type()), key.notNull()).sql());
+      order.add(
+          expressions.sortKey(key.node(), value.with(sql, value.type()), key.notNull()).sql());
     }
     return " QUALIFY row_number() OVER (PARTITION BY " + keys + order + ") = 1";
   }

@@ -6,30 +6,31 @@ import dev.lockstep.sql.bind.Binder;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
-import dev.lockstep.sql.system.CancelFunction;
+import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Clocks;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.Padding;
+import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.syntax.ParameterSpelling;
-import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.bind.tree.Relation;
-import java.sql.SQLException;
-import java.util.Set;
-import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.system.CancelFunction;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.type.Site;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Binds and lowers the statements of the standard mode, so that SQLite either computes PostgreSQL's
  * result or reports an error. A lowered view, trigger or index can be translated again. An instance
@@ -54,17 +55,22 @@ public final class StatementRewriter {
   }
 
   /** Translates a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. Others stay. */
-  public RewrittenStatement rewrite(ParsedStatement statement) throws StatementException, SQLException {
+  public RewrittenStatement rewrite(ParsedStatement statement)
+      throws StatementException, SQLException {
     try {
       if (CatalogQueries.staysAsWritten(statement, catalog)) {
         return new RewrittenStatement(statement.sql(), List.of(), List.of(), List.of(), List.of());
       }
       BoundStatement bound = binder.bind(statement);
-      StatementLowering.Result lowered = StatementLowering.lower(bound, new ParameterSpelling(statement));
+      StatementLowering.Result lowered =
+          StatementLowering.lower(bound, new ParameterSpelling(statement));
       Relation result = bound.result();
       String sql =
- lowered.hasAnalyticalForm() ? QueryTranslation.translate(lowered.sql(), catalog) : lowered.sql();
-      return new RewrittenStatement(sql,
+          lowered.hasAnalyticalForm()
+              ? QueryTranslation.translate(lowered.sql(), catalog)
+              : lowered.sql();
+      return new RewrittenStatement(
+          sql,
           lowered.parameters().coercions(),
           lowered.parameters().checks(),
           result.complete()
@@ -113,7 +119,10 @@ public final class StatementRewriter {
       Bound value = binder.bind(tree, written, table, context.site());
       BoundChange.Target target = column == null ? null : binder.assign(value, table, column);
       String lowered = StatementLowering.lower(value, written, context, target);
-      String sql = AnalyticalForms.areIn(tree) ? QueryTranslation.translateExpression(lowered, catalog) : lowered;
+      String sql =
+          AnalyticalForms.areIn(tree)
+              ? QueryTranslation.translateExpression(lowered, catalog)
+              : lowered;
       return new RewrittenExpression(sql, callsNodeFunctions(sql));
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();
@@ -140,7 +149,8 @@ public final class StatementRewriter {
     return SqlTokens.of(sql).stream()
         .anyMatch(
             token ->
-                sql.startsWith("lockstep_", token.start())
+                token.isName()
+                    && token.unquoted(sql).startsWith("lockstep_")
                     && !token.isWord(sql, CancelFunction.CANCEL)
                     && !token.isWord(sql, CancelFunction.TERMINATE)
                     && sql.startsWith("(", token.end()));

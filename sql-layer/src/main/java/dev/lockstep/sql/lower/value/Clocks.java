@@ -1,13 +1,13 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives CURRENT_TIMESTAMP and CURRENT_TIME the milliseconds that they lack in SQLite. The rewritten
@@ -43,8 +43,10 @@ public final class Clocks {
 
   /** Returns the clock for which a stored definition has this SQL, or null. */
   public static @Nullable String keywordOf(String sql) {
+    // Calcite respells the names of functions.
+    String plain = SqlNames.lower(sql.replace("`", ""));
     for (Clock clock : Clock.values()) {
-      if (sql.equals(clock.precise)) {
+      if (plain.equals(clock.precise)) {
         return clock.name();
       }
     }
@@ -108,9 +110,7 @@ public final class Clocks {
    * only whole seconds, so {@code created <= now()} would otherwise refuse the present.
    */
   public static List<Operand> comparedInCheck(Bound comparison, List<Operand> operands) {
-    return readsClock(comparison)
-        ? operands.stream().map(Clocks::truncated).toList()
-        : operands;
+    return readsClock(comparison) ? operands.stream().map(Clocks::truncated).toList() : operands;
   }
 
   private static Operand truncated(Operand value) {
