@@ -1,38 +1,44 @@
 package dev.lockstep.sql.lower;
 
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.ObjectName;
-import dev.lockstep.sql.bind.tree.Results;
-import java.util.ArrayList;
+import dev.lockstep.sql.analytical.DefaultValues;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.lower.value.Context;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.bind.tree.BoundSelect;
+import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.FullRows;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.catalog.ReferringKey;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.lower.value.Splice;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.StatementTree;
-import java.util.stream.Stream;
-import dev.lockstep.sql.text.TwoPhaseUpdate;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Splice;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.TwoPhaseUpdate;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Lowers one INSERT, UPDATE or DELETE, and converts each assigned value to its column's type. */
 final class ChangeLowering {
   private final QueryLowering queries;
   private final ExpressionLowering expressions;
   private final Context context;
   private final EditedText text;
+  private final CatalogTable table;
 
   /**
    * Whether a value that violates its column's CHECK is certain to fail the statement. OR IGNORE
@@ -46,6 +52,7 @@ final class ChangeLowering {
     this.expressions = queries.expressions();
     this.context = queries.context();
     this.text = text;
+    this.table = change.table();
     this.checksReject =
         !target.orIgnore()
             && change.site().destination() != Site.Destination.TRIGGER
@@ -71,7 +78,6 @@ final class ChangeLowering {
     }
   }
 
-
   private void merge(BoundChange.Merge merge) throws StatementException {
     FromLowering from = new FromLowering(queries, text);
     from.sources(merge.from().joins());
@@ -82,11 +88,12 @@ final class ChangeLowering {
     if (row != null) {
       text.replace(
           row.tree().span(),
-          queries.separateRows(row, values -> assign(merge.targets(), values, merge.key())));
+          queries.separateRows(row, values -> assign(merge.targets(), values, merge.key()), null));
     }
     StatementTree.Merge tree = merge.tree();
     if (tree.deletion() != null) {
-      String after = " JOIN " + text.current(tree.source().span()) + where(tree.deletion().condition());
+      String after =
+          " JOIN " + text.current(tree.source().span()) + where(tree.deletion().condition());
       text.replace(tree.span(), deleteJoined(tree.target(), merge.hasRowid(), "", after));
     }
   }
@@ -97,7 +104,8 @@ final class ChangeLowering {
 
   private void deleteUsing(BoundChange.Searched change) {
     StatementTree.SearchedChange tree = change.tree();
-    Span sources = tree.from().get(0).span().through(tree.from().get(tree.from().size() - 1).span());
+    Span sources =
+        tree.from().get(0).span().through(tree.from().get(tree.from().size() - 1).span());
     text.replace(
         tree.target().span().through(tree.where() == null ? sources : tree.where().span()),
         deleteJoined(
@@ -114,40 +122,80 @@ final class ChangeLowering {
       StatementTree.Target target, boolean hasRowid, String before, String after) {
     String alias = Words.name(target.alias());
     // A trigger's DELETE takes no alias.
-    String table =
+    String name =
         text.current(target.name().span())
             + (target.alias().equals(target.table()) ? "" : " AS " + alias);
     return hasRowid
         ? "DELETE FROM %s WHERE _rowid_ IN (SELECT %s._rowid_ AS %s FROM %s)"
-            .formatted(table, alias, AddedQueries.DELETED, before + table + after)
+            .formatted(name, alias, AddedQueries.DELETED, before + name + after)
         : "DELETE FROM %s WHERE EXISTS (SELECT 1 AS %s FROM %s(VALUES (1))%s)"
-            .formatted(table, AddedQueries.DELETED, before, after);
+            .formatted(name, AddedQueries.DELETED, before, after);
   }
 
   private void insert(BoundChange.Insert insert) throws StatementException {
+    StatementTree.Insert tree = insert.tree();
     BoundQuery rows = insert.rows();
-    ReferringKey key = insert.key();
-    List<String> names = insert.targets().stream().map(BoundChange.Target::name).toList();
+    List<Integer> given = givenColumns(insert);
+    List<String> names = given.stream().map(i -> insert.targets().get(i).name()).toList();
+    boolean listsOtherColumns =
+        names.size()
+            < (tree.columns().isEmpty() ? insert.table().insertable() : tree.columns()).size();
     if (rows != null) {
-      boolean mayBeCopiedRaw = insert.tree().columns().isEmpty() && names.size() == insert.table().insertable().size() && FullRows.mayBeCopiedRaw(rows.tree());
-      text.replace(rows.tree().span(), rows(insert, rows) + (mayBeCopiedRaw ? " LIMIT -1" : ""));
+      boolean mayBeCopiedRaw =
+          tree.columns().isEmpty() && !listsOtherColumns && FullRows.mayBeCopiedRaw(rows.tree());
+      if (!insert.upserts().isEmpty()) {
+        queries.precedeUpsert(rows);
+      }
+      text.replace(
+          rows.tree().span(), rows(insert, rows, given) + (mayBeCopiedRaw ? " LIMIT -1" : ""));
     }
-    if (key != null
-        && (rows == null || insert.targets().stream().noneMatch(each -> key.isNamed(each.name())))) {
-      addOmitted(key, insert.tree(), rows == null ? List.of() : names);
-    } else if (insert.tree().columns().isEmpty() && names.size() < insert.table().insertable().size()) {
-      Span head = insert.tree().target().span();
-      text.replace(head, text.current(head) + " (" + FromLowering.names(names) + ")");
+    ReferringKey key = insert.key();
+    if (key != null && (rows == null || names.stream().noneMatch(key::isNamed))) {
+      addOmitted(key, tree, rows == null ? List.of() : names);
+    } else if (listsOtherColumns) {
+      Span head = tree.target().span();
+      text.replace(
+          new Span(head.start(), tree.source().start()),
+          text.current(head) + " (" + FromLowering.names(names) + ") ");
     }
     for (int i = 0; i < insert.upserts().size(); i++) {
-      upsert(insert.upserts().get(i), insert.tree().upserts().get(i).constraint());
+      upsert(insert.upserts().get(i), tree.upserts().get(i).constraint());
     }
   }
 
-  private String rows(BoundChange.Insert insert, BoundQuery rows) throws StatementException {
+  /**
+   * Returns the indexes of the targets, without those that are DEFAULT in every row if any other
+   * remains.
+   */
+  private static List<Integer> givenColumns(BoundChange.Insert insert) {
+    List<Integer> all = IntStream.range(0, insert.targets().size()).boxed().toList();
+    BoundQuery rows = insert.rows();
+    if (rows == null || !insert.assignsEachRow()) {
+      return all;
+    }
+    List<Integer> given =
+        all.stream()
+            .filter(i -> !rows.selects().stream().allMatch(row -> isDefault(row, i, all.size())))
+            .toList();
+    return given.isEmpty() ? all : given;
+  }
+
+  private static boolean isDefault(BoundSelect row, int index, int width) {
+    List<Results.Item> items = row.results().items();
+    return row.tree().isValues()
+        && items.size() == width
+        && !items.get(index).isStar()
+        && items.get(index).values().get(0).is(Form.KEYWORD);
+  }
+
+  private String rows(BoundChange.Insert insert, BoundQuery rows, List<Integer> given)
+      throws StatementException {
     if (insert.assignsEachRow()) {
       // Converted in its place, a value is rounded once, and a parameter needs no function.
-      return queries.separateRows(rows, values -> assign(insert.targets(), values, insert.key()));
+      return queries.separateRows(
+          rows,
+          values -> assign(insert.targets(), values, insert.key()),
+          given.size() < insert.targets().size() ? given : null);
     }
     Row row = Row.ofQuery(rows, queries.query(rows), queries);
     assign(insert.targets(), row.values(), insert.key());
@@ -170,13 +218,15 @@ final class ChangeLowering {
     text.replace(head.through(insert.source()), text.current(head) + " (" + names + ") " + rows);
   }
 
-  private void upsert(BoundChange.Upsert upsert, @Nullable ObjectName constraint) throws StatementException {
+  private void upsert(BoundChange.Upsert upsert, @Nullable ObjectName constraint)
+      throws StatementException {
     if (constraint != null) {
       text.replace(
           constraint.span(),
           upsert.constraint().stream()
               .map(column -> Operand.of(Words.name(column.name()), column))
-              .map(key -> (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql())
+              .map(
+                  key -> (EqualityKeys.isIndexedByKey(key) ? EqualityKeys.orValue(key) : key).sql())
               .collect(Collectors.joining(", ", "(", ")")));
     }
     // SQLite finds the index only if the expressions are those that CREATE INDEX has stored.
@@ -184,7 +234,8 @@ final class ChangeLowering {
     context.moveTo(site.with(Site.Destination.TABLE));
     for (Bound node : upsert.index()) {
       Operand key = expressions.checked(node);
-      text.replace(node.place(), (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql());
+      text.replace(
+          node.place(), (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql());
     }
     context.moveTo(site);
     set(upsert.assignments());
@@ -212,7 +263,8 @@ final class ChangeLowering {
     context.setComputesResults(true);
     for (BoundChange.Assignment assignment : assignments) {
       String increment = decimalIncrement(assignment);
-      text.replace(assignment.value().place(), increment == null ? assigned(assignment) : increment);
+      text.replace(
+          assignment.value().place(), increment == null ? assigned(assignment) : increment);
     }
     context.setComputesResults(false);
   }
@@ -258,18 +310,24 @@ final class ChangeLowering {
         : null;
   }
 
+  /** Returns a column's default, which was converted to its type when it was stored. */
+  private String defaultOf(BoundChange.Target target) {
+    CatalogTable.Column column = table.column(target.name());
+    return column == null ? "NULL" : DefaultValues.expressionOf(column);
+  }
+
   /** Converts a row's values to the types of their columns. The key must not get NULL. */
   private void assign(
       List<BoundChange.Target> targets, List<Operand> values, @Nullable ReferringKey key)
       throws StatementException {
     for (int i = 0; i < Math.min(targets.size(), values.size()); i++) {
       BoundChange.Target target = targets.get(i);
-      if (values.get(i).is(Form.KEYWORD)) {
-        // Calcite puts in the DEFAULT of a MERGE.
-        continue;
-      }
       Operand value =
-          context.conversions().assign(values.get(i), target.type(), target.label(), checksReject);
+          values.get(i).is(Form.KEYWORD)
+              ? Operand.of(defaultOf(target), SqlType.of(target.type()))
+              : context
+                  .conversions()
+                  .assign(values.get(i), target.type(), target.label(), checksReject);
       boolean isKey = key != null && key.isNamed(target.name());
       values.set(i, isKey ? value.with(key.required(value.sql()), value.type()) : value);
     }

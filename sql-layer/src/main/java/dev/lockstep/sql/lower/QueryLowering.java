@@ -11,10 +11,15 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.text.Span;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Lowers queries. Each call edits its own copy of the text, so a query can be lowered twice. */
 final class QueryLowering {
@@ -27,6 +32,7 @@ final class QueryLowering {
   private final NumberedLabels labels;
   private final DigitColumns digits;
   private final ExpressionLowering expressions;
+  private final Set<BoundSelect> beforeUpserts = Collections.newSetFromMap(new IdentityHashMap<>());
 
   QueryLowering(Context context, NumberedLabels labels, DigitColumns digits) {
     this.digits = digits;
@@ -87,6 +93,17 @@ final class QueryLowering {
     return text.current(query.tree().span());
   }
 
+  /** Notes that ON CONFLICT follows a query. */
+  void precedeUpsert(BoundQuery query) {
+    if (query.orderBy().isEmpty() && query.limits().isEmpty()) {
+      beforeUpserts.add(query.selects().get(query.selects().size() - 1));
+    }
+  }
+
+  boolean precedesUpsert(BoundSelect select) {
+    return beforeUpserts.contains(select);
+  }
+
   /** Lowers a query from which another one selects. */
   String source(BoundQuery query) throws StatementException {
     return fenced(query, query(query, true));
@@ -110,14 +127,25 @@ final class QueryLowering {
         : sql;
   }
 
-  /** Lowers rows that are converted one by one, and whose labels nobody sees. */
-  String separateRows(BoundQuery query, RowConversion conversion) throws StatementException {
+  /**
+   * Lowers rows that are converted one by one, and whose labels nobody sees.
+   *
+   * @param kept the indexes of the values that remain in each row, unless all do
+   */
+  String separateRows(BoundQuery query, RowConversion conversion, @Nullable List<Integer> kept)
+      throws StatementException {
     EditedText text = new EditedText(query.source());
     with(query.with(), text);
     for (BoundSelect select : query.selects()) {
       SelectLowering row = new SelectLowering(select, this, text);
       conversion.apply(row.results().values());
       row.finish(false, List.of());
+      if (kept != null) {
+        List<Output> values = select.tree().outputs();
+        text.replace(
+            values.get(0).span().through(values.get(values.size() - 1).span()),
+            list(kept.stream().map(row.results().values()::get).toList()));
+      }
     }
     CompoundRows rows = new CompoundRows(query);
     if (rows.isSortedValues()) {
