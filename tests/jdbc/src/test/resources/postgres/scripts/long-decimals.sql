@@ -98,7 +98,7 @@ SELECT id FROM line WHERE id < 4 ORDER BY price * rate * qty - id * 0.0000000000
 -- Other operations.
 SELECT id, floor(qty * price * (1 + tax)) AS low, ceil(qty * price * (1 + tax)) AS high,
   sign(qty * price * rate) AS sign, (qty * price * rate)::text AS text,
-  (qty * price * (1 + tax))::bigint AS whole, (qty * price * rate)::double precision AS approximate,
+  (qty * price * (1 + tax))::bigint AS whole, (qty * price * rate)::double precision::bigint AS approximate,
   round(sqrt(abs(qty * price * rate)), 3) AS root FROM line WHERE kind = 2 ORDER BY id
 > id int4 | low numeric | high numeric | sign numeric | text text | whole int8 | approximate float8 | root numeric
 > 1001 | 1314067965 | 1314067966 | 1 | 1505340176482428.0023729062517382 | 1314067966 | 1505340176482428 | 38798713.593

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.Meaning;
 import dev.lockstep.sql.bind.tree.Reference;
@@ -223,6 +224,10 @@ final class ExpressionLowering {
 
   /** Converts the sides of a comparison column by column. */
   private Operand comparison(Bound node) throws StatementException {
+    // The inlined check of a domain may have BETWEEN SYMMETRIC.
+    if (AnalyticalForms.of(node.syntax()) != null) {
+      context.noteAnalyticalForm();
+    }
     List<Row> rows = new ArrayList<>();
     for (Bound side : Rows.sidesOf(node)) {
       rows.add(row(side));

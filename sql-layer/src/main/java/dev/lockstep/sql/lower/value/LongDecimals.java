@@ -1,6 +1,7 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.Site;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LongDecimals {
   private static final Set<String> BY_SIGN = Set.of("=", "==", "<>", "!=", "<", "<=", ">", ">=");
+  private static final BigDecimal HUGE = BigDecimal.TEN.pow(Decimals.DIGITS_MAX);
   private static final Calculation FLOAT_ONE = Calculation.of(Operand.of("1", SqlType.REAL));
   private static final Calculation DECIMAL_ONE = Calculation.constant(BigDecimal.ONE);
 
@@ -112,7 +114,11 @@ public final class LongDecimals {
   }
 
   private static String nearestReal(Calculation exact) {
-    return exact.ifLong(exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call());
+    return exact.ifLong(asReal(exact));
+  }
+
+  private static String asReal(Calculation exact) {
+    return exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call();
   }
 
   /** Returns two keys that sort by the first 30 digits, or none if the value will do. */
@@ -122,7 +128,7 @@ public final class LongDecimals {
       return List.of();
     }
     Calculation exact = faster(value);
-    Calculation head = Calculation.ofDigits(exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call());
+    Calculation head = Calculation.ofDigits(asReal(exact));
     String rest = "CAST(" + exact.apply("-", head).unrounded("digits") + " AS REAL)";
     return List.of(nearestReal(exact), exact.ifLong(rest, "0"));
   }
@@ -201,7 +207,32 @@ public final class LongDecimals {
               + (mayBeRounded ? " OR " + exact.apply("/", DECIMAL_ONE).call() + list : "");
       between = "CASE WHEN %s THEN %s ELSE %s END".formatted(tie, exact.call(), between);
     }
-    return value.marked(exact.ifLong(between), value.type());
+    return value.marked(exact.ifLong(unlessHuge(value, others, between)), value.type());
+  }
+
+  /**
+   * No number lies between two huge integers. But a huge value that is far from the others may as
+   * well be a floating-point number.
+   */
+  private String unlessHuge(Operand value, List<Operand> others, String between) {
+    Calculation exact = Calculation.of(value);
+    List<Operand> huge = others.stream().filter(other -> mayBeHuge(other.type())).toList();
+    if (!mayBeHuge(exact.type())
+        || value.isVolatile()
+        || !huge.stream().allMatch(LongDecimals::isCheap)) {
+      return between;
+    }
+    String real = asReal(exact);
+    StringBuilder test = new StringBuilder("abs(" + real + ") >= " + HUGE);
+    for (Operand other : huge) {
+      test.append(
+          " AND coalesce(abs((%s) / %s - 1) > 1e-13, 1)".formatted(nearestReal(other).sql(), real));
+    }
+    return "CASE WHEN %s THEN %s ELSE %s END".formatted(test, real, between);
+  }
+
+  private static boolean mayBeHuge(SqlType type) {
+    return type.magnitude().compareTo(HUGE) >= 0;
   }
 
   /** Whether a side can be repeated in the other one, without the loss of an index. */
