@@ -26,7 +26,10 @@ final class JsonFunctions {
       new ParameterType(
           "value",
           SqlType.DYNAMIC,
-          value -> value.type().isInterval() || value.is(Kind.ROW) ? Fit.NONE : Fit.DYNAMIC);
+          value ->
+              value.is(Kind.DURATION) || value.is(Kind.PERIOD) || value.is(Kind.ROW)
+                  ? Fit.NONE
+                  : Fit.DYNAMIC);
 
   static final List<SqlFunction> ALL =
       List.of(

@@ -8,6 +8,7 @@ import dev.lockstep.sql.type.Casts;
 import dev.lockstep.sql.type.Casts.Fit;
 import dev.lockstep.sql.type.JsonTypes;
 import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeFamily;
 import dev.lockstep.sql.type.Typed;
@@ -30,7 +31,9 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
   /** Any value or row, which becomes JSON. */
   static final ParameterType VALUE =
       new ParameterType(
-          "value", SqlType.DYNAMIC, value -> value.type().isInterval() ? Fit.NONE : Fit.DYNAMIC);
+          "value",
+          SqlType.DYNAMIC,
+          value -> value.is(Kind.DURATION) || value.is(Kind.PERIOD) ? Fit.NONE : Fit.DYNAMIC);
 
   /** A key, an index or an array of them. */
   static final ParameterType PATH =

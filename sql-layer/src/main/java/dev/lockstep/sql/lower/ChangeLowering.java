@@ -235,7 +235,7 @@ final class ChangeLowering {
     for (Bound node : upsert.index()) {
       Operand key = expressions.checked(node);
       text.replace(
-          node.place(), (EqualityKeys.isCitext(key) ? EqualityKeys.orValue(key) : key).sql());
+          node.place(), (EqualityKeys.isIndexedByKey(key) ? EqualityKeys.orValue(key) : key).sql());
     }
     context.moveTo(site);
     set(upsert.assignments());

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class EqualityKeys {
   /** The functions that give the key of their first argument. */
   public static final Set<String> FUNCTIONS =
-      Set.of("lockstep_lower", "lockstep_jsonb_key", "lockstep_array_key");
+      Set.of(IntervalValues.KEY, "lockstep_lower", "lockstep_jsonb_key", "lockstep_array_key");
 
   private EqualityKeys() {}
 

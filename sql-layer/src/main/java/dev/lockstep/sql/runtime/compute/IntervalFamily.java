@@ -62,8 +62,8 @@ public final class IntervalFamily {
   /** Reads a number of microseconds, or the text of a {@link CalendarInterval}. */
   private static Interval ofReleasedForm(Object value) throws InvalidValueException {
     CalendarInterval given =
-        value instanceof Long micros
-            ? new CalendarInterval(0, micros)
+        value instanceof Number micros
+            ? new CalendarInterval(0, micros.longValue())
             : CalendarInterval.parse(text(value));
     return new Interval(Math.toIntExact(given.months()), 0, given.micros()).justifyHours();
   }

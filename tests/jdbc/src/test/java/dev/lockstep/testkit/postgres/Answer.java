@@ -93,7 +93,10 @@ record Answer(String outcome, List<Column> columns, List<List<String>> rows, Str
   private static List<String> readRow(ResultSet result, List<Column> columns) throws SQLException {
     List<String> row = new ArrayList<>();
     for (Column column : columns) {
-      Object value = result.getObject(row.size() + 1);
+      // PostgreSQL's driver would spell an interval otherwise than the server does.
+      int place = row.size() + 1;
+      Object value =
+          column.type().equals("interval") ? result.getString(place) : result.getObject(place);
       if (value != null) {
         column.classes().add(Values.className(value));
       }
