@@ -379,6 +379,17 @@ public final class Catalog {
     return exists("SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk'", table);
   }
 
+  /** Returns the names of the tables and views that a client can read. */
+  public List<String> tableNames() throws SQLException {
+    return rows(
+            "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type <> 'shadow'"
+                + " AND name NOT GLOB ?",
+            "sqlite_lockstep_*")
+        .stream()
+        .map(row -> row.get(0))
+        .toList();
+  }
+
   /** Whether SQLite itself has a function of this lower-case name. */
   public boolean isBuiltIn(String function) throws SQLException {
     return exists("SELECT 1 FROM pragma_function_list WHERE builtin AND name = ?", function);

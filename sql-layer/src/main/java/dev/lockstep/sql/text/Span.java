@@ -16,6 +16,17 @@ public record Span(int start, int end) {
     return text.substring(start, end);
   }
 
+  /** Returns the first token in this part of a text that is a name, or null if there is none. */
+  public Span find(String name, String text) {
+    String part = in(text);
+    for (SqlToken token : SqlTokens.withCasts(part)) {
+      if (token.isName() && SqlNames.same(token.unquoted(part), name)) {
+        return new Span(start + token.start(), start + token.end());
+      }
+    }
+    return null;
+  }
+
   /** Returns the span from the start of this one to the end of a later one. */
   public Span through(Span last) {
     return new Span(start, last.end);

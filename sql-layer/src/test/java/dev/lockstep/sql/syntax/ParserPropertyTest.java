@@ -81,22 +81,35 @@ final class ParserPropertyTest {
   }
 
   @Test
-  void expandedTextIsGroupedAsTheTreeSays() throws Exception {
+  void loweredTextIsGroupedAsTheTreeSays() throws Exception {
     Grammar grammar = new Grammar(Dialect.SQLITE, random);
     TreePrinter withParentheses = new TreePrinter(true);
+    StatementRewriter translator = new StatementRewriter(new Catalog(sqlite));
+    ReplacedFunctions functions =
+        ReplacedFunctions.register(
+            sqlite, new StatementContext(), ReplacedFunctions.Session.OF_THE_CLIENT);
     int regrouped = 0;
     for (int i = 0; i < CASES; i++) {
       String sql = "SELECT 1 FROM t WHERE " + grammar.text("<e>");
-      if (bytecode(sql) != null) {
-        ParsedStatement written = ParsedStatement.of(sql, Dialect.EXTENDED);
-        String expanded = written.sql();
-        assertThat(bytecode(expanded))
-            .as(sql)
-            .isEqualTo(bytecode(withParentheses.print(written.tree())));
-        regrouped += expanded.equals(sql) ? 0 : 1;
+      List<String> asSqliteReads = bytecode(sql);
+      String lowered = asSqliteReads == null ? null : lowered(sql, translator);
+      if (lowered != null) {
+        String explicit = withParentheses.print(parse(sql, Dialect.EXTENDED));
+        assertThat(bytecode(lowered)).as(sql).isEqualTo(bytecode(lowered(explicit, translator)));
+        regrouped += asSqliteReads.equals(bytecode(explicit)) ? 0 : 1;
       }
     }
+    functions.close();
     assertThat(regrouped).isPositive();
+  }
+
+  /** Returns null if the standard mode refuses the statement. */
+  private static String lowered(String sql, StatementRewriter translator) throws SQLException {
+    try {
+      return translator.rewrite(ParsedStatement.of(sql, Dialect.EXTENDED)).sql();
+    } catch (StatementException e) {
+      return null;
+    }
   }
 
   @Test

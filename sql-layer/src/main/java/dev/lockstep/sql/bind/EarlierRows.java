@@ -1,0 +1,178 @@
+package dev.lockstep.sql.bind;
+
+import dev.lockstep.sql.function.Application;
+import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
+import java.util.stream.Collectors;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.syntax.Resolution;
+import java.sql.SQLException;
+import java.util.Set;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.bind.tree.WholeRow;
+import dev.lockstep.sql.text.Words;
+/**
+ * Lets the subqueries of RETURNING see the changed table as it was before the statement, as in
+ * PostgreSQL. SQLite shows them the changes so far. Where it cannot hide those, the statement is
+ * refused.
+ */
+final class EarlierRows extends TreeWalker<RuntimeException> {
+  private final ExpressionBinder expressions;
+  private final CatalogTable table;
+
+  /** The row that RETURNING describes. */
+  private final Source row;
+
+  /** The names in FROM clauses. */
+  private final List<QueryTree.Named> sources = new ArrayList<>();
+
+  private final Set<Span> ignoredStars = new HashSet<>();
+
+  /** Whether a subquery uses columns that it does not name. */
+  private boolean hidesColumns;
+
+  EarlierRows(ExpressionBinder expressions, CatalogTable table, Source row) {
+    this.expressions = expressions;
+    this.table = table;
+    this.row = row;
+  }
+
+  /** Hides the only row of an INSERT from a result. */
+  Bound beforeInsert(StatementTree.Insert insert, Bound value, Scope scope)
+      throws StatementException, SQLException {
+    QueryTree rows = insert.rows();
+    boolean addsOneRow =
+        (rows == null || (rows.selects().size() == 1 && rows.selects().get(0).from().isEmpty()))
+            && insert.target().resolution() != Resolution.REPLACE
+            && insert.upserts().stream().allMatch(upsert -> upsert.assignments().isEmpty());
+    require(addsOneRow && readsDirectly(value, insert.target()));
+    return over(otherRows(), value, scope);
+  }
+
+  /** Shows a result the only row of a DELETE. */
+  Bound beforeDelete(StatementTree.Target target, boolean findsOneRow, Bound value, Scope scope)
+      throws StatementException, SQLException {
+    require(findsOneRow && readsDirectly(value, target) && !cascadesToItself());
+    String deleted =
+        table.columns().stream()
+            .map(column -> rowName() + "." + Words.name(column.name()))
+            .collect(Collectors.joining(", "));
+    return over(otherRows() + " UNION ALL SELECT " + deleted, value, scope);
+  }
+
+  /** Accepts a result whose subqueries read only columns that an UPDATE leaves alone. */
+  Bound beforeUpdate(StatementTree.SearchedChange update, Bound value)
+      throws StatementException, SQLException {
+    require(readsDirectly(value, update.target()) && !hidesColumns);
+    Set<String> changing = new HashSet<>();
+    update.assignments().forEach(each -> each.columns().forEach(name -> changing.add(SqlNames.lower(name))));
+    // A new key may cascade, and a BEFORE trigger may assign any column.
+    require(
+        table.columns().stream()
+                .noneMatch(each -> each.primaryKey() > 0 && changing.contains(SqlNames.lower(each.name())))
+            && catalog().routines().triggersOf(table.name()).stream()
+                .noneMatch(each -> each.isBefore() && each.events().contains(Event.UPDATE)));
+    table.columns().stream()
+        .filter(CatalogTable.Column::generated)
+        .forEach(column -> changing.add(SqlNames.lower(column.name())));
+    List<Bound> parts = new ArrayList<>();
+    value.forEach(parts::add);
+    require(parts.stream().noneMatch(part -> mayRead(part, changing)));
+    return value;
+  }
+
+  private boolean mayRead(Bound node, Set<String> columns) {
+    return node.meaning() instanceof WholeRow
+        || (node.meaning() instanceof Reference name
+            && name.source() != row
+            && columns.contains(SqlNames.lower(node.name()))
+            && SqlNames.same(name.column().label(), table.name() + "." + node.name()));
+  }
+
+  /** Whether a result reads the table only by its bare name, and not through other queries. */
+  private boolean readsDirectly(Bound value, StatementTree.Target target) throws SQLException {
+    expression(value.written());
+    for (QueryTree.Named source : sources) {
+      CatalogTable read = catalog().table(source.name());
+      if ((source.schema() != null && SqlNames.same(source.name(), table.name()))
+          || (read != null && read.view() != null)
+          || target.with().stream().anyMatch(common -> SqlNames.same(common.name(), source.name()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean cascadesToItself() throws SQLException {
+    return catalog().referencesTo(table.name()).stream()
+        .anyMatch(key -> SqlNames.same(key.child(), table.name()) && !List.of("NO ACTION", "RESTRICT").contains(key.onDelete()));
+  }
+
+  private String otherRows() throws StatementException, SQLException {
+    require(catalog().isTable(table.name()) && !catalog().isWithoutRowid(table.name()) && table.column("_rowid_") == null);
+    return "SELECT * FROM main.%s AS lockstep_earlier WHERE lockstep_earlier._rowid_ <> %s._rowid_"
+        .formatted(Words.name(table.name()), rowName());
+  }
+
+  private String rowName() {
+    return Words.name(Objects.requireNonNull(row.alias()));
+  }
+
+  /** Puts a result under a common table that has the table's name and other rows. */
+  private Bound over(String rows, Bound value, Scope scope) throws StatementException, SQLException {
+    List<Bound> operands = List.of(value);
+    Template definition =
+        Template.of(
+            "(WITH %s AS NOT MATERIALIZED (%s) SELECT ?1 AS lockstep_result)"
+                .formatted(Words.name(table.name()), rows));
+    Application call =
+        new Application("RETURNING", value.written(), operands, List.of(), operands, expressions.site());
+    return expressions.inliner().inline(definition, call, scope).inlinedFor(value.written());
+  }
+
+  private void require(boolean isPossible) throws StatementException {
+    if (!isPossible) {
+      throw Refusal.unsupported(
+          "a subquery in RETURNING would see the changes to "
+              + table.name()
+              + "; read the earlier rows with SELECT … FOR UPDATE, in the same transaction");
+    }
+  }
+
+  private Catalog catalog() {
+    return expressions.site().catalog();
+  }
+
+  @Override
+  public void expression(Expression node) {
+    if (node.form() == Form.EXISTS && node.query().selects().size() == 1) {
+      node.query().selects().get(0).outputs().forEach(output -> ignoredStars.add(output.span()));
+    }
+    hidesColumns |= node.form() == Form.STAR && !ignoredStars.contains(node.span());
+    super.expression(node);
+  }
+
+  @Override
+  protected void join(QueryTree.Join join) {
+    hidesColumns |= join.natural() || !join.using().isEmpty() || !join.columns().isEmpty();
+    if (join.source() instanceof QueryTree.Named named) {
+      sources.add(named);
+    }
+    super.join(join);
+  }
+}
