@@ -1,20 +1,15 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.analytical.QueryTranslation;
-import dev.lockstep.sql.ddl.plan.NextValues;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
-import dev.lockstep.sql.ddl.type.UserTypeExpander;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.information.InformationSchema;
 import dev.lockstep.sql.routine.fold.Translator;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.expand.BareFunctions;
-import dev.lockstep.sql.translate.expand.StatementForms;
 import java.sql.SQLException;
 
 /**
@@ -30,12 +25,8 @@ record Expansion(StatementCompiler compiler) implements Translator {
       if (!statement.sql().equals(written.sql())) {
         compiler.mode().countCatalogRead();
       }
-      
-      statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
 
-      
-      statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
-      statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
+      statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
 
       statement = next(statement, QueryTranslation.respelled(statement, compiler.mode().catalog()));
       return statement;
@@ -48,7 +39,6 @@ record Expansion(StatementCompiler compiler) implements Translator {
   public String lower(String sql) throws StatementException, SQLException {
     return compiler.mode().rewriter().rewrite(of(parse(sql))).sql();
   }
-
 
   /** Returns the input of the next stage, given the text that a stage has produced. */
   ParsedStatement next(ParsedStatement statement, String sql)

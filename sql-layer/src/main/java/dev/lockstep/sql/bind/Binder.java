@@ -1,24 +1,25 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
-import dev.lockstep.sql.type.Casts;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
-import java.util.List;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.bind.tree.Relation;
-import java.sql.SQLException;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.type.Casts;
+import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.TypeErrors;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Gives each expression of a statement its type and each name its meaning. An instance is valid
  * until the schema changes, and is not thread-safe.
@@ -49,7 +50,14 @@ public final class Binder {
 
   /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */
   public BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
-    QueryBinder queries = new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), tables);
+    QueryBinder queries =
+        new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), tables);
+    if (!isStored) {
+      queries.setImpliedNames(ImpliedNames.in(statement));
+    }
+    if (statement.tree().explained() instanceof StatementTree.SearchedChange) {
+      queries.names().permitRowAddresses();
+    }
     BoundStatement bound = statement(statement.tree().explained(), queries, new Scope(null));
     for (Relation.Column column : bound.result().columns()) {
       TypeErrors.refuseInterval(column.type());
@@ -61,7 +69,7 @@ public final class Binder {
   public Bound bind(Expression expression, String source, CatalogTable table, Site site)
       throws StatementException, SQLException {
     Scope scope = Scope.of(table.name(), Tables.relationOf(table), null);
-    return new QueryBinder(source, site, tables).values(List.of(expression), scope).get(0);
+    return new QueryBinder(source, site, tables).ofOneRow(List.of(expression), scope).get(0);
   }
 
   /** Returns the column of a table as the target of a value, or refuses the value. */
@@ -78,7 +86,8 @@ public final class Binder {
     String sql = expressions.source();
     if (tree instanceof StatementTree.Read read) {
       expressions.moveTo(expressions.site().withClockFraction(true));
-      return new BoundStatement.Read(tree, sql, expressions.site(), queries.query(read.query(), scope));
+      return new BoundStatement.Read(
+          tree, sql, expressions.site(), queries.query(read.query(), scope));
     } else if (tree instanceof StatementTree.Insert insert) {
       return change(insert.target(), queries, scope).insert(insert);
     } else if (tree instanceof StatementTree.SearchedChange change) {
@@ -86,15 +95,17 @@ public final class Binder {
     } else if (tree instanceof StatementTree.Merge merge) {
       return change(merge.target(), queries, scope).merge(merge);
     } else if (tree instanceof Definition.CreateTableAs table) {
-      return new BoundStatement.Read(tree, sql, expressions.site(), queries.query(table.query(), scope));
+      return new BoundStatement.Read(
+          tree, sql, expressions.site(), queries.query(table.query(), scope));
     } else if (tree instanceof Definition.CreateView view) {
       expressions.moveTo(site(Site.Destination.VIEW));
-      return new BoundStatement.View(tree, sql, expressions.site(), queries.query(view.query(), scope));
+      return new BoundStatement.View(
+          tree, sql, expressions.site(), queries.query(view.query(), scope));
     } else if (tree instanceof Definition.CreateIndex index) {
       expressions.moveTo(site(Site.Destination.TABLE));
       Scope row = Scope.of(index.table().name(), columnsOf(index.table(), queries), null);
       return new BoundStatement.Index(
-          tree, sql, expressions.site(), queries.values(index.key().expressions(), row));
+          tree, sql, expressions.site(), queries.ofOneRow(index.key().expressions(), row));
     } else if (tree instanceof Definition.CreateTrigger trigger) {
       return trigger(trigger, queries, scope);
     }
@@ -116,7 +127,8 @@ public final class Binder {
     Relation row = columnsOf(trigger.table(), queries);
     scope.addQualified(new Source("new", row));
     scope.addQualified(new Source("old", row));
-    Bound when = trigger.when() == null ? null : queries.values(List.of(trigger.when()), scope).get(0);
+    Bound when =
+        trigger.when() == null ? null : queries.ofOneRow(List.of(trigger.when()), scope).get(0);
     List<BoundStatement> steps = new ArrayList<>();
     for (StatementTree step : trigger.body()) {
       steps.add(statement(step, queries, scope));

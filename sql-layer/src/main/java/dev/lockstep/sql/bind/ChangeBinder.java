@@ -1,14 +1,5 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ConstraintNames;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.syntax.QueryTree.Join;
-import dev.lockstep.sql.syntax.ObjectName;
-import java.util.Objects;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundFrom;
@@ -18,14 +9,23 @@ import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.bind.tree.Rows;
 import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.ReferringKey;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition.Event;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.Casts;
 import dev.lockstep.sql.type.Site;
@@ -34,6 +34,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,17 +62,25 @@ final class ChangeBinder {
 
   BoundChange insert(StatementTree.Insert insert) throws StatementException, SQLException {
     QueryTree tree = insert.rows();
+    for (String name : insert.columns()) {
+      requireColumn(
+          name,
+          "table " + target.table() + " has no column named " + name,
+          new Span(target.span().end(), insert.source().start()));
+    }
     List<BoundChange.Target> targets = targets(insert.columns(), tree);
     boolean assignsEachRow =
         tree != null && tree.hasIndependentResults() && tree.orderBy().isEmpty();
     BoundQuery rows = null;
     if (assignsEachRow) {
       rows = queries.separateRows(tree, outer);
+      Widths.checkInsert(insert, targets.size(), rows.result());
       for (BoundSelect row : rows.selects()) {
         check(targets, row.results().values());
       }
     } else if (tree != null) {
       rows = queries.query(tree, outer);
+      Widths.checkInsert(insert, targets.size(), rows.result());
       check(targets, Rows.valuesOf(rows.result()));
     }
     List<BoundChange.Upsert> upserts = new ArrayList<>();
@@ -89,7 +98,11 @@ final class ChangeBinder {
         assignsEachRow,
         referringKey(),
         upserts,
-        returning(insert.returning(), List.of(), false));
+        returning(
+            insert.returning(),
+            List.of(),
+            false,
+            (earlier, value) -> earlier.beforeInsert(insert, value)));
   }
 
   /** Without a list of columns, rows that are shorter than the table fill its first columns. */
@@ -121,7 +134,8 @@ final class ChangeBinder {
       check(targets, values.first().results().values());
       if (key != null && targets.stream().noneMatch(each -> key.isNamed(each.name()))) {
         throw Refusal.of(
-            SqlState.NOT_NULL_VIOLATION, "MERGE gives no value for " + table.name() + "." + key.column());
+            SqlState.NOT_NULL_VIOLATION,
+            "MERGE gives no value for " + table.name() + "." + key.column());
       }
     }
     scope.add(new Source(target.alias(), columns), List.of());
@@ -139,7 +153,11 @@ final class ChangeBinder {
         targets,
         values,
         key,
-        returning(merge.returning(), List.of(merge.source()), false));
+        returning(
+            merge.returning(),
+            List.of(merge.source()),
+            false,
+            (earlier, value) -> earlier.refuse()));
   }
 
   /** Whether a subquery can read the target's rowid, which no other name hides. */
@@ -163,7 +181,8 @@ final class ChangeBinder {
             : new ConstraintNames(TableModel.of(table.createTable())).find(constraint.name());
     List<String> names =
         key != null
-                && (key.kind() == TableModel.Kind.PRIMARY_KEY || key.kind() == TableModel.Kind.UNIQUE)
+                && (key.kind() == TableModel.Kind.PRIMARY_KEY
+                    || key.kind() == TableModel.Kind.UNIQUE)
             ? key.columns()
             : expressions.site().catalog().uniqueIndexes(table.name()).get(constraint.name());
     if (names == null) {
@@ -195,21 +214,34 @@ final class ChangeBinder {
     List<Bound> index = queries.values(upsert.index(), scope);
     expressions.moveTo(site);
     scope.addQualified(new Source("excluded", columns));
-    return new BoundChange.Upsert(index, keyColumns(upsert.constraint()), set(upsert.assignments(), scope), queries.values(upsert.clauses(), scope));
+    return new BoundChange.Upsert(
+        index,
+        keyColumns(upsert.constraint()),
+        set(upsert.assignments(), scope),
+        queries.ofOneRow(upsert.clauses(), scope));
   }
 
   BoundChange searched(StatementTree.SearchedChange change)
       throws StatementException, SQLException {
     Scope scope = new Scope(outer);
     FromBinder sources = new FromBinder(queries, change.from(), scope, outer);
-    scope.add(new Source(target.alias(), columns), List.of());
+    Source changed = new Source(target.alias(), columns);
+    scope.add(changed, List.of());
     BoundFrom from = sources.finish();
+    new Placement(scope).checkSingleRow(from.expressions());
     boolean isJoinedDelete = change instanceof StatementTree.Delete && !change.from().isEmpty();
     Set<String> read = new HashSet<>();
     List<BoundChange.Assignment> assignments =
         queries.noting(read, () -> set(change.assignments(), scope));
     List<Expression> clauses = new ArrayList<>(Stream.ofNullable(change.where()).toList());
     clauses.addAll(change.orderBy());
+    List<Bound> conditions = queries.values(clauses, scope);
+    new Placement(scope)
+        .checkSingleRow(conditions.subList(0, conditions.size() - change.orderBy().size()));
+    boolean findsOneRow =
+        change.where() != null
+            && changed.hasKeyFixedBy(conditions.get(0))
+            && change.from().isEmpty();
     return new BoundChange.Searched(
         change,
         expressions.source(),
@@ -220,9 +252,16 @@ final class ChangeBinder {
         assignments,
         mayBeTable(read),
         isJoinedDelete && hasRowid(),
-        queries.values(clauses, scope),
+        conditions,
         queries.limits(change.limit(), scope),
-        returning(change.returning(), change.from(), isJoinedDelete));
+        returning(
+            change.returning(),
+            change.from(),
+            isJoinedDelete,
+            (earlier, value) ->
+                change instanceof StatementTree.Delete
+                    ? earlier.beforeDelete(findsOneRow, value)
+                    : earlier.beforeUpdate(change, value)));
   }
 
   /** Any view may read the table, now or after it is replaced. */
@@ -240,8 +279,12 @@ final class ChangeBinder {
       throws StatementException, SQLException {
     List<BoundChange.Assignment> bound = new ArrayList<>();
     for (StatementTree.Assignment assignment : assignments) {
+      for (String name : assignment.columns()) {
+        requireColumn(name, "no such column: " + name, assignment.span());
+      }
       List<BoundChange.Target> targets = targets(assignment.columns());
-      Bound value = expressions.requireValue(expressions.root(assignment.value(), scope));
+      Bound value = queries.ofOneRow(List.of(assignment.value()), scope).get(0);
+      Widths.checkAssignment(targets.size(), value);
       check(targets, targets.size() == 1 ? List.of(value) : Rows.valuesOf(value));
       bound.add(new BoundChange.Assignment(targets, value));
     }
@@ -257,6 +300,12 @@ final class ChangeBinder {
     return targets;
   }
 
+  private void requireColumn(String name, String message, Span list) throws StatementException {
+    if (table.column(name) == null && !Scope.isRowid(name)) {
+      throw queries.errors().noColumn(message, name, columns, list);
+    }
+  }
+
   private static void check(List<BoundChange.Target> targets, List<? extends Typed> values)
       throws StatementException {
     for (int i = 0; i < Math.min(targets.size(), values.size()); i++) {
@@ -265,11 +314,12 @@ final class ChangeBinder {
   }
 
   /** In RETURNING, SQLite knows the table only by its own name, and no joined table at all. */
-  private Results returning(List<Output> outputs, List<Join> joined, boolean refusesStar)
+  private Results returning(
+      List<Output> outputs, List<Join> joined, boolean refusesStar, EarlierRows.Remedy remedy)
       throws StatementException, SQLException {
     for (Output output : outputs) {
       Expression node = output.expression();
-      
+
       if ((refusesStar && node.form() == Form.STAR && node.qualifier() == null)
           || node.contains(part -> isOfJoined(part, joined))) {
         throw expressions.located(
@@ -284,7 +334,14 @@ final class ChangeBinder {
     if (!SqlNames.same(target.alias(), target.table())) {
       scope.addQualified(new Source(target.alias(), columns, Source.Role.RETURNED_ALIAS));
     }
-    return new ResultBinder(queries, scope).bind(outputs, ResultBinder.Kind.LABELLED);
+    Set<String> read = new HashSet<>();
+    Results results =
+        queries.noting(
+            read, () -> new ResultBinder(queries, scope).bind(outputs, ResultBinder.Kind.LABELLED));
+    new Placement(scope).checkSingleRow(results.values());
+    return read.contains(SqlNames.lower(table.name()))
+        ? new EarlierRows(expressions, target, table, scope).shownTo(results, remedy)
+        : results;
   }
 
   private boolean isOfJoined(Expression node, List<Join> joined) {

@@ -1,17 +1,22 @@
 package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
-import java.sql.SQLException;
-import java.util.Set;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.type.SqlType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** A common table. It is bound at its first use, since those of one WITH may come in any order. */
 final class CommonTable {
   private final QueryTree.CommonTable tree;
@@ -38,7 +43,10 @@ final class CommonTable {
   BoundQuery.CommonTable bind() throws StatementException, SQLException {
     relation();
     isPassed = true;
-    return new BoundQuery.CommonTable(tree, Objects.requireNonNull(query));
+    BoundQuery bound = Objects.requireNonNull(query);
+    List<String> names = names(bound.result());
+    return new BoundQuery.CommonTable(
+        tree, bound, names.subList(tree.columns().size(), names.size()));
   }
 
   /** Whether PostgreSQL lets the present place use the name. SQLite lets the whole clause do so. */
@@ -62,13 +70,27 @@ final class CommonTable {
                   queries.query(
                       tree.query(),
                       scope,
-                      first -> firstSelect = first.renamed(tree.columns()).nullable()));
+                      first -> firstSelect = first.renamed(names(first)).nullable()));
+      Widths.checkNames(tree, query.result());
       if (assumed != null) {
         checkAssumption(assumed, query.result());
       }
     }
     queries.tablesRead().addAll(tablesRead);
-    return query.result().renamed(tree.columns());
+    return query.result().renamed(names(query.result()));
+  }
+
+  /** A list may name only the first columns. The others keep their names. */
+  private List<String> names(Relation rows) {
+    List<String> names = new ArrayList<>(tree.columns());
+    Select first = tree.query().selects().get(0);
+    boolean hasStar =
+        first.outputs().stream().anyMatch(each -> each.expression().form() == Form.STAR);
+    for (int i = names.size(); i > 0 && rows.complete() && i < rows.columns().size(); i++) {
+      String implied = hasStar || first.isValues() ? null : ImpliedNames.of(first.outputs().get(i));
+      names.add(implied == null ? rows.columns().get(i).name() : implied);
+    }
+    return names;
   }
 
   /** Widens the types of the first SELECT, since a value such as {@code n + 1} grows each time. */

@@ -1,24 +1,25 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.function.Application;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.bind.tree.Rows;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.function.Operators;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import java.util.Objects;
-import dev.lockstep.sql.function.Operators;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.bind.tree.Rows;
-import java.sql.SQLException;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import java.util.StringJoiner;
-import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.type.Typed;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+
 /** Binds comparisons, whose sides may be rows, subqueries, or quantified lists and arrays. */
 record ComparisonBinder(ExpressionBinder expressions) {
   static boolean binds(Expression node) {
@@ -48,7 +49,8 @@ record ComparisonBinder(ExpressionBinder expressions) {
         sides.add(set(side, scope));
       } else {
         sides.add(
-            ExpressionBinder.checked(expressions.requireValue(expressions.operand(node, i, scope))));
+            ExpressionBinder.checked(
+                expressions.requireValue(expressions.operand(node, i, scope))));
       }
     }
     ExpressionBinder.refuseOtherPrecedence(node, sides);
@@ -61,7 +63,8 @@ record ComparisonBinder(ExpressionBinder expressions) {
     int width = rows.stream().mapToInt(List::size).min().orElse(0);
     if (width > 0 && rows.stream().anyMatch(row -> row.size() != width)) {
       throw expressions.located(
-          Refusal.of(Refusal.SYNTAX, "the sides of the comparison have different numbers of columns"),
+          Refusal.of(
+              Refusal.SYNTAX, "the sides of the comparison have different numbers of columns"),
           node.span());
     }
     for (int i = 0; i < width; i++) {
@@ -78,7 +81,9 @@ record ComparisonBinder(ExpressionBinder expressions) {
     List<Bound> members = new ArrayList<>();
     for (Expression member : quantified.operands()) {
       members.add(
-          quantified.operands().size() == 1 ? set(member, scope) : expressions.value(member, scope));
+          quantified.operands().size() == 1
+              ? set(member, scope)
+              : expressions.value(member, scope));
     }
     return members;
   }
@@ -88,7 +93,7 @@ record ComparisonBinder(ExpressionBinder expressions) {
     if (member.ungrouped().form() != Form.SUBQUERY) {
       return expressions.value(member, scope);
     } else if (member.form() == Form.SUBQUERY) {
-      return expressions.subquery(member, Subquery.Role.SET, scope);
+      return expressions.requireValue(expressions.subquery(member, Subquery.Role.SET, scope));
     }
     Bound inner = set(member.operand(0), scope);
     return new Bound(member, expressions.source(), inner.type(), List.of(inner));
@@ -136,6 +141,9 @@ record ComparisonBinder(ExpressionBinder expressions) {
     }
     Application call =
         new Application(test, node, operands, List.of(), operands, expressions.site());
-    return expressions.inliner().inline(Template.of(members.toString()), call, scope).inlinedFor(node);
+    return expressions
+        .inliner()
+        .inline(Template.of(members.toString()), call, scope)
+        .inlinedFor(node);
   }
 }

@@ -1,42 +1,49 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.function.Application;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import java.util.stream.Collectors;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.syntax.Definition.Event;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Objects;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.bind.tree.Reference;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.syntax.Resolution;
-import java.sql.SQLException;
-import java.util.Set;
-import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.bind.tree.WholeRow;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * Lets the subqueries of RETURNING see the changed table as it was before the statement, as in
  * PostgreSQL. SQLite shows them the changes so far. Where it cannot hide those, the statement is
  * refused.
  */
 final class EarlierRows extends TreeWalker<RuntimeException> {
+  /** Treats a result that has a subquery, in the way that suits the kind of statement. */
+  interface Remedy {
+    Bound apply(EarlierRows earlier, Bound value) throws StatementException, SQLException;
+  }
+
   private final ExpressionBinder expressions;
+  private final StatementTree.Target target;
   private final CatalogTable table;
 
-  /** The row that RETURNING describes. */
-  private final Source row;
+  /** The scope of RETURNING, which has the changed row. */
+  private final Scope scope;
 
   /** The names in FROM clauses. */
   private final List<QueryTree.Named> sources = new ArrayList<>();
@@ -46,45 +53,69 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
   /** Whether a subquery uses columns that it does not name. */
   private boolean hidesColumns;
 
-  EarlierRows(ExpressionBinder expressions, CatalogTable table, Source row) {
+  EarlierRows(
+      ExpressionBinder expressions, StatementTree.Target target, CatalogTable table, Scope scope) {
     this.expressions = expressions;
+    this.target = target;
     this.table = table;
-    this.row = row;
+    this.scope = scope;
+  }
+
+  /** Takes a RETURNING clause that reads the table. */
+  Results shownTo(Results results, Remedy remedy) throws StatementException, SQLException {
+    results.items().stream().filter(item -> !item.isStar()).forEach(item -> output(item.tree()));
+    require(readsDirectly());
+    List<Results.Item> items = new ArrayList<>();
+    for (Results.Item item : results.items()) {
+      boolean hasSubquery = item.tree().expression().contains(part -> part.query() != null);
+      items.add(
+          hasSubquery
+              ? new Results.Item(
+                  item.tree(), List.of(remedy.apply(this, item.values().get(0))), item.label())
+              : item);
+    }
+    return new Results(items, results.relation());
+  }
+
+  Bound refuse() throws StatementException {
+    throw refusal();
   }
 
   /** Hides the only row of an INSERT from a result. */
-  Bound beforeInsert(StatementTree.Insert insert, Bound value, Scope scope)
+  Bound beforeInsert(StatementTree.Insert insert, Bound value)
       throws StatementException, SQLException {
     QueryTree rows = insert.rows();
     boolean addsOneRow =
         (rows == null || (rows.selects().size() == 1 && rows.selects().get(0).from().isEmpty()))
             && insert.target().resolution() != Resolution.REPLACE
             && insert.upserts().stream().allMatch(upsert -> upsert.assignments().isEmpty());
-    require(addsOneRow && readsDirectly(value, insert.target()));
-    return over(otherRows(), value, scope);
+    require(addsOneRow);
+    return over(otherRows(), value);
   }
 
   /** Shows a result the only row of a DELETE. */
-  Bound beforeDelete(StatementTree.Target target, boolean findsOneRow, Bound value, Scope scope)
-      throws StatementException, SQLException {
-    require(findsOneRow && readsDirectly(value, target) && !cascadesToItself());
+  Bound beforeDelete(boolean findsOneRow, Bound value) throws StatementException, SQLException {
+    require(findsOneRow && !cascadesToItself());
     String deleted =
         table.columns().stream()
             .map(column -> rowName() + "." + Words.name(column.name()))
             .collect(Collectors.joining(", "));
-    return over(otherRows() + " UNION ALL SELECT " + deleted, value, scope);
+    return over(otherRows() + " UNION ALL SELECT " + deleted, value);
   }
 
   /** Accepts a result whose subqueries read only columns that an UPDATE leaves alone. */
   Bound beforeUpdate(StatementTree.SearchedChange update, Bound value)
       throws StatementException, SQLException {
-    require(readsDirectly(value, update.target()) && !hidesColumns);
+    require(!hidesColumns);
     Set<String> changing = new HashSet<>();
-    update.assignments().forEach(each -> each.columns().forEach(name -> changing.add(SqlNames.lower(name))));
+    update
+        .assignments()
+        .forEach(each -> each.columns().forEach(name -> changing.add(SqlNames.lower(name))));
     // A new key may cascade, and a BEFORE trigger may assign any column.
     require(
         table.columns().stream()
-                .noneMatch(each -> each.primaryKey() > 0 && changing.contains(SqlNames.lower(each.name())))
+                .noneMatch(
+                    each -> each.primaryKey() > 0 && changing.contains(SqlNames.lower(each.name())))
             && catalog().routines().triggersOf(table.name()).stream()
                 .noneMatch(each -> each.isBefore() && each.events().contains(Event.UPDATE)));
     table.columns().stream()
@@ -99,19 +130,19 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
   private boolean mayRead(Bound node, Set<String> columns) {
     return node.meaning() instanceof WholeRow
         || (node.meaning() instanceof Reference name
-            && name.source() != row
+            && !scope.owns(name)
             && columns.contains(SqlNames.lower(node.name()))
             && SqlNames.same(name.column().label(), table.name() + "." + node.name()));
   }
 
-  /** Whether a result reads the table only by its bare name, and not through other queries. */
-  private boolean readsDirectly(Bound value, StatementTree.Target target) throws SQLException {
-    expression(value.written());
+  /** Whether the clause reads the table only by its bare name, and not through other queries. */
+  private boolean readsDirectly() throws SQLException {
     for (QueryTree.Named source : sources) {
       CatalogTable read = catalog().table(source.name());
       if ((source.schema() != null && SqlNames.same(source.name(), table.name()))
           || (read != null && read.view() != null)
-          || target.with().stream().anyMatch(common -> SqlNames.same(common.name(), source.name()))) {
+          || target.with().stream()
+              .anyMatch(common -> SqlNames.same(common.name(), source.name()))) {
         return false;
       }
     }
@@ -120,38 +151,49 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
 
   private boolean cascadesToItself() throws SQLException {
     return catalog().referencesTo(table.name()).stream()
-        .anyMatch(key -> SqlNames.same(key.child(), table.name()) && !List.of("NO ACTION", "RESTRICT").contains(key.onDelete()));
+        .anyMatch(
+            key ->
+                SqlNames.same(key.child(), table.name())
+                    && !List.of("NO ACTION", "RESTRICT").contains(key.onDelete()));
   }
 
   private String otherRows() throws StatementException, SQLException {
-    require(catalog().isTable(table.name()) && !catalog().isWithoutRowid(table.name()) && table.column("_rowid_") == null);
+    require(
+        catalog().isTable(table.name())
+            && !catalog().isWithoutRowid(table.name())
+            && table.column("_rowid_") == null);
     return "SELECT * FROM main.%s AS lockstep_earlier WHERE lockstep_earlier._rowid_ <> %s._rowid_"
         .formatted(Words.name(table.name()), rowName());
   }
 
   private String rowName() {
-    return Words.name(Objects.requireNonNull(row.alias()));
+    return Words.name(table.name());
   }
 
   /** Puts a result under a common table that has the table's name and other rows. */
-  private Bound over(String rows, Bound value, Scope scope) throws StatementException, SQLException {
+  private Bound over(String rows, Bound value) throws StatementException, SQLException {
     List<Bound> operands = List.of(value);
     Template definition =
         Template.of(
             "(WITH %s AS NOT MATERIALIZED (%s) SELECT ?1 AS lockstep_result)"
                 .formatted(Words.name(table.name()), rows));
     Application call =
-        new Application("RETURNING", value.written(), operands, List.of(), operands, expressions.site());
+        new Application(
+            "RETURNING", value.written(), operands, List.of(), operands, expressions.site());
     return expressions.inliner().inline(definition, call, scope).inlinedFor(value.written());
   }
 
   private void require(boolean isPossible) throws StatementException {
     if (!isPossible) {
-      throw Refusal.unsupported(
-          "a subquery in RETURNING would see the changes to "
-              + table.name()
-              + "; read the earlier rows with SELECT … FOR UPDATE, in the same transaction");
+      throw refusal();
     }
+  }
+
+  private StatementException refusal() {
+    return Refusal.unsupported(
+        "a subquery in RETURNING would see the changes to "
+            + table.name()
+            + "; read the earlier rows with SELECT … FOR UPDATE, in the same transaction");
   }
 
   private Catalog catalog() {
@@ -165,6 +207,12 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
     }
     hidesColumns |= node.form() == Form.STAR && !ignoredStars.contains(node.span());
     super.expression(node);
+  }
+
+  @Override
+  protected void commonTable(QueryTree.CommonTable common) {
+    hidesColumns |= !common.columns().isEmpty();
+    super.commonTable(common);
   }
 
   @Override

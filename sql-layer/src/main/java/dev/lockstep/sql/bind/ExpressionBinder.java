@@ -1,6 +1,5 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.Meaning;
@@ -11,6 +10,7 @@ import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.function.Operators;
 import dev.lockstep.sql.function.Overload;
 import dev.lockstep.sql.function.Overloads;
+import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Precedence;
@@ -99,9 +99,9 @@ final class ExpressionBinder {
   /** Refuses a whole row. */
   Bound requireValue(Bound value) throws StatementException {
     if (value.is(Kind.ROW)) {
+      Span place = value.place();
       throw located(
-          Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + value.place().in(source())),
-          value.place());
+          Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + place.in(source())), place);
     }
     return value;
   }
@@ -157,8 +157,13 @@ final class ExpressionBinder {
       case CAST, POSTFIX_CAST, TYPED_LITERAL ->
           operation(node.as(Form.CAST, TypeNames.shortened(node.name())), scope).inlinedFor(node);
       case CALL -> {
+        if (node.name().equals("current_database") && node.operands().isEmpty()) {
+          yield queries.names().aboutSession(node, scope);
+        }
         String column = SetFunctions.isCall(node) ? scope.columnFor(node) : null;
-        yield column == null ? operation(node, scope) : queries.names().inlined(column, node, scope);
+        yield column == null
+            ? operation(node, scope)
+            : queries.names().inlined(column, node, scope);
       }
       default -> operation(node, scope);
     };
@@ -202,6 +207,10 @@ final class ExpressionBinder {
       if (node.form() != Form.CALL) {
         requireValue(operand);
       }
+      // CASE (a, b) WHEN (1, 2) compares rows.
+      if (node.form() != Form.SIMPLE_CASE) {
+        Widths.requireSingle(operand);
+      }
       operands.add(Operators.passesOverflowOn(node) ? operand : checked(operand));
     }
     refuseOtherPrecedence(node, operands);
@@ -244,7 +253,9 @@ final class ExpressionBinder {
       for (Bound operand : call.operands()) {
         requireValue(operand);
       }
-      throw located(e, call.syntax().span());
+      throw call.syntax().form() == Form.CALL
+          ? queries.errors().inCall(e, call.syntax())
+          : located(e, call.syntax().span());
     }
   }
 

@@ -202,6 +202,14 @@ final class FromBinder {
                     : right;
         into.replace(left, new Scope.Slot(source, merged));
         matches.add(new BoundJoin.Match(left.column(), other));
+      } else if (!join.natural() && into.isComplete(null) && right.relation().complete()) {
+        throw queries
+            .errors()
+            .noColumn(
+                "cannot join using column " + name + " - column not present in both tables",
+                name,
+                right.relation(),
+                join.span());
       }
     }
     return matches;

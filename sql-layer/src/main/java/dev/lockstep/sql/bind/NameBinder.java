@@ -1,36 +1,70 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.bind.tree.WholeRow;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.function.MissingFunctions;
+import dev.lockstep.sql.legacy.LateralRows;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.legacy.LateralRows;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.bind.tree.Reference;
-import java.sql.SQLException;
-import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.Template;
-import dev.lockstep.sql.bind.tree.WholeRow;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** Finds the meaning of a name in an expression. */
 final class NameBinder {
   /** The functions without parentheses. SQLite does not reserve the words, so a column wins. */
   private static final Map<String, String> BARE_FUNCTIONS =
       Map.of("localtime", "CURRENT_TIME", "current_schema", "(current_schema())");
 
+  private static final Set<String> ABOUT_SESSION =
+      Set.of("current_user", "session_user", "current_role", "current_catalog");
+
   private final ExpressionBinder expressions;
+  private final NameErrors errors;
+  private boolean hasRowAddresses;
   private @Nullable Span sortName;
   private @Nullable Reference sortResult;
 
-  NameBinder(ExpressionBinder expressions) {
+  NameBinder(ExpressionBinder expressions, NameErrors errors) {
     this.expressions = expressions;
+    this.errors = errors;
+  }
+
+  /**
+   * Reads {@code ctid} as the rowid. Migrations use it in UPDATE and DELETE to tell duplicate rows
+   * apart. Queries cannot show it, since its values differ from PostgreSQL's.
+   */
+  void permitRowAddresses() {
+    hasRowAddresses = true;
+  }
+
+  /** Binds a function such as {@code current_catalog}. Only the database's name is known. */
+  Bound aboutSession(Expression node, Scope scope) throws StatementException, SQLException {
+    String name = SqlNames.lower(node.name());
+    Site site = expressions.site();
+    // A stored definition would keep the name when it is restored into another database.
+    boolean isKnown =
+        site.destination() == Site.Destination.STATEMENT
+            && (name.equals("current_catalog") || name.equals("current_database"));
+    Optional<String> database = isKnown ? site.catalog().databaseName() : Optional.empty();
+    if (database.isEmpty()) {
+      MissingFunctions.refuse(name);
+    }
+    return inlined("CAST(" + Words.string(database.orElseThrow()) + " AS TEXT)", node, scope);
   }
 
   /** Binds a key of ORDER BY in which a name refers to a result, whichever columns there are. */
@@ -59,7 +93,7 @@ final class NameBinder {
     if (column == null) {
       return otherThanColumn(node, scope);
     } else if (!expressions.site().isStored() && scope.isAmbiguous(node.qualifier(), node.name())) {
-      throw expressions.located(NameErrors.ambiguous(node), node.span());
+      throw errors.ambiguous(node);
     }
     return column(node, column);
   }
@@ -71,6 +105,13 @@ final class NameBinder {
       return new Bound(node, expressions.source(), SqlType.BOOLEAN, List.of());
     } else if (BARE_FUNCTIONS.containsKey(word)) {
       return inlined(BARE_FUNCTIONS.get(word), node, scope);
+    } else if (ABOUT_SESSION.contains(word)) {
+      return aboutSession(node, scope);
+    } else if (hasRowAddresses
+        && SqlNames.same("ctid", node.name())
+        && scope.resolve(node.qualifier(), "_rowid_") != null) {
+      String table = node.qualifier() == null ? "" : Words.name(node.qualifier()) + ".";
+      return inlined(table + "_rowid_", node, scope);
     }
     Reference assumed = scope.assume(node.qualifier(), node.name());
     if (assumed != null) {
@@ -78,10 +119,13 @@ final class NameBinder {
     } else if (node.qualifier() == null && scope.source(node.name()) != null) {
       Source source = Objects.requireNonNull(scope.source(node.name()));
       return source.role() == Source.Role.SCALAR
-          ? inlined(Words.name(node.name()) + "." + Words.name(source.relation().columns().get(0).name()), node, scope)
+          ? inlined(
+              Words.name(node.name()) + "." + Words.name(source.relation().columns().get(0).name()),
+              node,
+              scope)
           : wholeRow(node, node.name(), scope);
     }
-    throw expressions.located(NameErrors.noColumn(node, expressions.source(), scope), node.span());
+    throw errors.noColumn(node, scope);
   }
 
   private Bound column(Expression node, Reference reference) {
@@ -92,7 +136,7 @@ final class NameBinder {
   private Bound wholeRow(Expression node, String alias, Scope scope) throws StatementException {
     Source source = scope.source(alias);
     if (source == null) {
-      throw expressions.located(NameErrors.noSource(alias, scope), node.span());
+      throw errors.noSource(alias, node.span(), scope);
     }
     return new Bound(
         node,

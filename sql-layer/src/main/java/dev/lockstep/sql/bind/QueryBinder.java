@@ -1,34 +1,36 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.bind.tree.BoundFrom;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.type.CommonTypes;
-import java.util.function.Consumer;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.HashSet;
-import dev.lockstep.sql.syntax.Labels;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
-import java.sql.SQLException;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.Labels;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import java.util.Set;
-import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.type.Typed;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** Binds the queries of one text. */
 final class QueryBinder {
   /** A part of the work. */
@@ -39,6 +41,10 @@ final class QueryBinder {
   private final Tables tables;
   private final ExpressionBinder expressions;
   private final NameBinder names;
+  private final NameErrors errors;
+
+  /** The implied names that label results, by the spans of those. */
+  private Map<Span, String> impliedNames = Map.of();
 
   /** The lower-case names of the tables and views that have been read, also through others. */
   private Set<String> tablesRead = new HashSet<>();
@@ -46,7 +52,8 @@ final class QueryBinder {
   QueryBinder(String sql, Site site, Tables tables) {
     this.tables = tables;
     this.expressions = new ExpressionBinder(sql, site, this);
-    this.names = new NameBinder(expressions);
+    this.errors = new NameErrors(expressions);
+    this.names = new NameBinder(expressions, errors);
   }
 
   ExpressionBinder expressions() {
@@ -55,6 +62,14 @@ final class QueryBinder {
 
   NameBinder names() {
     return names;
+  }
+
+  NameErrors errors() {
+    return errors;
+  }
+
+  void setImpliedNames(Map<Span, String> bySpan) {
+    impliedNames = bySpan;
   }
 
   Tables tables() {
@@ -96,6 +111,7 @@ final class QueryBinder {
         afterFirstSelect.accept(selects.get(0).results().relation());
       }
     }
+    Widths.checkCompound(query, selects);
     Relation result = union(selects);
     OrderBinder order = new OrderBinder(this, scopes, selects.get(0).results(), result);
     List<BoundQuery.SortKey> orderBy = new ArrayList<>();
@@ -103,15 +119,15 @@ final class QueryBinder {
       orderBy.add(order.bind(key));
     }
     for (int i = 0; i < selects.size(); i++) {
-      List<BoundQuery.SortKey> own = selects.size() == 1 ? orderBy : List.of();
-      Grouping.check(selects.get(i), own, scopes.get(i));
-      DistinctOn.check(selects.get(i), own, expressions);
+      check(selects.get(i), selects.size() == 1 ? orderBy : List.of(), scopes.get(i));
     }
     return new BoundQuery(
         query, expressions.source(), with, selects, orderBy, limits(query.limit(), common), result);
   }
 
-  /** Binds rows that need no common type, since each is assigned to columns. They are not sorted. */
+  /**
+   * Binds rows that need no common type, since each is assigned to columns. They are not sorted.
+   */
   BoundQuery separateRows(QueryTree query, Scope outer) throws StatementException, SQLException {
     Scope common = new Scope(outer);
     List<BoundQuery.CommonTable> with = with(query.with(), common);
@@ -119,10 +135,10 @@ final class QueryBinder {
     for (Select select : query.selects()) {
       Scope scope = new Scope(common);
       BoundSelect row = select(select, ResultBinder.Kind.LABELLED, scope, common);
-      Grouping.check(row, List.of(), scope);
-      DistinctOn.check(row, List.of(), expressions);
+      check(row, List.of(), scope);
       rows.add(row);
     }
+    Widths.checkCompound(query, rows);
     return new BoundQuery(
         query,
         expressions.source(),
@@ -131,6 +147,15 @@ final class QueryBinder {
         List.of(),
         limits(query.limit(), common),
         rows.get(0).results().relation());
+  }
+
+  private void check(BoundSelect select, List<BoundQuery.SortKey> orderBy, Scope scope)
+      throws StatementException {
+    if (!expressions.site().isStored()) {
+      new Placement(scope).check(select, orderBy);
+    }
+    Grouping.check(select, orderBy, scope);
+    DistinctOn.check(select, orderBy, expressions);
   }
 
   /** Binds a WITH clause, and adds its tables to the scope. */
@@ -166,7 +191,9 @@ final class QueryBinder {
     clauses.addAll(values(written.subList(clauses.size(), written.size()), scope));
     return new BoundSelect(
         select,
-        sources, results, clauses,
+        sources,
+        results,
+        clauses,
         results.values().stream().anyMatch(value -> aggregates.firstIn(value) != null));
   }
 
@@ -199,7 +226,9 @@ final class QueryBinder {
   List<Bound> limits(QueryTree.Limit limit, Scope scope) throws StatementException, SQLException {
     for (Expression rows : limit.expressions()) {
       // LIMIT -1 is SQLite's way to say LIMIT ALL.
-      if (limit.standardSpelling() != null && rows.form() == Form.NUMBER && rows.name().startsWith("-")) {
+      if (limit.standardSpelling() != null
+          && rows.form() == Form.NUMBER
+          && rows.name().startsWith("-")) {
         throw expressions.located(
             Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "a number of rows cannot be negative"),
             rows.span());
@@ -217,18 +246,28 @@ final class QueryBinder {
     return values;
   }
 
-  /** Returns the name of a result. */
-  String label(Output output) throws StatementException {
-    return Labels.of(output, expressions.source());
+  /** Binds expressions that are computed from one row, and so cannot aggregate. */
+  List<Bound> ofOneRow(List<Expression> nodes, Scope scope)
+      throws StatementException, SQLException {
+    List<Bound> values = values(nodes, scope);
+    new Placement(scope).checkSingleRow(values);
+    return values;
   }
 
-  /** Returns the table or view whose name begins a part of the text. */
+  /** Returns the name of a result. */
+  String label(Output output) {
+    String implied = expressions.inliner().isInlining() ? null : impliedNames.get(output.span());
+    return implied == null ? Labels.of(output, expressions.source()) : implied;
+  }
+
+  /** Returns the table or view that a place of the text names. */
   CatalogTable table(@Nullable String schema, String name, Span place, Scope scope)
       throws StatementException, SQLException {
     CatalogTable table = expressions.site().catalog().table(name);
     if (table == null) {
-      throw NameErrors.noTable(name);
+      throw errors.noTable(schema, name, place, scope);
     }
+    errors.note(table);
     return table;
   }
 

@@ -1,19 +1,20 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
-import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.bind.tree.Reference;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
-import java.sql.SQLException;
-import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.type.SqlType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Binds the list of a SELECT, of a row of VALUES, or of RETURNING. */
 record ResultBinder(QueryBinder queries, Scope scope) {
   /** What a list may contain. */
@@ -39,6 +40,7 @@ record ResultBinder(QueryBinder queries, Scope scope) {
       if (kind != Kind.OF_SUBQUERY || outputs.size() > 1) {
         queries.expressions().requireValue(value);
       }
+      Widths.requireSingle(value);
       refuseSubscriptAsAlias(output, value);
       String label = kind == Kind.VALUES ? "" : queries.label(output);
       String name = kind == Kind.VALUES ? "column" + (columns.size() + 1) : label;
@@ -59,7 +61,7 @@ record ResultBinder(QueryBinder queries, Scope scope) {
     ExpressionBinder expressions = queries.expressions();
     String table = star.qualifier();
     if (table != null && scope.sources().stream().noneMatch(source -> source.isNamed(table))) {
-      throw expressions.located(NameErrors.noSource(table, scope), star.span());
+      throw queries.errors().noSource(table, star.span(), scope);
     }
     List<Bound> references = new ArrayList<>();
     for (Scope.Slot slot : scope.slots(table)) {
@@ -94,7 +96,8 @@ record ResultBinder(QueryBinder queries, Scope scope) {
         && last.operand(last.operands().size() - 1).span().end() == end) {
       last = last.operand(last.operands().size() - 1);
     }
-    Reference name = last.form() == Form.COLUMN ? scope.resolve(last.qualifier(), last.name()) : null;
+    Reference name =
+        last.form() == Form.COLUMN ? scope.resolve(last.qualifier(), last.name()) : null;
     SqlType type = name == null ? value.type() : name.column().type();
     if (type.custom() instanceof ArrayType || type.has(SqlType.Trait.JSONB)) {
       throw Refusal.unsupported(

@@ -1,18 +1,19 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.text.Span;
-import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.bind.tree.Reference;
-import dev.lockstep.sql.bind.tree.Relation;
 import java.util.Set;
-import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.type.SqlType;
+import org.jspecify.annotations.Nullable;
+
 /** The names that an expression can use: first those of its own query, then the enclosing ones. */
 final class Scope {
   private static final Set<String> ROWID = Set.of("rowid", "oid", "_rowid_");
@@ -44,6 +45,10 @@ final class Scope {
     Scope scope = new Scope(outer);
     scope.add(new Source(alias, table), List.of());
     return scope;
+  }
+
+  static boolean isRowid(String name) {
+    return ROWID.contains(SqlNames.lower(name));
   }
 
   @Nullable Scope outer() {
@@ -233,10 +238,11 @@ final class Scope {
 
   private @Nullable Slot find(@Nullable String qualifier, String name) {
     Slot slot = slot(qualifier, name);
-    if (slot == null && ROWID.contains(SqlNames.lower(name))) {
+    if (slot == null && isRowid(name)) {
       slot = rowid(qualifier, name);
     }
-    Relation.Column result = slot == null && qualifier == null ? results.relation().column(name) : null;
+    Relation.Column result =
+        slot == null && qualifier == null ? results.relation().column(name) : null;
     return result == null ? slot : new Slot(results, result);
   }
 
@@ -249,11 +255,14 @@ final class Scope {
     return columns.isEmpty()
         ? null
         : new Slot(
-            columns.get(0).source(), new Relation.Column(name, SqlType.BIGINT).withNotNull(notNull));
+            columns.get(0).source(),
+            new Relation.Column(name, SqlType.BIGINT).withNotNull(notNull));
   }
 
   /** Whether a constraint or the WHERE clause keeps a column from being NULL. */
   boolean isNotNull(@Nullable String qualifier, Relation.Column column) {
-    return !hasGroupingSets && (column.notNull() || (where != null && StrictConditions.excludeNull(where, qualifier, column.name())));
+    return !hasGroupingSets
+        && (column.notNull()
+            || (where != null && StrictConditions.excludeNull(where, qualifier, column.name())));
   }
 }

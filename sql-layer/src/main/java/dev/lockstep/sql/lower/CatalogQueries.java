@@ -1,27 +1,28 @@
 package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.analytical.AnalyticalForms;
-import dev.lockstep.sql.function.SetFunctions;
-import java.util.ArrayList;
-import dev.lockstep.sql.system.CancelFunction;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.function.FunctionTable;
-import java.util.HashSet;
-import java.util.List;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.Precedence;
 import dev.lockstep.sql.syntax.QueryTree;
-import java.sql.SQLException;
-import java.util.Set;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.system.SystemTable;
 import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.system.CancelFunction;
+import dev.lockstep.sql.system.SystemTable;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
 /**
  * Finds the queries that read only SQLite's catalog or the system tables. Tools write those for
  * SQLite's semantics, so they stay as they are, unless SQLite could make no sense of them.
@@ -29,7 +30,21 @@ import dev.lockstep.sql.syntax.TreeWalker;
 final class CatalogQueries extends TreeWalker<RuntimeException> {
   /** The types whose values SQLite's CAST would cut to their leading digits. */
   private static final Set<ColumnType.Kind> TAKEN_FOR_NUMBERS =
-      Set.of(ColumnType.Kind.DATE, ColumnType.Kind.TIME, ColumnType.Kind.TIMESTAMP, ColumnType.Kind.UUID);
+      Set.of(
+          ColumnType.Kind.DATE,
+          ColumnType.Kind.TIME,
+          ColumnType.Kind.TIMESTAMP,
+          ColumnType.Kind.UUID);
+
+  private static final List<String> BARE_FUNCTIONS =
+      List.of(
+          "localtime",
+          "localtimestamp",
+          "current_schema",
+          "current_catalog",
+          "current_user",
+          "session_user",
+          "current_role");
 
   private final String sql;
   private final Set<String> tables = new HashSet<>();
@@ -75,8 +90,9 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
 
   @Override
   public void query(QueryTree query) {
-    needsLowering |= query.limit().standardSpelling() != null
- || query.selects().get(query.selects().size() - 1).isValues();
+    needsLowering |=
+        query.limit().standardSpelling() != null
+            || query.selects().get(query.selects().size() - 1).isValues();
     super.query(query);
   }
 
@@ -84,7 +100,8 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
   protected void join(QueryTree.Join join) {
     if (join.source() instanceof QueryTree.Named table) {
       String name = SqlNames.lower(table.name());
-      boolean isSystem = table.schema() != null && SqlNames.same(SystemTable.SCHEMA, table.schema());
+      boolean isSystem =
+          table.schema() != null && SqlNames.same(SystemTable.SCHEMA, table.schema());
       needsLowering |= SetFunctions.isCall(table);
       readsCatalog |= isSystem || name.startsWith("sqlite_") || name.startsWith("pragma_");
       if (!isSystem && !name.startsWith("sqlite_")) {
@@ -102,11 +119,13 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
     }
     needsLowering |=
         switch (node.form()) {
-          case POSTFIX_CAST, OPERATOR, ARRAY, SUBSCRIPT, TYPED_LITERAL, INTERVAL, QUANTIFIED -> true;
+          case POSTFIX_CAST, OPERATOR, ARRAY, SUBSCRIPT, TYPED_LITERAL, INTERVAL, QUANTIFIED ->
+              true;
           case CAST -> TAKEN_FOR_NUMBERS.contains(ColumnType.of(node.name()).kind());
           case LIKE -> node.name().endsWith("ILIKE");
           case STRING -> Character.toUpperCase(sql.charAt(node.span().start())) == 'N';
-          case COLUMN -> node.isWord("LOCALTIMESTAMP") || node.isWord("LOCALTIME") || node.isWord("CURRENT_SCHEMA");
+          case COLUMN -> BARE_FUNCTIONS.stream().anyMatch(node::isWord);
+          case CALL -> node.name().equals("current_database");
           default -> false;
         };
     for (int i = 0; i < node.operands().size(); i++) {

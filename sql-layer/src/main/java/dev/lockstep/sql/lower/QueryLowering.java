@@ -1,20 +1,22 @@
 package dev.lockstep.sql.lower;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import java.util.stream.Collectors;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Lowers queries. Each call edits its own copy of the text, so a query can be lowered twice. */
 final class QueryLowering {
   /** Changes the values of a row in place. */
@@ -78,7 +80,10 @@ final class QueryLowering {
     return fenced(query, query(query));
   }
 
-  /** Returns the SQL for the span of the subquery's tree. For the role ROW, it fails at a second row. */
+  /**
+   * Returns the SQL for the span of the subquery's tree. For the role ROW, it fails at a second
+   * row.
+   */
   String subquery(Subquery subquery) throws StatementException {
     boolean computesResults = context.computesResults();
     context.setComputesResults(false);
@@ -106,7 +111,10 @@ final class QueryLowering {
     return text.current(query.tree().span());
   }
 
-  /** Wraps a lowered query in one that selects {@code values}, which name its columns as {@code original} does. */
+  /**
+   * Wraps a lowered query in one that selects {@code values}, which name its columns as {@code
+   * original} does.
+   */
   String converted(BoundQuery query, String sql, List<Operand> original, List<Operand> values)
       throws StatementException {
     QueryTree tree = query.tree();
@@ -124,7 +132,16 @@ final class QueryLowering {
 
   void with(List<BoundQuery.CommonTable> tables, EditedText text) throws StatementException {
     for (BoundQuery.CommonTable table : tables) {
-      text.replace(table.query().tree().span(), source(table.query()));
+      Span span = table.query().tree().span();
+      text.replace(span, source(table.query()));
+      if (!table.unlisted().isEmpty()) {
+        int closing = table.query().source().lastIndexOf(')', span.start());
+        text.replace(
+            new Span(closing, closing + 1),
+            table.unlisted().stream()
+                .map(Words::name)
+                .collect(Collectors.joining(", ", ", ", ")")));
+      }
     }
   }
 
@@ -177,7 +194,9 @@ final class QueryLowering {
 
   private static boolean hasVolatileResult(BoundQuery query) {
     List<Bound> parts = new ArrayList<>();
-    query.selects().forEach(select -> select.results().values().forEach(value -> value.forEach(parts::add)));
+    query
+        .selects()
+        .forEach(select -> select.results().values().forEach(value -> value.forEach(parts::add)));
     return parts.stream().anyMatch(part -> part.meaning().isVolatile());
   }
 }

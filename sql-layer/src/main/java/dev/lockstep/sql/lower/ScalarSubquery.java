@@ -4,18 +4,17 @@ import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.stream.IntStream;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import java.util.List;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
-import dev.lockstep.sql.lower.value.RuntimeCheck;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.type.Site;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /** Makes a subquery that is used as a value fail at a second row. SQLite would take the first. */
 final class ScalarSubquery {
   private static final InvalidValueException SEVERAL_ROWS =
@@ -36,7 +35,8 @@ final class ScalarSubquery {
       return sql;
     }
     Relation result = query.result();
-    int width = result.complete() ? result.columns().size() : query.first().results().items().size();
+    int width =
+        result.complete() ? result.columns().size() : query.first().results().items().size();
     List<String> names = IntStream.range(0, width).mapToObj(i -> "c" + i).toList();
     String values =
         names.stream()
@@ -70,36 +70,11 @@ final class ScalarSubquery {
   private static boolean selectsByPrimaryKey(BoundSelect select) {
     Bound where = select.where();
     if (where == null
- || select.from().joins().size() != 1
- || select.from().sets() != null
- || select.tree().hasGroupingSets()) {
+        || select.from().joins().size() != 1
+        || select.from().sets() != null
+        || select.tree().hasGroupingSets()) {
       return false;
     }
-    Source table = select.from().joins().get(0).source();
-    List<String> key = table.relation().primaryKey();
-    return !key.isEmpty() && key.stream().allMatch(column -> fixes(where, table, column));
-  }
-
-  /** Whether the condition has {@code column = value}, with a value that is the same for all rows. */
-  private static boolean fixes(Bound condition, Source table, String column) {
-    Bound test = condition.ungrouped();
-    List<Bound> sides = test.operands();
-    if (test.form() == Form.PREDICATE && test.name().equals("AND")) {
-      return sides.stream().anyMatch(side -> fixes(side, table, column));
-    }
-    // A NOCASE column can equal both keys 'a' and 'A'.
-    return test.form() == Form.COMPARISON
-        && test.name().equals("=")
-        && sides.stream().anyMatch(side -> table.isColumn(side, column))
-        && sides.stream().anyMatch(ScalarSubquery::isSameForAllRows)
-        && sides.stream().noneMatch(side -> side.form() == Form.COLUMN && side.type().ignoresCase());
-  }
-
-  private static boolean isSameForAllRows(Bound value) {
-    return switch (value.form()) {
-      case PARAMETER, NUMBER, STRING, BLOB -> true;
-      case COLUMN -> !(value.meaning() instanceof Reference name) || name.isOuter();
-      default -> false;
-    };
+    return select.from().joins().get(0).source().hasKeyFixedBy(where);
   }
 }

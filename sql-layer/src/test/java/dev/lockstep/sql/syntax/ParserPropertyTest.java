@@ -2,7 +2,11 @@ package dev.lockstep.sql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.StatementRewriter;
+import dev.lockstep.sql.runtime.function.ReplacedFunctions;
+import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import java.sql.Connection;

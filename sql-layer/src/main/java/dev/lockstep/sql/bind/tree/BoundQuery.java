@@ -1,7 +1,8 @@
 package dev.lockstep.sql.bind.tree;
 
-import java.util.List;
 import dev.lockstep.sql.syntax.QueryTree;
+import java.util.List;
+
 /**
  * A query whose names are resolved.
  *
@@ -16,8 +17,8 @@ public record BoundQuery(
     List<SortKey> orderBy,
     List<Bound> limits,
     Relation result) {
-  /** An entry of a WITH clause. */
-  public record CommonTable(QueryTree.CommonTable tree, BoundQuery query) {}
+  /** An entry of a WITH clause, with the names that its list of columns lacks. */
+  public record CommonTable(QueryTree.CommonTable tree, BoundQuery query, List<String> unlisted) {}
 
   /**
    * A key of ORDER BY.

@@ -1,8 +1,10 @@
 package dev.lockstep.sql.bind.tree;
 
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.text.SqlNames;
+
 /**
  * An entry of a FROM clause, or another row that names can refer to, such as {@code new} in a
  * trigger. Two entries for the same table are different sources.
@@ -25,9 +27,8 @@ public final class Source {
     this(alias, relation, Role.TABLE);
   }
 
-  
   public Source(@Nullable String alias, Relation relation, Role role) {
- this.role = role;
+    this.role = role;
     this.alias = alias;
     this.relation = relation;
   }
@@ -38,7 +39,7 @@ public final class Source {
   }
 
   public Role role() {
- return role;
+    return role;
   }
 
   public Relation relation() {
@@ -61,5 +62,37 @@ public final class Source {
     return !relation.primaryKey().isEmpty()
         && relation.primaryKey().stream()
             .allMatch(name -> values.stream().anyMatch(value -> isColumn(value, name)));
+  }
+
+  /** Whether a condition gives the primary key one value, and so lets at most one row pass. */
+  public boolean hasKeyFixedBy(Bound condition) {
+    List<String> key = relation.primaryKey();
+    return !key.isEmpty() && key.stream().allMatch(column -> fixes(condition, column));
+  }
+
+  /**
+   * Whether the condition has {@code column = value}, with a value that is the same for all rows.
+   */
+  private boolean fixes(Bound condition, String column) {
+    Bound test = condition.ungrouped();
+    List<Bound> sides = test.operands();
+    if (test.form() == Form.PREDICATE && test.name().equals("AND")) {
+      return sides.stream().anyMatch(side -> fixes(side, column));
+    }
+    // A NOCASE column can equal both keys 'a' and 'A'.
+    return test.form() == Form.COMPARISON
+        && test.name().equals("=")
+        && sides.stream().anyMatch(side -> isColumn(side, column))
+        && sides.stream().anyMatch(Source::isSameForAllRows)
+        && sides.stream()
+            .noneMatch(side -> side.form() == Form.COLUMN && side.type().ignoresCase());
+  }
+
+  private static boolean isSameForAllRows(Bound value) {
+    return switch (value.form()) {
+      case PARAMETER, NUMBER, STRING, BLOB -> true;
+      case COLUMN -> !(value.meaning() instanceof Reference name) || name.isOuter();
+      default -> false;
+    };
   }
 }

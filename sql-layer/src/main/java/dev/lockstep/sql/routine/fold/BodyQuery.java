@@ -1,15 +1,14 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.routine.variable.VisibleColumns;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.translate.expand.StatementForms;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -34,8 +33,7 @@ record BodyQuery(String sql, QueryTree tree, Catalog catalog) {
             .map(QueryTree.Output::expression)
             .noneMatch(
                 value ->
-                    OuterReferences.usesOtherRows(value)
-                        || value.contains(SetFunctions::isCall));
+                    OuterReferences.usesOtherRows(value) || value.contains(SetFunctions::isCall));
   }
 
   /** Returns an expression for each column of the first row, which is NULL if there is none. */

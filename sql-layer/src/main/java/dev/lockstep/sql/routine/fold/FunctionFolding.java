@@ -8,14 +8,16 @@ import dev.lockstep.sql.routine.fold.CallSites.Invocation;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.statement.CallerView;
 import dev.lockstep.sql.statement.RoutineRights;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ParameterSpelling;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.translate.expand.StatementForms;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashMap;
@@ -68,7 +70,10 @@ public final class FunctionFolding {
     if (new CallSites(statement, catalog.routines()).sites.isEmpty()) {
       return statement.sql();
     }
-    return fold(StatementForms.withNumberedParameters(statement), null);
+    // With their numbers, parameters can be moved and repeated.
+    String numbered =
+        new ParameterSpelling(statement).numbered(new Span(0, statement.sql().length()));
+    return fold(statement.withText(numbered, Dialect.EXTENDED), null);
   }
 
   /**
