@@ -28,7 +28,7 @@ record Expansion(StatementCompiler compiler) implements Translator {
 
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
 
-      statement = next(statement, QueryTranslation.respelled(statement, compiler.mode().catalog()));
+      statement = next(statement, QueryTranslation.respelled(statement));
       return statement;
     } catch (StatementException e) {
       throw e.tracedBack(statement.sql(), written.sql());

@@ -11,6 +11,7 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.NumberTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.type.Typed;
@@ -54,9 +55,18 @@ record ComparisonBinder(ExpressionBinder expressions) {
       }
     }
     ExpressionBinder.refuseOtherPrecedence(node, sides);
-    Bound comparison = new Bound(node, expressions.source(), SqlType.BOOLEAN, sides);
+    Bound comparison = new Bound(node, expressions.source(), typeOf(node), sides);
     check(node, Rows.sidesOf(comparison).stream().map(Rows::valuesOf).toList());
     return comparison;
+  }
+
+  /** Released programs get the result of {@code x > ALL (…)} as the integer 0 or 1. */
+  private static SqlType typeOf(Expression node) {
+    return isQuantified(node) && !isMembership(node) ? NumberTypes.of(1L) : SqlType.BOOLEAN;
+  }
+
+  private static boolean isMembership(Expression node) {
+    return Operators.symbolOf(node).equals(Operators.nameOf(node).equals("ALL") ? "<>" : "=");
   }
 
   private void check(Expression node, List<List<? extends Typed>> rows) throws StatementException {
@@ -127,9 +137,7 @@ record ComparisonBinder(ExpressionBinder expressions) {
       element = element.replace("%s", "CAST(%s AS " + type + ")");
       list = list.operand(0).ungrouped();
     }
-    if (list.form() != Form.ARRAY
-        || list.operands().isEmpty()
-        || !(test.equals("= ANY") || test.equals("<> ALL"))) {
+    if (list.form() != Form.ARRAY || list.operands().isEmpty() || !isMembership(node)) {
       operands.add(expressions.value(array, scope));
       return expressions.apply(node, operands, List.of(), scope);
     }

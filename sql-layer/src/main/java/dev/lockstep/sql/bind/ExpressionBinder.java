@@ -203,7 +203,10 @@ final class ExpressionBinder {
   private Bound operation(Expression node, Scope scope) throws StatementException, SQLException {
     List<Bound> operands = new ArrayList<>(node.operands().size());
     for (int i = 0; i < node.operands().size(); i++) {
-      Bound operand = operand(node, i, scope);
+      Bound operand =
+          namesResult(node, i, scope)
+              ? leaf(node.operand(i), SqlType.DYNAMIC)
+              : operand(node, i, scope);
       if (node.form() != Form.CALL) {
         requireValue(operand);
       }
@@ -215,6 +218,14 @@ final class ExpressionBinder {
     }
     refuseOtherPrecedence(node, operands);
     return apply(node, operands, values(node.clauses(), scope), scope);
+  }
+
+  /** Whether GROUPING takes the alias of a result, which Calcite then looks up. */
+  private static boolean namesResult(Expression call, int index, Scope scope) {
+    Expression key = call.operand(index);
+    return (call.isCallOf("grouping") || call.isCallOf("grouping_id"))
+        && key.isWord(key.name())
+        && scope.resolve(null, key.name()) == null;
   }
 
   /** Binds an operand, in parentheses if SQLite would group it otherwise than the tree does. */
