@@ -3,6 +3,7 @@ package dev.lockstep.sql.bind;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
@@ -49,6 +50,9 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
   private final List<QueryTree.Named> sources = new ArrayList<>();
 
   private final Set<Span> ignoredStars = new HashSet<>();
+
+  /** Whether a source has the name by which RETURNING knows the changed row. */
+  private boolean hidesRow;
 
   /** Whether a subquery uses columns that it does not name. */
   private boolean hidesColumns;
@@ -172,6 +176,11 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
 
   /** Puts a result under a common table that has the table's name and other rows. */
   private Bound over(String rows, Bound value) throws StatementException, SQLException {
+    // SQLite resolves the names of a common table where it is used, so one source could see
+    // another.
+    List<Bound> parts = new ArrayList<>();
+    value.forEach(parts::add);
+    require(!hidesRow || parts.stream().filter(Bound::isSubquery).allMatch(EarlierRows::isFlat));
     List<Bound> operands = List.of(value);
     Template definition =
         Template.of(
@@ -181,6 +190,11 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
         new Application(
             "RETURNING", value.written(), operands, List.of(), operands, expressions.site());
     return expressions.inliner().inline(definition, call, scope).inlinedFor(value.written());
+  }
+
+  private static boolean isFlat(Bound subquery) {
+    return ((Subquery) subquery.meaning())
+        .expressions().stream().noneMatch(each -> each.contains(Bound::isSubquery));
   }
 
   private void require(boolean isPossible) throws StatementException {
@@ -218,6 +232,7 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
   @Override
   protected void join(QueryTree.Join join) {
     hidesColumns |= join.natural() || !join.using().isEmpty() || !join.columns().isEmpty();
+    hidesRow |= SqlNames.same(table.name(), join.name());
     if (join.source() instanceof QueryTree.Named named) {
       sources.add(named);
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.type.NumberTypes;
 import static dev.lockstep.sql.function.NumberOperators.FLOAT;
 import static dev.lockstep.sql.function.NumberOperators.NUMBER;
 import static dev.lockstep.sql.function.Overload.takes;
@@ -13,6 +12,7 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RuntimeCheck;
 import dev.lockstep.sql.runtime.compute.ValueRange;
 import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.NumberTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Trait;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class AggregateFunctions {
                   "The number of rows, or of values",
                   "count(*)",
                   "count(DISTINCT paid)")
-              .with(takes(ANY).optional(1).returns(SqlType.COUNT)),
+              .with(takes(ANY).optional(1).returns(SqlType.COUNT), RowCounts.OVERLOAD),
           ofPairs("covar_pop", "The covariance of a population"),
           ofPairs("covar_samp", "The covariance of a sample"),
           aggregate(
@@ -210,7 +210,8 @@ final class AggregateFunctions {
           .with(
               Overload.takes(ParameterType.ANY)
                   .variadic()
-                  .returns(call -> NumberTypes.of((1L << Math.min(call.size(), Integer.SIZE - 1)) - 1)));
+                  .returns(
+                      call -> NumberTypes.of((1L << Math.min(call.size(), Integer.SIZE - 1)) - 1)));
 
   private AggregateFunctions() {}
 

@@ -54,12 +54,14 @@ final class CallParser {
         Form.CALL, tokens.since(start), name, function.schema(), arguments, clauses, null, detail);
   }
 
-  /** Parses a call's arguments. The functions that turn rows into JSON also take {@code t.*}. */
+  /**
+   * Parses a call's arguments. Those that count rows or turn them into JSON also take {@code t.*}.
+   */
   private List<Expression> arguments(String function) throws StatementException {
     if (!tokens.isExtended()
         || !tokens.peek(1).equals(".")
         || !tokens.peek(2).equals("*")
-        || !function.matches("row_to_json|to_jsonb?|jsonb?_agg")) {
+        || !function.matches("count|row_to_json|to_jsonb?|jsonb?_agg")) {
       return expressions.list();
     }
     int start = tokens.start();
