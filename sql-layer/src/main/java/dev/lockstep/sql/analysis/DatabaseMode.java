@@ -6,10 +6,10 @@ import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.ddl.mode.TypedDefinitions;
 import dev.lockstep.sql.ddl.plan.ColumnTyping;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
+import dev.lockstep.sql.standard.StandardTranslator;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
@@ -29,7 +29,7 @@ final class DatabaseMode {
   private final Catalog catalog;
   private final boolean standard;
   private final ModeWarnings warnings;
-  private final StatementRewriter rewriter;
+  private final StandardTranslator translator;
   private final TypedDefinitions definitions;
 
   /** The cached schema digest; 0 until first computed. */
@@ -50,8 +50,8 @@ final class DatabaseMode {
 
     this.warnings = warnings;
     this.standard = catalog.convertsValues();
-    this.rewriter = new StatementRewriter(catalog);
-    this.definitions = new TypedDefinitions(connection, catalog, rewriter);
+    this.translator = new StandardTranslator(catalog);
+    this.definitions = new TypedDefinitions(connection, catalog, translator);
   }
 
   ModeWarnings warnings() {
@@ -66,8 +66,8 @@ final class DatabaseMode {
     return catalog;
   }
 
-  StatementRewriter rewriter() {
-    return rewriter;
+  StandardTranslator translator() {
+    return translator;
   }
 
   TypedDefinitions definitions() {

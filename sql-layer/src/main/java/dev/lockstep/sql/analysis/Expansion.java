@@ -37,7 +37,7 @@ record Expansion(StatementCompiler compiler) implements Translator {
 
   @Override
   public String lower(String sql) throws StatementException, SQLException {
-    return compiler.mode().rewriter().rewrite(of(parse(sql))).sql();
+    return compiler.mode().translator().translate(of(parse(sql))).sql();
   }
 
   /** Returns the input of the next stage, given the text that a stage has produced. */

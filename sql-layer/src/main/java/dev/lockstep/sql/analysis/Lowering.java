@@ -1,13 +1,10 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.RewrittenStatement;
-import dev.lockstep.sql.lower.StatementRewriter;
+import dev.lockstep.sql.standard.TranslatedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.text.TwoPhaseUpdate;
 import java.sql.SQLException;
 
 /** The last stages of the standard mode: binds and lowers a statement, and compiles the result. */
@@ -15,9 +12,9 @@ record Lowering(StatementCompiler compiler) {
 
   /** Lowers a query, a change of rows, EXPLAIN, or CREATE VIEW, INDEX or TRIGGER. */
   AnalyzedStatement ofStatement(ParsedStatement statement) throws StatementException, SQLException {
-    RewrittenStatement lowered;
+    TranslatedStatement lowered;
     try {
-      lowered = compiler.mode().rewriter().rewrite(statement);
+      lowered = compiler.mode().translator().translate(statement);
     } catch (SQLException e) {
       throw new StatementException(SqliteCompiler.statementError(e));
     }

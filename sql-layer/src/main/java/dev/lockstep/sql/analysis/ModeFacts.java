@@ -1,7 +1,7 @@
 package dev.lockstep.sql.analysis;
 
-import dev.lockstep.sql.lower.RewrittenStatement;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.standard.TranslatedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ModeEffects;
@@ -15,24 +15,24 @@ import java.util.UUID;
  *
  * @param sql the text that was bound
  */
-record ModeFacts(String sql, RewrittenStatement rewritten) {
+record ModeFacts(String sql, TranslatedStatement translated) {
 
   /** Adds the binder's types, conversions and warnings to the facts of the lowered text. */
   AnalyzedStatement appliedTo(AnalyzedStatement compiled) {
     List<ColumnInfo> columns = new ArrayList<>(compiled.columns());
     boolean isTyped =
         compiled.kind() != StatementKind.EXPLAIN
-            && rewritten.resultTypes().size() == columns.size();
-    List<ColumnType> types = isTyped ? rewritten.resultTypes() : List.of();
+            && translated.resultTypes().size() == columns.size();
+    List<ColumnType> types = isTyped ? translated.resultTypes() : List.of();
     for (int i = 0; i < types.size(); i++) {
       columns.set(i, typed(columns.get(i), types.get(i)));
     }
     return compiled.withMode(
         new ModeEffects(
             sql,
-            rewritten.parameters(),
-            rewritten.checks(),
-            rewritten.warnings(),
+            translated.parameters(),
+            translated.checks(),
+            translated.warnings(),
             List.of(),
             types),
         columns);

@@ -7,13 +7,13 @@ import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.standard.StandardTranslator;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -125,8 +125,8 @@ final class DescribedSchema {
 
   private List<ColumnType> inferredTypes(DescribedTable view) throws SQLException {
     try {
-      return new StatementRewriter(catalog)
-          .rewrite(ParsedStatement.of(everythingOf(view), Dialect.SQLITE))
+      return new StandardTranslator(catalog)
+          .translate(ParsedStatement.of(everythingOf(view), Dialect.SQLITE))
           .resultTypes();
     } catch (StatementException invalidView) {
       return List.of();

@@ -4,19 +4,20 @@ import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
-import dev.lockstep.sql.lower.value.Context;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.syntax.ParameterSpelling;
-import dev.lockstep.sql.lower.value.Parameters;
-import java.util.Set;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Parameters;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ParameterSpelling;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** Writes SQLite's SQL for a bound statement, or for an expression of a table's definition. */
-final class StatementLowering {
+public final class StatementLowering {
   private final Context context;
   private final QueryLowering queries;
   private final EditedText text;
@@ -28,17 +29,20 @@ final class StatementLowering {
   }
 
   /** A lowered text, and what must happen to its parameters. */
-  record Result(String sql, Parameters parameters, boolean hasAnalyticalForm) {}
+  public record Result(String sql, Parameters parameters, boolean hasAnalyticalForm) {}
 
-  static Result lower(BoundStatement statement, ParameterSpelling spelling) throws StatementException {
+  public static Result lower(BoundStatement statement, ParameterSpelling spelling)
+      throws StatementException {
     Set<Integer> unconverted = new HashSet<>();
     boolean keepsNumbers = false;
     boolean isAnalytical = AnalyticalForms.areIn(statement.tree());
     while (true) {
       Parameters parameters = new Parameters(Set.copyOf(unconverted));
-      NumberedLabels labels = new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
+      NumberedLabels labels =
+          new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
       StatementLowering lowering =
-          new StatementLowering(statement.source(), new Context(statement.site(), parameters), labels);
+          new StatementLowering(
+              statement.source(), new Context(statement.site(), parameters), labels);
       if (isAnalytical) {
         lowering.context.noteAnalyticalForm();
       }
@@ -57,8 +61,11 @@ final class StatementLowering {
     }
   }
 
-  /** Lowers an expression of a table's definition, for the column that receives it if there is one. */
-  static String lower(Bound value, String sql, Context context, BoundChange.@Nullable Target target)
+  /**
+   * Lowers an expression of a table's definition, for the column that receives it if there is one.
+   */
+  public static String lower(
+      Bound value, String sql, Context context, BoundChange.@Nullable Target target)
       throws StatementException {
     StatementLowering lowering = new StatementLowering(sql, context, new NumberedLabels(null, sql));
     Operand lowered = lowering.queries.expressions().lower(value);

@@ -3,8 +3,8 @@ package dev.lockstep.sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.rows.Database.Call;
+import dev.lockstep.sql.standard.StandardTranslator;
 import dev.lockstep.sql.text.SqlTokens;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -41,7 +41,7 @@ final class RewrittenRangesTest {
     try (Database database = new Database(file, SCHEMA);
         Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
       database.writer.offerAllFunctions();
-      String rewritten = new StatementRewriter(new Catalog(catalog)).rewrite(sql).sql();
+      String rewritten = new StandardTranslator(new Catalog(catalog)).translate(sql).sql();
 
       assertThat(rewritten).isNotEqualTo(sql);
       assertThat(reads(database, rewritten)).hasSameElementsAs(reads(database, sql));
@@ -58,7 +58,7 @@ final class RewrittenRangesTest {
       database.writer.offerAllFunctions();
       for (String key : List.of("id", "owner")) {
         String any = sql.formatted("lockstep_operator('ANY', " + key + ", '=', ?)");
-        String rewritten = new StatementRewriter(new Catalog(catalog)).rewrite(any).sql();
+        String rewritten = new StandardTranslator(new Catalog(catalog)).translate(any).sql();
 
         assertThat(database.effects(Call.of(rewritten, "{1,NULL,7}"), true).reads())
             .map(KeyRange::toString)
@@ -75,7 +75,7 @@ final class RewrittenRangesTest {
     schema.add("CREATE TABLE payout (id INTEGER PRIMARY KEY REFERENCES account, n INT)");
     try (Database database = new Database(file, schema);
         Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
-      String rewritten = new StatementRewriter(new Catalog(catalog)).rewrite(sql).sql();
+      String rewritten = new StandardTranslator(new Catalog(catalog)).translate(sql).sql();
 
       assertThat(rewritten).isNotEqualTo(sql);
       assertThat(reads(database, rewritten)).hasSameElementsAs(reads(database, sql));

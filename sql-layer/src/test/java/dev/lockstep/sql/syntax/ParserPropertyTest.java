@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
+import dev.lockstep.sql.standard.StandardTranslator;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import java.sql.Connection;
@@ -88,7 +88,7 @@ final class ParserPropertyTest {
   void loweredTextIsGroupedAsTheTreeSays() throws Exception {
     Grammar grammar = new Grammar(Dialect.SQLITE, random);
     TreePrinter withParentheses = new TreePrinter(true);
-    StatementRewriter translator = new StatementRewriter(new Catalog(sqlite));
+    StandardTranslator translator = new StandardTranslator(new Catalog(sqlite));
     ReplacedFunctions functions =
         ReplacedFunctions.register(
             sqlite, new StatementContext(), ReplacedFunctions.Session.OF_THE_CLIENT);
@@ -108,9 +108,9 @@ final class ParserPropertyTest {
   }
 
   /** Returns null if the standard mode refuses the statement. */
-  private static String lowered(String sql, StatementRewriter translator) throws SQLException {
+  private static String lowered(String sql, StandardTranslator translator) throws SQLException {
     try {
-      return translator.rewrite(ParsedStatement.of(sql, Dialect.EXTENDED)).sql();
+      return translator.translate(ParsedStatement.of(sql, Dialect.EXTENDED)).sql();
     } catch (StatementException e) {
       return null;
     }

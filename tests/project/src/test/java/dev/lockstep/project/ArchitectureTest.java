@@ -87,6 +87,7 @@ final class ArchitectureTest {
       "routine.fold",
       "ddl.plan",
       "lower",
+      "standard",
       "information",
       "ddl.mode",
       "ddl.split",

@@ -8,13 +8,13 @@ import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.TypeCheck;
+import dev.lockstep.sql.standard.StandardTranslator;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.SqlNames;
@@ -37,13 +37,13 @@ public final class ModeSwitch {
   private static final int TESTS_PER_SCAN = 100;
 
   private final Connection connection;
-  private final StatementRewriter rewriter;
+  private final StandardTranslator translator;
   private final List<String> tests = new ArrayList<>();
   private final List<String> changes = new ArrayList<>();
 
   private ModeSwitch(Connection connection) throws SQLException {
     this.connection = connection;
-    this.rewriter = StatementRewriter.forStored(new Catalog(connection));
+    this.translator = StandardTranslator.forStored(new Catalog(connection));
   }
 
   /**
@@ -102,7 +102,9 @@ public final class ModeSwitch {
       return;
     }
     String rewritten =
-        rewriter.rewrite(ParsedStatement.of(definition.sql(), Dialect.UNAMBIGUOUS_SQLITE)).sql();
+        translator
+            .translate(ParsedStatement.of(definition.sql(), Dialect.UNAMBIGUOUS_SQLITE))
+            .sql();
     if (definition.type().equals("trigger")) {
       changes.add(rewritten);
     } else if (!TypedTable.isSameExpression(rewritten, definition.sql())) {
@@ -114,7 +116,7 @@ public final class ModeSwitch {
   private void convertTable(StoredDefinition stored)
       throws StatementException, InvalidStatementException, SQLException {
     // Another program may have copied short rows into the table.
-    TypedTable table = TypedTable.ofStored(FullRows.unmarked(stored.sql()), rewriter);
+    TypedTable table = TypedTable.ofStored(FullRows.unmarked(stored.sql()), translator);
     if (!table.changedGeneratedColumns().isEmpty()) {
       throw Refusal.unsupported(
           "the generated column "

@@ -4,9 +4,9 @@ import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.plan.ColumnDefaults;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.RewrittenExpression;
-import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.standard.StandardTranslator;
+import dev.lockstep.sql.standard.TranslatedExpression;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -25,22 +25,22 @@ final class TableExpressions {
 
   private final CatalogTable table;
   private final Dialect dialect;
-  private final StatementRewriter rewriter;
+  private final StandardTranslator translator;
 
-  private TableExpressions(TableModel scope, Dialect dialect, StatementRewriter rewriter) {
+  private TableExpressions(TableModel scope, Dialect dialect, StandardTranslator translator) {
     this.table = catalogTable(scope);
     this.dialect = dialect;
-    this.rewriter = rewriter;
+    this.translator = translator;
   }
 
   /** For expressions as users write them. The scope is in SQLite's dialect. */
-  static TableExpressions written(TableModel scope, StatementRewriter rewriter) {
-    return new TableExpressions(scope, Dialect.EXTENDED, rewriter);
+  static TableExpressions written(TableModel scope, StandardTranslator translator) {
+    return new TableExpressions(scope, Dialect.EXTENDED, translator);
   }
 
   /** For the expressions that the table has stored, which may be lowered already. */
-  static TableExpressions stored(TableModel table, StatementRewriter rewriter) {
-    return new TableExpressions(table, Dialect.UNAMBIGUOUS_SQLITE, rewriter);
+  static TableExpressions stored(TableModel table, StandardTranslator translator) {
+    return new TableExpressions(table, Dialect.UNAMBIGUOUS_SQLITE, translator);
   }
 
   CatalogTable table() {
@@ -74,12 +74,12 @@ final class TableExpressions {
   }
 
   String condition(String sql) throws StatementException, SQLException {
-    return rewriter.rewriteCheck(sql, dialect, table).sql();
+    return translator.translateCheck(sql, dialect, table).sql();
   }
 
   /** Lowers an expression, and converts its value for the column unless that is null. */
-  RewrittenExpression value(String sql, String column) throws StatementException, SQLException {
-    return rewriter.rewriteExpression(sql, dialect, table, column);
+  TranslatedExpression value(String sql, String column) throws StatementException, SQLException {
+    return translator.translateExpression(sql, dialect, table, column);
   }
 
   /** Returns what stands after DEFAULT in place of a node of this statement. */

@@ -8,9 +8,9 @@ import dev.lockstep.sql.ddl.plan.Skeleton;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.standard.StandardTranslator;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
@@ -29,13 +29,13 @@ import java.util.List;
  */
 public final class TypedDefinitions implements ColumnTyping {
   private final Catalog catalog;
-  private final StatementRewriter rewriter;
+  private final StandardTranslator translator;
   private final Dependents dependents;
 
-  public TypedDefinitions(Connection connection, Catalog catalog, StatementRewriter rewriter) {
+  public TypedDefinitions(Connection connection, Catalog catalog, StandardTranslator translator) {
 
     this.catalog = catalog;
-    this.rewriter = rewriter;
+    this.translator = translator;
     this.dependents = new Dependents(connection);
   }
 
@@ -64,7 +64,7 @@ public final class TypedDefinitions implements ColumnTyping {
     String typed =
         new TypedTable(
                 new TableModel(new SourceText(sql), tree),
-                TableExpressions.written(scope, rewriter))
+                TableExpressions.written(scope, translator))
             .sql();
     return SequenceUpdate.isSequence(sql) ? typed : FullRows.marked(typed);
   }
@@ -95,7 +95,7 @@ public final class TypedDefinitions implements ColumnTyping {
     return List.of(
         TypedTable.ofStored(
                 sql.substring(0, name.span().end()) + " (" + String.join(", ", columns) + ")",
-                rewriter)
+                translator)
             .sql(),
         "INSERT INTO " + Words.name(name.name()) + " " + query);
   }
@@ -103,7 +103,7 @@ public final class TypedDefinitions implements ColumnTyping {
   @Override
   public String typed(String createTable) throws InvalidStatementException, SQLException {
     try {
-      return TypedTable.ofStored(createTable, rewriter).sql();
+      return TypedTable.ofStored(createTable, translator).sql();
     } catch (StatementException e) {
       throw invalid(e);
     }
@@ -113,8 +113,8 @@ public final class TypedDefinitions implements ColumnTyping {
   public String expression(String table, String expression)
       throws InvalidStatementException, SQLException {
     try {
-      return rewriter
-          .rewriteExpression(expression, Dialect.EXTENDED, catalog.table(table), null)
+      return translator
+          .translateExpression(expression, Dialect.EXTENDED, catalog.table(table), null)
           .sql();
     } catch (StatementException e) {
       throw invalid(e);
@@ -157,7 +157,7 @@ public final class TypedDefinitions implements ColumnTyping {
   }
 
   private TableExpressions written(String createTable) throws StatementException {
-    return TableExpressions.written(TableModel.parse(createTable, Dialect.SQLITE), rewriter);
+    return TableExpressions.written(TableModel.parse(createTable, Dialect.SQLITE), translator);
   }
 
   @Override

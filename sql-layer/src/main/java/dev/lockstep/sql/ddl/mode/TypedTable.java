@@ -6,11 +6,11 @@ import dev.lockstep.sql.ddl.plan.NotValid;
 import dev.lockstep.sql.ddl.type.DomainSql;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.RewrittenExpression;
-import dev.lockstep.sql.lower.StatementRewriter;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.TypeCheck;
+import dev.lockstep.sql.standard.StandardTranslator;
+import dev.lockstep.sql.standard.TranslatedExpression;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -43,10 +43,10 @@ final class TypedTable {
   private final List<String> changedGeneratedColumns = new ArrayList<>();
 
   /** Rewrites a stored definition, or one that was derived from a stored one. */
-  static TypedTable ofStored(String createTable, StatementRewriter rewriter)
+  static TypedTable ofStored(String createTable, StandardTranslator translator)
       throws StatementException, SQLException {
     TableModel table = TableModel.parse(createTable, Dialect.SQLITE);
-    return new TypedTable(table, TableExpressions.stored(table, rewriter));
+    return new TypedTable(table, TableExpressions.stored(table, translator));
   }
 
   /**
@@ -115,7 +115,7 @@ final class TypedTable {
         && !DomainSql.isCheck(text.of(clause.span()))) {
       edited.replace(text.withLeadingSpace(clause.span()), "");
     } else if (clause.rule() instanceof Constraint.Check check) {
-      rewriteCheck(check.condition().span(), !NotValid.isMarked(text.of(clause.span())));
+      translateCheck(check.condition().span(), !NotValid.isMarked(text.of(clause.span())));
     } else if (clause.rule() instanceof Constraint.Default given) {
       edited.replace(
           given.value().span(),
@@ -125,7 +125,7 @@ final class TypedTable {
     }
   }
 
-  private void rewriteCheck(Span condition, boolean isValid)
+  private void translateCheck(Span condition, boolean isValid)
       throws StatementException, SQLException {
     String rewritten = expressions.condition(edited.original(condition));
     if (isValid && !isSameExpression(rewritten, edited.original(condition))) {
@@ -137,8 +137,8 @@ final class TypedTable {
   private void rewriteGenerated(Span expression, boolean stored, String column)
       throws StatementException, SQLException {
     String original = edited.original(expression);
-    RewrittenExpression unconverted = expressions.value(original, null);
-    RewrittenExpression value = expressions.value(original, column);
+    TranslatedExpression unconverted = expressions.value(original, null);
+    TranslatedExpression value = expressions.value(original, column);
     if (!stored && value.callsNodeFunctions()) {
       if (unconverted.callsNodeFunctions()) {
         throw Refusal.unsupported(

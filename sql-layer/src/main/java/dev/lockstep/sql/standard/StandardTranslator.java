@@ -1,4 +1,4 @@
-package dev.lockstep.sql.lower;
+package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.analytical.QueryTranslation;
@@ -11,6 +11,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.StatementLowering;
 import dev.lockstep.sql.lower.value.Clocks;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Padding;
@@ -36,30 +37,30 @@ import org.jspecify.annotations.Nullable;
  * result or reports an error. A lowered view, trigger or index can be translated again. An instance
  * is valid until the schema changes, and is not thread-safe.
  */
-public final class StatementRewriter {
+public final class StandardTranslator {
   private final Catalog catalog;
   private final Binder binder;
 
-  public StatementRewriter(Catalog catalog) {
+  public StandardTranslator(Catalog catalog) {
     this(catalog, false);
   }
 
-  private StatementRewriter(Catalog catalog, boolean isForStored) {
+  private StandardTranslator(Catalog catalog, boolean isForStored) {
     this.catalog = catalog;
     this.binder = new Binder(catalog, isForStored, table -> !OldClockChecks.areIn(table, this));
   }
 
   /** Returns one for existing definitions, which keep their operators on JSONB and arrays. */
-  public static StatementRewriter forStored(Catalog catalog) {
-    return new StatementRewriter(catalog, true);
+  public static StandardTranslator forStored(Catalog catalog) {
+    return new StandardTranslator(catalog, true);
   }
 
   /** Translates a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. Others stay. */
-  public RewrittenStatement rewrite(ParsedStatement statement)
+  public TranslatedStatement translate(ParsedStatement statement)
       throws StatementException, SQLException {
     try {
       if (CatalogQueries.staysAsWritten(statement, catalog)) {
-        return new RewrittenStatement(statement.sql(), List.of(), List.of(), List.of(), List.of());
+        return new TranslatedStatement(statement.sql(), List.of(), List.of(), List.of(), List.of());
       }
       BoundStatement bound = binder.bind(statement);
       StatementLowering.Result lowered =
@@ -69,7 +70,7 @@ public final class StatementRewriter {
           lowered.hasAnalyticalForm()
               ? QueryTranslation.translate(lowered.sql(), catalog)
               : lowered.sql();
-      return new RewrittenStatement(
+      return new TranslatedStatement(
           sql,
           lowered.parameters().coercions(),
           lowered.parameters().checks(),
@@ -83,12 +84,12 @@ public final class StatementRewriter {
   }
 
   /** Parses a text in SQLite's dialect, and translates it. */
-  public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
-    return rewrite(ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE));
+  public TranslatedStatement translate(String sql) throws StatementException, SQLException {
+    return translate(ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE));
   }
 
   /** Translates the condition of a CHECK constraint. */
-  public RewrittenExpression rewriteCheck(String condition, Dialect dialect, CatalogTable table)
+  public TranslatedExpression translateCheck(String condition, Dialect dialect, CatalogTable table)
       throws StatementException, SQLException {
     Context context = contextAt(binder.site(Site.Destination.TABLE).withClockFraction(false));
     context.setCheck(true);
@@ -100,7 +101,7 @@ public final class StatementRewriter {
    *
    * @param targetColumn the column that receives the value, if there is one
    */
-  public RewrittenExpression rewriteExpression(
+  public TranslatedExpression translateExpression(
       String expression, Dialect dialect, CatalogTable table, @Nullable String targetColumn)
       throws StatementException, SQLException {
     Context context = contextAt(binder.site(Site.Destination.TABLE));
@@ -111,7 +112,7 @@ public final class StatementRewriter {
     return new Context(site, new Parameters(Set.of()));
   }
 
-  private RewrittenExpression expression(
+  private TranslatedExpression expression(
       String written, Dialect dialect, Context context, CatalogTable table, @Nullable String column)
       throws StatementException, SQLException {
     try {
@@ -123,7 +124,7 @@ public final class StatementRewriter {
           AnalyticalForms.areIn(tree)
               ? QueryTranslation.translateExpression(lowered, catalog)
               : lowered;
-      return new RewrittenExpression(sql, callsNodeFunctions(sql));
+      return new TranslatedExpression(sql, callsNodeFunctions(sql));
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();
     }

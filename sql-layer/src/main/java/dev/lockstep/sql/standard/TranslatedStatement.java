@@ -1,4 +1,4 @@
-package dev.lockstep.sql.lower;
+package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
@@ -6,13 +6,13 @@ import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
 
 /**
- * A statement after rewriting for the standard SQL mode, ready for SQLite to run. It has the same
- * result column labels and parameters as the original.
+ * A statement after its translation, ready for SQLite to run. It has the same result column labels
+ * and parameters as the original.
  *
  * @param parameters the conversions of bound values, at most one for each parameter
  * @param resultTypes the type of each result column; empty if the columns are not known
  */
-public record RewrittenStatement(
+public record TranslatedStatement(
     String sql,
     List<ParameterCoercion> parameters,
     List<ParameterCheck> checks,

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.lower;
+package dev.lockstep.sql.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class ClockRulesTest {
+final class ClocksTest {
   private SqliteWriter writer;
 
   @BeforeEach
@@ -80,12 +80,11 @@ final class ClockRulesTest {
   }
 
   private String at(long millis, String sql) throws Exception {
-    StatementRewriter rewriter = new StatementRewriter(new Catalog(writer.connection()));
+    StandardTranslator translator = new StandardTranslator(new Catalog(writer.connection()));
     writer.beginStatement(millis, 0, 0);
     try (ResultSet row =
         writer
-            .prepare(
-                rewriter.rewrite(ParsedStatement.of(sql, Dialect.EXTENDED)).sql())
+            .prepare(translator.translate(ParsedStatement.of(sql, Dialect.EXTENDED)).sql())
             .executeQuery()) {
       row.next();
       return row.getString(1);

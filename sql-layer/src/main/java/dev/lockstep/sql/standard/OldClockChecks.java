@@ -1,12 +1,12 @@
-package dev.lockstep.sql.lower;
+package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
@@ -19,7 +19,7 @@ import java.util.List;
 final class OldClockChecks {
   private OldClockChecks() {}
 
-  static boolean areIn(CatalogTable table, StatementRewriter rewriter)
+  static boolean areIn(CatalogTable table, StandardTranslator translator)
       throws StatementException, SQLException {
     if (table.createTable() == null || !mayReadClock(table.createTable())) {
       return false;
@@ -37,7 +37,11 @@ final class OldClockChecks {
                             node.form() == Form.COLUMN
                                 && coarse.contains(SqlNames.lower(node.name())));
         if (readsDefault
-            || (mayReadClock(check) && !rewriter.rewriteCheck(check, Dialect.UNAMBIGUOUS_SQLITE, table).sql().equals(check))) {
+            || (mayReadClock(check)
+                && !translator
+                    .translateCheck(check, Dialect.UNAMBIGUOUS_SQLITE, table)
+                    .sql()
+                    .equals(check))) {
           return true;
         }
       }

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.lower;
+package dev.lockstep.sql.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rewritten statements on a SQLite in memory. Its tables have no checks of their types. */
-final class StatementRewriterTest {
+final class StandardTranslatorTest {
   private static final String TABLES =
       """
       CREATE TABLE t (id INTEGER PRIMARY KEY, price DECIMAL(10,2), qty INT, big BIGINT, due DATE,
@@ -287,7 +287,7 @@ final class StatementRewriterTest {
 
   @Test
   void checksInAViewNeedNoFunctionsAndAreAddedOnce() throws Exception {
-    RewrittenStatement view =
+    TranslatedStatement view =
         rewrite(
             "CREATE VIEW v AS SELECT (SELECT day FROM log) a, sqrt(qty) b, substr(name, qty) c,"
                 + " substr(name, qty, qty) d, name = 'a'::char(2) e, (qty IN (VALUES (3), (4)))"
@@ -317,7 +317,7 @@ final class StatementRewriterTest {
         "substr(name, 1, qty)"
       })
   void checkedFunctionInAViewIsPortableAndRewrittenOnce(String value) throws Exception {
-    RewrittenStatement view = rewrite("CREATE VIEW v AS SELECT " + value + " AS x FROM t");
+    TranslatedStatement view = rewrite("CREATE VIEW v AS SELECT " + value + " AS x FROM t");
 
     assertThat(view.warnings()).isEmpty();
     assertThat(rewrite(view.sql())).isEqualTo(view);
@@ -325,7 +325,7 @@ final class StatementRewriterTest {
 
   @Test
   void castOfAKeyBecomesAConversionOfTheParameter() throws Exception {
-    RewrittenStatement delete = rewrite("DELETE FROM t WHERE tag = ?::uuid");
+    TranslatedStatement delete = rewrite("DELETE FROM t WHERE tag = ?::uuid");
 
     assertThat(delete.sql()).isEqualTo("DELETE FROM t WHERE tag = ?");
     assertThat(delete.parameters())
@@ -406,7 +406,7 @@ final class StatementRewriterTest {
 
   @Test
   void storedDefinitionsSortAndReadJsonWithoutFunctions() throws Exception {
-    RewrittenStatement view =
+    TranslatedStatement view =
         rewrite(
             "CREATE VIEW v AS SELECT name ->> 'a' AS a FROM t WHERE big + 1 > 0 ORDER BY id DESC");
 
@@ -442,7 +442,7 @@ final class StatementRewriterTest {
 
   @Test
   void labelsStayAndTypesAreReported() throws Exception {
-    RewrittenStatement query = rewrite("SELECT \"price\" * 2, least(due, seen), \"name\" FROM t");
+    TranslatedStatement query = rewrite("SELECT \"price\" * 2, least(due, seen), \"name\" FROM t");
 
     assertThat(query.resultTypes())
         .extracting(ColumnType::sql)
@@ -456,7 +456,7 @@ final class StatementRewriterTest {
 
   @Test
   void otherProgramsReadAViewOfSumsAndDays() throws Exception {
-    RewrittenStatement view =
+    TranslatedStatement view =
         rewrite(
             "CREATE VIEW v AS SELECT round(sum(price * qty) * 1.05, 2) a, due + 1 b FROM t GROUP BY"
                 + " due");
@@ -510,19 +510,19 @@ final class StatementRewriterTest {
   @Test
   void definitionsNeedNoFunctionsWherePossible() throws Exception {
     Catalog catalog = new Catalog(connection);
-    StatementRewriter rewriter = new StatementRewriter(catalog);
+    StandardTranslator translator = new StandardTranslator(catalog);
     CatalogTable table = catalog.table("t");
 
-    assertThat(rewriter.rewriteExpression("1.005", Dialect.EXTENDED, table, "price").sql())
+    assertThat(translator.translateExpression("1.005", Dialect.EXTENDED, table, "price").sql())
         .isEqualTo("1.01");
     assertThat(
-            rewriter
-                .rewriteExpression("qty * 1.075", Dialect.EXTENDED, table, "price")
+            translator
+                .translateExpression("qty * 1.075", Dialect.EXTENDED, table, "price")
                 .callsNodeFunctions())
         .isFalse();
     assertThat(
-            rewriter
-                .rewriteExpression("price / qty > 0", Dialect.EXTENDED, table, null)
+            translator
+                .translateExpression("price / qty > 0", Dialect.EXTENDED, table, null)
                 .callsNodeFunctions())
         .isTrue();
   }
@@ -535,15 +535,15 @@ final class StatementRewriterTest {
     return plain;
   }
 
-  private RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
-    return new StatementRewriter(new Catalog(connection))
-        .rewrite(ParsedStatement.of(sql, Dialect.EXTENDED));
+  private TranslatedStatement rewrite(String sql) throws StatementException, SQLException {
+    return new StandardTranslator(new Catalog(connection))
+        .translate(ParsedStatement.of(sql, Dialect.EXTENDED));
   }
 
   /** The first value of a statement's result, or the SQLSTATE of its failure. */
   private String answer(String sql, Object... parameters) {
     try {
-      RewrittenStatement rewritten = rewrite(sql);
+      TranslatedStatement rewritten = rewrite(sql);
       for (ParameterCheck check : rewritten.checks()) {
         check.check(parameters);
       }

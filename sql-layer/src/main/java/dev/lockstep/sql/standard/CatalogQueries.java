@@ -1,4 +1,4 @@
-package dev.lockstep.sql.lower;
+package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.catalog.Catalog;
