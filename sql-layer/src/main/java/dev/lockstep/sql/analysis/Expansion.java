@@ -10,8 +10,6 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.expand.BareFunctions;
-import dev.lockstep.sql.translate.expand.StatementForms;
 import java.sql.SQLException;
 
 /**
@@ -30,9 +28,6 @@ record Expansion(StatementCompiler compiler) implements Translator {
 
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
 
-      statement = next(statement, BareFunctions.expand(statement, compiler.mode().catalog()));
-      statement = next(statement, StatementForms.expand(statement, compiler.mode().catalog()));
-
       statement = next(statement, QueryTranslation.respelled(statement));
       return statement;
     } catch (StatementException e) {
@@ -42,7 +37,7 @@ record Expansion(StatementCompiler compiler) implements Translator {
 
   @Override
   public String lower(String sql) throws StatementException, SQLException {
-    return compiler.mode().rewriter().rewrite(of(parse(sql))).sql();
+    return compiler.mode().translator().translate(of(parse(sql))).sql();
   }
 
   /** Returns the input of the next stage, given the text that a stage has produced. */

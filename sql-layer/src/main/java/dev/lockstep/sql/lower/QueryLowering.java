@@ -11,14 +11,15 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.Words;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lowers queries. Each call edits its own copy of the text, so a query can be lowered twice. */
@@ -159,7 +160,16 @@ final class QueryLowering {
 
   void with(List<BoundQuery.CommonTable> tables, EditedText text) throws StatementException {
     for (BoundQuery.CommonTable table : tables) {
-      text.replace(table.query().tree().span(), source(table.query()));
+      Span span = table.query().tree().span();
+      text.replace(span, source(table.query()));
+      if (!table.unlisted().isEmpty()) {
+        int closing = table.query().source().lastIndexOf(')', span.start());
+        text.replace(
+            new Span(closing, closing + 1),
+            table.unlisted().stream()
+                .map(Words::name)
+                .collect(Collectors.joining(", ", ", ", ")")));
+      }
     }
   }
 
