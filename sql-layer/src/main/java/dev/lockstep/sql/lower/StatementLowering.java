@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes SQLite's SQL for a bound statement, or for an expression of a table's definition. */
-final class StatementLowering {
+public final class StatementLowering {
   private final Context context;
   private final QueryLowering queries;
   private final EditedText text;
@@ -30,9 +30,9 @@ final class StatementLowering {
   }
 
   /** A lowered text, and what must happen to its parameters. */
-  record Result(String sql, Parameters parameters, boolean hasAnalyticalForm) {}
+  public record Result(String sql, Parameters parameters, boolean hasAnalyticalForm) {}
 
-  static Result lower(BoundStatement statement, ParameterSpelling spelling)
+  public static Result lower(BoundStatement statement, ParameterSpelling spelling)
       throws StatementException {
     Set<Integer> unconverted = new HashSet<>();
     boolean keepsNumbers = false;
@@ -68,7 +68,8 @@ final class StatementLowering {
   /**
    * Lowers an expression of a table's definition, for the column that receives it if there is one.
    */
-  static String lower(Bound value, String sql, Context context, BoundChange.@Nullable Target target)
+  public static String lower(
+      Bound value, String sql, Context context, BoundChange.@Nullable Target target)
       throws StatementException {
     StatementLowering lowering =
         new StatementLowering(sql, context, new NumberedLabels(null, sql), false);
