@@ -1,6 +1,7 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.lower.RewrittenStatement;
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
@@ -34,7 +35,10 @@ record ModeFacts(String sql, RewrittenStatement rewritten) {
             rewritten.checks(),
             rewritten.warnings(),
             List.of(),
-            types),
+            types,
+            isTyped
+                ? rewritten.description()
+                : new StatementTypes(List.of(), rewritten.description().parameters())),
         columns);
   }
 

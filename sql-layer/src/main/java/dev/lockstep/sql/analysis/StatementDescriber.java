@@ -1,7 +1,6 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.metadata.TypeInference;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -12,8 +11,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Infers the types of analysed statements, reading and copying the schema lazily. Valid for one
- * schema version; not thread-safe.
+ * Describes analysed statements. In the standard mode, the binder has done that already. In
+ * SQLite's mode, the types are inferred from a lazy copy of the schema. Valid for one schema
+ * version; not thread-safe.
  */
 final class StatementDescriber implements AutoCloseable {
   private final Connection source;
@@ -51,21 +51,17 @@ final class StatementDescriber implements AutoCloseable {
     }
     AnalyzedStatement statement = statements.get(number);
     int columns = statement.columns().size();
-    boolean typed =
-        statement.systemRead() == null
-            && (statement.program() == null
-                || (statement.program().code().hasAnswer() && statement.mode().isRewritten()))
-            && (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML);
-    boolean afterDefinition =
-        statements.subList(0, number).stream().anyMatch(s -> s.kind() == StatementKind.DDL);
-    StatementTypes types =
-        typed && !afterDefinition
-            ? inference.of(
-                statement.mode().isRewritten() ? statement.mode().originalSql() : statement.sql(),
-                columns,
-                statement.parameterCount())
-            : StatementTypes.unknown(columns, statement.parameterCount());
-    return new DescribedStatement(statement, BoundTypes.of(statement, types));
+    boolean isInferred =
+        !statement.mode().isRewritten()
+            && statement.systemRead() == null
+            && statement.program() == null
+            && (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML)
+            && statements.subList(0, number).stream().noneMatch(s -> s.kind() == StatementKind.DDL);
+    return new DescribedStatement(
+        statement,
+        isInferred
+            ? inference.of(statement.sql(), columns, statement.parameterCount())
+            : statement.mode().description().padded(columns, statement.parameterCount()));
   }
 
   @Override

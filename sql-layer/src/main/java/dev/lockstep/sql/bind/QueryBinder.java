@@ -1,33 +1,34 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.type.CommonTypes;
-import java.util.function.Consumer;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.HashSet;
-import dev.lockstep.sql.syntax.Labels;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
-import java.sql.SQLException;
+import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.Labels;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import java.util.Set;
-import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.Typed;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** Binds the queries of one text. */
 final class QueryBinder {
   /** A part of the work. */
@@ -108,7 +109,9 @@ final class QueryBinder {
         query, expressions.source(), with, selects, orderBy, limits(query.limit(), common), result);
   }
 
-  /** Binds rows that need no common type, since each is assigned to columns. They are not sorted. */
+  /**
+   * Binds rows that need no common type, since each is assigned to columns. They are not sorted.
+   */
   BoundQuery separateRows(QueryTree query, Scope outer) throws StatementException, SQLException {
     Scope common = new Scope(outer);
     List<BoundQuery.CommonTable> with = with(query.with(), common);
@@ -152,6 +155,9 @@ final class QueryBinder {
     Results results =
         new ResultBinder(this, scope)
             .bind(select.outputs(), select.isValues() ? ResultBinder.Kind.VALUES : kind);
+    if (hasGroupingSets(select)) {
+      results = withOptionalKeys(results);
+    }
     scope.setResults(results.relation());
     Aggregates aggregates = new Aggregates(scope);
     return new BoundSelect(
@@ -162,12 +168,26 @@ final class QueryBinder {
         results.values().stream().anyMatch(value -> aggregates.firstIn(value) != null));
   }
 
+  private static boolean hasGroupingSets(Select select) {
+    return select.groupBy().stream().anyMatch(key -> key.form() == Form.GROUPING);
+  }
+
+  /** A grouping set gives NULL for the keys that it lacks. */
+  private static Results withOptionalKeys(Results results) {
+    List<Relation.Column> columns = new ArrayList<>();
+    for (Bound value : results.values()) {
+      Relation.Column column = results.relation().columns().get(columns.size());
+      columns.add(value.isAggregate() ? column : column.nullable());
+    }
+    return new Results(results.items(), new Relation(columns, results.relation().complete()));
+  }
+
   private static Relation union(List<BoundSelect> selects) throws StatementException {
     Relation first = selects.get(0).results().relation();
     if (selects.size() == 1) {
       return first;
     }
-    List<List<? extends Typed>> known = new ArrayList<>();
+    List<List<Bound>> known = new ArrayList<>();
     for (BoundSelect select : selects) {
       Relation own = select.results().relation();
       if (own.complete() && own.columns().size() == first.columns().size()) {
@@ -177,10 +197,14 @@ final class QueryBinder {
     List<Relation.Column> columns = new ArrayList<>();
     for (Relation.Column column : first.columns()) {
       int index = columns.size();
-      SqlType type = CommonTypes.of(known.stream().map(row -> row.get(index)).toList());
+      List<Bound> values = known.stream().map(row -> row.get(index)).toList();
+      SqlType type = CommonTypes.of(values);
+      Lineage lineage = known.size() == selects.size() ? Lineage.of(values) : Lineage.UNKNOWN;
+      boolean isOptional = selects.stream().anyMatch(each -> hasGroupingSets(each.tree()));
       columns.add(
           column
               .withType(known.size() == selects.size() ? type : SqlType.DYNAMIC)
+              .withLineage(isOptional ? lineage.optional() : lineage)
               .withNotNull(
                   selects.stream().allMatch(each -> each.results().relation().isNotNull(index))));
     }
@@ -191,7 +215,9 @@ final class QueryBinder {
   List<Bound> limits(QueryTree.Limit limit, Scope scope) throws StatementException, SQLException {
     for (Expression rows : limit.expressions()) {
       // LIMIT -1 is SQLite's way to say LIMIT ALL.
-      if (limit.standardSpelling() != null && rows.form() == Form.NUMBER && rows.name().startsWith("-")) {
+      if (limit.standardSpelling() != null
+          && rows.form() == Form.NUMBER
+          && rows.name().startsWith("-")) {
         throw expressions.located(
             Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "a number of rows cannot be negative"),
             rows.span());

@@ -1,19 +1,21 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
-import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Reference;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
-import java.sql.SQLException;
-import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.type.SqlType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Binds the list of a SELECT, of a row of VALUES, or of RETURNING. */
 record ResultBinder(QueryBinder queries, Scope scope) {
   /** What a list may contain. */
@@ -44,7 +46,9 @@ record ResultBinder(QueryBinder queries, Scope scope) {
       String name = kind == Kind.VALUES ? "column" + (columns.size() + 1) : label;
       items.add(new Results.Item(output, List.of(value), label));
       columns.add(
-          new Relation.Column(name, value.type().withoutOverflow()).withNotNull(isNotNull(value)));
+          new Relation.Column(name, value.type().withoutOverflow())
+              .withNotNull(isNotNull(value))
+              .withLineage(Lineage.of(List.of(value))));
     }
     return new Results(items, new Relation(columns, complete));
   }
@@ -94,7 +98,8 @@ record ResultBinder(QueryBinder queries, Scope scope) {
         && last.operand(last.operands().size() - 1).span().end() == end) {
       last = last.operand(last.operands().size() - 1);
     }
-    Reference name = last.form() == Form.COLUMN ? scope.resolve(last.qualifier(), last.name()) : null;
+    Reference name =
+        last.form() == Form.COLUMN ? scope.resolve(last.qualifier(), last.name()) : null;
     SqlType type = name == null ? value.type() : name.column().type();
     if (type.custom() instanceof ArrayType || type.has(SqlType.Trait.JSONB)) {
       throw Refusal.unsupported(

@@ -1,25 +1,27 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.BoundChange;
+import dev.lockstep.sql.bind.tree.Lineage;
+import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.bind.tree.Relation;
-import java.sql.SQLException;
 import java.util.Set;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.catalog.TableModel;
+
 /** The columns of tables and views. An instance is valid until the schema changes. */
 final class Tables {
   private final Catalog catalog;
@@ -70,7 +72,9 @@ final class Tables {
       String label = table.name() + "." + column.name();
       // With NULLS LAST after ORDER BY rank, a full-text table could not do the sorting itself.
       boolean notNull = column.notNull() || (table.virtual() && column.hidden());
-      columns.add(new Relation.Column(column.name(), label, type, column.hidden(), notNull));
+      columns.add(
+          new Relation.Column(
+              column.name(), label, type, column.hidden(), notNull, Lineage.of(column)));
     }
     return new Relation(columns, true, primaryKey);
   }
@@ -97,7 +101,8 @@ final class Tables {
 
   private Relation ofView(CatalogTable view, String name) throws StatementException, SQLException {
     if (!viewsBegun.add(name)) {
-      throw Refusal.of(SqlState.INVALID_RECURSION, "view " + view.name() + " is circularly defined");
+      throw Refusal.of(
+          SqlState.INVALID_RECURSION, "view " + view.name() + " is circularly defined");
     }
     try {
       QueryBinder queries =

@@ -28,54 +28,61 @@ final class JsonFunctions {
           SqlType.DYNAMIC,
           value -> value.type().isInterval() || value.is(Kind.ROW) ? Fit.NONE : Fit.DYNAMIC);
 
+  /** A document or a path. SQLite also takes its binary JSON and numbers. */
+  private static final ParameterType TEXT = new ParameterType("text", SqlType.TEXT, VALUE.fit());
+
   static final List<SqlFunction> ALL =
       List.of(
           scalar("json jsonb(doc)", "Checks a document, and removes its blanks", "json(doc)")
-              .with(document().named("json").loweredBy(Call::keep), document().named("jsonb")),
+              .with(
+                  document(TEXT).named("json").loweredBy(Call::keep),
+                  document(TEXT).named("jsonb")),
           scalar(
                   "json_array jsonb_array([value, ...])",
                   "An array of the values",
                   "json_array(name, qty)")
-              .with(document()),
+              .with(document(VALUE)),
           scalar(
                   "json_array_insert jsonb_array_insert([doc, ...])",
                   "Inserts elements at paths",
                   "json_array_insert(doc, '$[0]', qty)")
-              .with(document()),
+              .with(document(TEXT, TEXT, VALUE)),
           scalar(
                   "json_array_length(doc[, path])",
                   "The number of elements",
                   "json_array_length(doc)")
               .with(
-                  Overload.takes(VALUE)
+                  Overload.takes(TEXT)
                       .returns(SqlType.INTEGER)
                       .loweredBy(JsonFunctions::arrayLength),
-                  giving(SqlType.INTEGER)),
+                  giving(SqlType.INTEGER, TEXT)),
           scalar(
                   "json_error_position(s)",
                   "Where the first syntax error is, or 0",
                   "json_error_position(name)")
-              .with(giving(SqlType.DYNAMIC)),
+              .with(giving(SqlType.DYNAMIC, TEXT)),
           scalar(
                   "json_extract jsonb_extract([doc, ...])",
                   "The values at paths",
                   "json_extract(doc, '$[0]')")
-              .with(giving(SqlType.DYNAMIC)),
+              .with(giving(SqlType.DYNAMIC, TEXT)),
           aggregate(
                   "json_group_array jsonb_group_array(value)",
                   "Aggregates rows to an array",
                   "json_group_array(name)")
-              .with(document()),
+              .with(document(VALUE)),
           aggregate(
                   "json_group_object jsonb_group_object(key, value)",
                   "Aggregates rows to an object",
                   "json_group_object(id, name)")
-              .with(document()),
+              .with(document(TEXT, VALUE)),
           scalar(
                   "json_insert jsonb_insert([doc, ...])",
                   "Sets values at paths that are missing",
                   "json_insert(doc, '$[#]', qty)")
-              .with(postgres("jsonb_insert", "0"), document().when(call -> !hasPostgresPath(call))),
+              .with(
+                  postgres("jsonb_insert", "0"),
+                  document(TEXT, TEXT, VALUE).when(call -> !hasPostgresPath(call))),
           scalar(
                   "json_object jsonb_object([key, value, ...])",
                   "An object of the pairs",
@@ -84,46 +91,49 @@ final class JsonFunctions {
                   Overload.refusal(
                       "json_object() takes no arrays; list each key before its value",
                       JsonFunctions::hasArrayOfKeys),
-                  document()),
+                  document(VALUE)),
           scalar(
                   "json_patch jsonb_patch(doc, patch)",
                   "Merges objects, as RFC 7396 says",
                   "json_patch(doc, '{\"a\":1}')")
-              .with(document()),
+              .with(document(TEXT)),
           scalar("json_pretty(doc[, indent])", "The document on indented lines", "json_pretty(doc)")
-              .with(document()),
-          scalar("json_quote(value)", "The value as JSON", "json_quote(name)").with(document()),
+              .with(document(TEXT)),
+          scalar("json_quote(value)", "The value as JSON", "json_quote(name)")
+              .with(document(VALUE)),
           scalar(
                   "json_remove jsonb_remove([doc, ...])",
                   "Removes the values at paths",
                   "json_remove(doc, '$[0]')")
-              .with(document()),
+              .with(document(TEXT)),
           scalar(
                   "json_replace jsonb_replace([doc, ...])",
                   "Sets values at paths that exist",
                   "json_replace(doc, '$[0]', qty)")
-              .with(document()),
+              .with(document(TEXT, TEXT, VALUE)),
           scalar(
                   "json_set jsonb_set([doc, ...])",
                   "Sets values at paths",
                   "json_set(doc, '$[0]', qty)")
-              .with(postgres("jsonb_set", "1"), document().when(call -> !hasPostgresPath(call))),
+              .with(
+                  postgres("jsonb_set", "1"),
+                  document(TEXT, TEXT, VALUE).when(call -> !hasPostgresPath(call))),
           scalar("json_type(doc[, path])", "The type's name, such as `array`", "json_type(doc)")
-              .with(giving(SqlType.DYNAMIC)),
+              .with(giving(SqlType.DYNAMIC, TEXT)),
           scalar("json_valid(s[, flags])", "Whether the text is JSON", "json_valid(name)")
-              .with(giving(SqlType.BOOLEAN)));
+              .with(giving(SqlType.BOOLEAN, TEXT, VALUE)));
 
   private JsonFunctions() {}
 
-  private static Overload document() {
-    return giving(SqlType.DYNAMIC)
+  private static Overload document(ParameterType... parameters) {
+    return giving(SqlType.DYNAMIC, parameters)
         .returns(call -> JsonTypes.unchecked(call.name().startsWith("jsonb")));
   }
 
   /** Takes as many arguments as the entry says. */
-  private static Overload giving(SqlType result) {
-    return Overload.takes(VALUE)
-        .optional(1)
+  private static Overload giving(SqlType result, ParameterType... parameters) {
+    return Overload.takes(parameters)
+        .optional(parameters.length)
         .variadic()
         .returns(result)
         .loweredBy(

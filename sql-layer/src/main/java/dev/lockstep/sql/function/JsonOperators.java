@@ -29,6 +29,9 @@ final class JsonOperators {
           JsonTypes.JSONB,
           value -> value.type().matches(JsonTypes.JSONB) ? Fit.EXACT : Fit.NONE);
 
+  /** A key, a path of SQLite or an index. */
+  private static final ParameterType KEY = new ParameterType("key", SqlType.TEXT, ANY.fit());
+
   private static final JsonSignature CONTAINS =
       JsonSignature.of("jsonb_contains", DOCUMENT, DOCUMENT);
 
@@ -38,16 +41,16 @@ final class JsonOperators {
               .when(JsonOperators::castsToJson)
               .returns(SpecialForms::customType)
               .loweredBy(JsonOperators::cast),
-          Overload.of("->", CHECKED_JSONB, ANY)
+          Overload.of("->", CHECKED_JSONB, KEY)
               .returns(JsonTypes.JSONB)
               .loweredBy(JsonArrows::ofJsonb),
-          Overload.of("->", ANY, ANY)
+          Overload.of("->", ANY, KEY)
               .returns(call -> JsonTypes.unchecked(JsonTypes.isJsonb(call.argument(0))))
               .loweredBy(JsonArrows::ofJson),
-          Overload.of("->>", CHECKED_JSONB, ANY)
+          Overload.of("->>", CHECKED_JSONB, KEY)
               .returns(SqlType.TEXT)
               .loweredBy(JsonArrows::ofJsonb),
-          Overload.of("->>", ANY, ANY).returns(SqlType.TEXT).loweredBy(JsonArrows::ofJson),
+          Overload.of("->>", ANY, KEY).returns(SqlType.TEXT).loweredBy(JsonArrows::ofJson),
           Overload.of("#>", DOCUMENT, PATH)
               .returns(JsonOperators::checkedDocument)
               .loweredBy(call -> call.marked(at(call))),

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.lower;
 
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
@@ -11,10 +12,12 @@ import java.util.List;
  *
  * @param parameters the conversions of bound values, at most one for each parameter
  * @param resultTypes the type of each result column; empty if the columns are not known
+ * @param description what clients are told about the columns and parameters
  */
 public record RewrittenStatement(
     String sql,
     List<ParameterCoercion> parameters,
     List<ParameterCheck> checks,
     List<ColumnType> resultTypes,
+    StatementTypes description,
     List<String> warnings) {}

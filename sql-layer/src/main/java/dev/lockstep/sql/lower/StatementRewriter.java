@@ -4,30 +4,33 @@ import dev.lockstep.sql.bind.Binder;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
-import dev.lockstep.sql.system.CancelFunction;
+import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.describe.Descriptions;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Clocks;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.Padding;
+import dev.lockstep.sql.lower.value.Parameters;
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.syntax.ParameterSpelling;
-import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.bind.tree.Relation;
-import java.sql.SQLException;
-import java.util.Set;
-import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.system.CancelFunction;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.type.Site;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Binds and lowers the statements of the standard mode, so that SQLite either computes PostgreSQL's
  * result or reports an error. A lowered view, trigger or index can be translated again. An instance
@@ -52,13 +55,16 @@ public final class StatementRewriter {
   }
 
   /** Translates a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. Others stay. */
-  public RewrittenStatement rewrite(ParsedStatement statement) throws StatementException, SQLException {
+  public RewrittenStatement rewrite(ParsedStatement statement)
+      throws StatementException, SQLException {
     try {
       if (CatalogQueries.staysAsWritten(statement, catalog)) {
-        return new RewrittenStatement(statement.sql(), List.of(), List.of(), List.of(), List.of());
+        return new RewrittenStatement(
+            statement.sql(), List.of(), List.of(), List.of(), StatementTypes.NONE, List.of());
       }
       BoundStatement bound = binder.bind(statement);
-      StatementLowering.Result lowered = StatementLowering.lower(bound, new ParameterSpelling(statement));
+      StatementLowering.Result lowered =
+          StatementLowering.lower(bound, new ParameterSpelling(statement));
       Relation result = bound.result();
       return new RewrittenStatement(
           lowered.sql(),
@@ -67,6 +73,7 @@ public final class StatementRewriter {
           result.complete()
               ? result.columns().stream().map(column -> Padding.resultType(column.type())).toList()
               : List.of(),
+          Descriptions.of(bound, lowered.parameters().coercions()),
           warnings(bound.tree(), lowered.sql()));
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();

@@ -3,6 +3,7 @@ package dev.lockstep.sql.metadata;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.metadata.StatementTypes.Parameter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,11 @@ public final class ParameterTypes {
     meets(number, ValueType.of(column), never ? Nullability.NEVER : Nullability.POSSIBLE);
   }
 
-  List<Parameter> list(int count) {
+  public int greatestNumber() {
+    return found.isEmpty() ? 0 : Collections.max(found.keySet());
+  }
+
+  public List<Parameter> list(int count) {
     List<Parameter> list = new ArrayList<>(count);
     for (int i = 1; i <= count; i++) {
       list.add(found.getOrDefault(i, Parameter.UNKNOWN));

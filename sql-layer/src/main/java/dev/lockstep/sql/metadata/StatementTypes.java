@@ -2,6 +2,7 @@ package dev.lockstep.sql.metadata;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * What is known of a statement's result columns and parameters without executing it.
@@ -10,16 +11,22 @@ import java.util.List;
  * @param parameters one for each parameter number, from 1
  */
 public record StatementTypes(List<ResultColumn> columns, List<Parameter> parameters) {
+  public static final StatementTypes NONE = new StatementTypes(List.of(), List.of());
+
   public StatementTypes {
     columns = List.copyOf(columns);
     parameters = List.copyOf(parameters);
   }
 
-  /** Returns an instance in which every column and parameter has an unknown type. */
-  public static StatementTypes unknown(int columns, int parameters) {
+  /** Returns the types for a statement with so many columns and parameters. Others are unknown. */
+  public StatementTypes padded(int columnCount, int parameterCount) {
     return new StatementTypes(
-        Collections.nCopies(columns, ResultColumn.UNKNOWN),
-        Collections.nCopies(parameters, Parameter.UNKNOWN));
+        columns.size() == columnCount
+            ? columns
+            : Collections.nCopies(columnCount, ResultColumn.UNKNOWN),
+        IntStream.range(0, parameterCount)
+            .mapToObj(i -> i < parameters.size() ? parameters.get(i) : Parameter.UNKNOWN)
+            .toList());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.statement;
 
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param warnings messages for the client, at every execution
  * @param oneTimeWarnings messages that only the first client receives
  * @param resultTypes the binder's type of each result column; empty if they are not known
+ * @param description what the binder tells clients about the columns and parameters that it knows
  */
 public record ModeEffects(
     String originalSql,
@@ -23,7 +25,8 @@ public record ModeEffects(
     List<ParameterCheck> checks,
     List<String> warnings,
     List<OneTimeWarning> oneTimeWarnings,
-    List<ColumnType> resultTypes) {
+    List<ColumnType> resultTypes,
+    StatementTypes description) {
   static final ModeEffects NONE = ofWarnings(List.of(), List.of());
 
   public ModeEffects {
@@ -37,13 +40,15 @@ public record ModeEffects(
   /** Returns the effects of SQLite's mode, which only warns. */
   public static ModeEffects ofWarnings(
       List<String> warnings, List<OneTimeWarning> oneTimeWarnings) {
-    return new ModeEffects(null, List.of(), List.of(), warnings, oneTimeWarnings, List.of());
+    return new ModeEffects(
+        null, List.of(), List.of(), warnings, oneTimeWarnings, List.of(), StatementTypes.NONE);
   }
 
   /** Returns a copy with further warnings. */
   public ModeEffects withWarnings(List<String> more) {
     List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
-    return new ModeEffects(originalSql, parameters, checks, all, oneTimeWarnings, resultTypes);
+    return new ModeEffects(
+        originalSql, parameters, checks, all, oneTimeWarnings, resultTypes, description);
   }
 
   public boolean isRewritten() {

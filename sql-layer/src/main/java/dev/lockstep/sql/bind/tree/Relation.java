@@ -1,12 +1,11 @@
 package dev.lockstep.sql.bind.tree;
 
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.Typed;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.Typed;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of a table, view or query.
@@ -15,7 +14,8 @@ import java.util.stream.IntStream;
  * @param primaryKey the names of the key columns of a table; otherwise empty
  * @param optional whether an outer join may find no row
  */
-public record Relation(List<Column> columns, boolean complete, List<String> primaryKey, boolean optional) {
+public record Relation(
+    List<Column> columns, boolean complete, List<String> primaryKey, boolean optional) {
   public static final Relation UNKNOWN = new Relation(List.of(), false);
 
   public Relation(List<Column> columns, boolean complete) {
@@ -33,17 +33,32 @@ public record Relation(List<Column> columns, boolean complete, List<String> prim
    * @param hidden whether {@code SELECT *} omits the column
    * @param notNull whether the column is known never to be NULL
    */
-  public record Column(String name, String label, SqlType type, boolean hidden, boolean notNull) implements Typed {
+  public record Column(
+      String name, String label, SqlType type, boolean hidden, boolean notNull, Lineage lineage)
+      implements Typed {
+    public Column(String name, String label, SqlType type, boolean hidden, boolean notNull) {
+      this(name, label, type, hidden, notNull, Lineage.UNKNOWN);
+    }
+
     public Column(String name, SqlType type) {
       this(name, name, type, false, false);
     }
 
     public Column withType(SqlType other) {
-      return new Column(name, label, other, hidden, notNull);
+      return new Column(name, label, other, hidden, notNull, lineage);
     }
 
     public Column withNotNull(boolean known) {
-      return new Column(name, label, type, hidden, known);
+      return new Column(name, label, type, hidden, known, lineage);
+    }
+
+    public Column withLineage(Lineage other) {
+      return new Column(name, label, type, hidden, notNull, other);
+    }
+
+    /** Returns the column for rows in which it may be missing. */
+    public Column nullable() {
+      return new Column(name, label, type, hidden, false, lineage.optional());
     }
 
     @Override
@@ -66,6 +81,10 @@ public record Relation(List<Column> columns, boolean complete, List<String> prim
     return complete && index < columns.size() ? columns.get(index).type() : SqlType.DYNAMIC;
   }
 
+  private Lineage lineage(int index) {
+    return complete && index < columns.size() ? columns.get(index).lineage() : Lineage.UNKNOWN;
+  }
+
   public boolean isNotNull(int index) {
     return complete && index >= 0 && index < columns.size() && columns.get(index).notNull();
   }
@@ -73,10 +92,7 @@ public record Relation(List<Column> columns, boolean complete, List<String> prim
   /** Returns a copy in which every column is nullable, as on the optional side of an outer join. */
   public Relation nullable() {
     return new Relation(
-        columns.stream().map(column -> column.withNotNull(false)).toList(),
-        complete,
-        primaryKey,
-        true);
+        columns.stream().map(Column::nullable).toList(), complete, primaryKey, true);
   }
 
   /**
@@ -88,7 +104,11 @@ public record Relation(List<Column> columns, boolean complete, List<String> prim
         ? this
         : new Relation(
             IntStream.range(0, names.size())
-                .mapToObj(i -> new Column(names.get(i), type(i)).withNotNull(isNotNull(i)))
+                .mapToObj(
+                    i ->
+                        new Column(names.get(i), type(i))
+                            .withNotNull(isNotNull(i))
+                            .withLineage(lineage(i)))
                 .toList(),
             true);
   }

@@ -1,7 +1,9 @@
 package dev.lockstep.sql.routine.procedure;
 
+import dev.lockstep.sql.describe.Descriptions;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.statement.ModeEffects;
@@ -57,12 +59,9 @@ final class BoundValues {
   }
 
   ModeEffects effects(String sql, List<Field> columns) {
+    List<ParameterCoercion> all = coercions.values().stream().filter(Objects::nonNull).toList();
+    List<ColumnType> types = columns.stream().map(column -> column.type().column()).toList();
     return new ModeEffects(
-        sql,
-        coercions.values().stream().filter(Objects::nonNull).toList(),
-        checks,
-        List.of(),
-        List.of(),
-        columns.stream().map(column -> column.type().column()).toList());
+        sql, all, checks, List.of(), List.of(), types, Descriptions.ofCall(types, all));
   }
 }

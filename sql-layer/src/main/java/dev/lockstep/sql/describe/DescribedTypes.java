@@ -1,0 +1,118 @@
+package dev.lockstep.sql.describe;
+
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.Lineage;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.lower.value.Padding;
+import dev.lockstep.sql.metadata.Family;
+import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.SqlType.Trait;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Names the type of a value for clients. That is the binder's type, spelled as its column was
+ * declared. Frameworks choose Java classes by it, so a computed integer remains a BIGINT, and a
+ * value whose type the binder does not check has the type that SQLite gives it.
+ */
+final class DescribedTypes {
+  /** A column can be read many times by each of many queries. */
+  private final Map<Bound, ValueType> known = new IdentityHashMap<>();
+
+  ValueType of(Relation.Column column) {
+    Lineage lineage = column.lineage();
+    ValueType source =
+        lineage.stored() != null
+            ? ValueType.of(lineage.stored())
+            : lineage.values().isEmpty() ? ValueType.ANY : common(lineage.values());
+    return spelled(Padding.resultType(column.type()), source);
+  }
+
+  /** Returns {@link ValueType#NULL} for a parameter, which adds nothing to a common type. */
+  ValueType of(Bound value) {
+    ValueType type = known.get(value);
+    if (type == null) {
+      type =
+          value.meaning() instanceof Reference name
+              ? of(name.column())
+              : spelled(value.type().toColumnType(), inSqlite(value));
+      known.put(value, type);
+    }
+    return type;
+  }
+
+  ValueType common(List<Bound> values) {
+    ValueType common = ValueType.NULL;
+    for (Bound value : values) {
+      common = common.or(of(value));
+    }
+    return common;
+  }
+
+  /** Returns the binder's type, or another name if that agrees with it or says more. */
+  static ValueType spelled(ColumnType bound, ValueType other) {
+    ColumnType named = ColumnType.of(other.declaration());
+    boolean isSameKind = named.kind() == bound.kind();
+    boolean agrees =
+        switch (bound.kind()) {
+          case ANY -> true;
+          case CUSTOM -> false;
+          case INTEGER -> isSameKind && named.size() >= bound.size();
+          // The binder takes substr() of a blob for a text.
+          case TEXT -> isSameKind || other.family() == Family.BLOB;
+          case BOOLEAN, DECIMAL, REAL, DATE, TIME, TIMESTAMP, UUID -> isSameKind;
+        };
+    return agrees ? other : ValueType.declared(bound.sql());
+  }
+
+  private ValueType inSqlite(Bound node) {
+    List<Bound> alternatives = Alternatives.of(node);
+    if (!alternatives.isEmpty()) {
+      return common(alternatives);
+    } else if (node.type().has(Trait.BLOB)) {
+      return ValueType.BLOB;
+    } else if (node.meaning() instanceof Subquery subquery && node.form() == Form.SUBQUERY) {
+      List<Relation.Column> columns = subquery.query().result().columns();
+      return columns.isEmpty() ? ValueType.ANY : of(columns.get(0));
+    }
+    return switch (node.form()) {
+      case NULL, PARAMETER -> ValueType.NULL;
+      case ARITHMETIC -> of(node.operand(0)).computedWith(of(node.operand(1)));
+      case SIGN -> of(node.operand(0)).number();
+      case BITWISE -> ValueType.BIGINT;
+      case CAST -> ofCast(node);
+      case CALL -> ofCall(node);
+      case CONCATENATION, JSON_PATH -> ValueType.TEXT;
+      default -> ValueType.ANY;
+    };
+  }
+
+  private static ValueType ofCast(Bound cast) {
+    return cast.is(Kind.INTEGER)
+        ? ValueType.BIGINT
+        : cast.is(Kind.TEXT) ? ValueType.TEXT : ValueType.ANY;
+  }
+
+  private ValueType ofCall(Bound call) {
+    if (call.type().has(Trait.JSON) || call.type().has(Trait.JSONB)) {
+      return call.type().has(Trait.JSONB) ? ValueType.BLOB : ValueType.TEXT;
+    }
+    return switch (call.name()) {
+      case "abs", "sum", "ceil", "ceiling", "floor" -> of(call.operand(0)).number();
+      case "substr", "substring" ->
+          of(call.operand(0)).family() == Family.BLOB ? ValueType.BLOB : ValueType.TEXT;
+      case "ntile" -> ValueType.BIGINT;
+      case "json_error_position", "lockstep_lock", "lockstep_unlock" -> ValueType.INTEGER;
+      case "lower_quartile", "upper_quartile", "unixepoch" -> ValueType.NUMERIC;
+      case "stdev" -> ValueType.REAL;
+      case "highlight", "json_type", "offsets", "snippet", "sqlite_version" -> ValueType.TEXT;
+      default -> call.is(Kind.TEXT) ? ValueType.TEXT : ValueType.ANY;
+    };
+  }
+}

@@ -1,0 +1,99 @@
+package dev.lockstep.sql.describe;
+
+import dev.lockstep.sql.bind.tree.BoundStatement;
+import dev.lockstep.sql.bind.tree.Lineage;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.metadata.Nullability;
+import dev.lockstep.sql.metadata.ParameterTypes;
+import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.metadata.StatementTypes.Parameter;
+import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
+import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes the statements of the standard mode. */
+public final class Descriptions {
+  private Descriptions() {}
+
+  /**
+   * Describes a query or a change of rows, given the conversions that its lowering has asked for.
+   */
+  public static StatementTypes of(BoundStatement statement, List<ParameterCoercion> coercions) {
+    DescribedTypes types = new DescribedTypes();
+    Nulls nulls = new Nulls();
+    List<ResultColumn> columns = new ArrayList<>();
+    if (statement.result().complete()) {
+      for (Relation.Column column : statement.result().columns()) {
+        columns.add(
+            new ResultColumn(
+                types.of(column),
+                nulls.mayBeIn(column) ? Nullability.POSSIBLE : Nullability.NEVER,
+                isRowid(column.lineage())));
+      }
+    }
+    ParameterTypes parameters = new ParameterTypes();
+    new ParameterContexts(types, parameters).visit(statement);
+    return new StatementTypes(columns, converted(parameters, coercions));
+  }
+
+  /** Describes the call of a routine. */
+  public static StatementTypes ofCall(List<ColumnType> results, List<ParameterCoercion> coercions) {
+    return new StatementTypes(
+        results.stream()
+            .map(type -> DescribedTypes.spelled(type, ValueType.ANY))
+            .map(type -> new ResultColumn(type, Nullability.UNKNOWN, false))
+            .toList(),
+        converted(new ParameterTypes(), coercions));
+  }
+
+  private static boolean isRowid(Lineage lineage) {
+    if (lineage.stored() != null) {
+      return lineage.stored().rowid();
+    }
+    return lineage.values().size() == 1
+        && lineage.values().get(0).ungrouped().meaning() instanceof Reference name
+        && name.column().lineage().stored() != null
+        && isRowid(name.column().lineage());
+  }
+
+  /** A parameter that is converted has the type of its conversion. */
+  private static List<Parameter> converted(
+      ParameterTypes found, List<ParameterCoercion> coercions) {
+    int count = found.greatestNumber();
+    for (ParameterCoercion coercion : coercions) {
+      count = Math.max(count, coercion.number());
+    }
+    List<Parameter> parameters = found.list(count);
+    for (ParameterCoercion coercion : coercions) {
+      Parameter inContext = parameters.get(coercion.number() - 1);
+      parameters.set(
+          coercion.number() - 1,
+          new Parameter(typeOf(coercion, inContext.type()), inContext.nullability()));
+    }
+    return parameters;
+  }
+
+  private static ValueType typeOf(ParameterCoercion coercion, ValueType inContext) {
+    return switch (coercion.use()) {
+      case ASSIGN, CAST, CAST_FOR_DATE, ADD -> DescribedTypes.spelled(coercion.type(), inContext);
+      case COMPARE, CONCAT -> DescribedTypes.spelled(unlimited(coercion.type()), inContext);
+      // Any number will do.
+      case COMPUTE -> inContext.family().isNumber() ? inContext : ValueType.NUMERIC;
+    };
+  }
+
+  /** Drops a type's length and scale, which do not limit the values that it is compared with. */
+  private static ColumnType unlimited(ColumnType type) {
+    return switch (type.kind()) {
+      case DECIMAL -> ColumnType.NUMERIC;
+      case TEXT -> ColumnType.TEXT;
+      case TIME, TIMESTAMP ->
+          new ColumnType(type.kind(), type.size(), ColumnType.TIMESTAMP.scale(), type.variant());
+      case BOOLEAN, INTEGER, REAL, DATE, UUID, CUSTOM, ANY -> type;
+    };
+  }
+}
