@@ -7,9 +7,11 @@ import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.Typed;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * and 1.0 in a JSONB, or '1 day' and '24:00:00' in an INTERVAL.
  */
 public final class EqualityKeys {
+  /** The functions that give the key of their first argument. */
+  public static final Set<String> FUNCTIONS =
+      Set.of("lockstep_lower", "lockstep_jsonb_key", "lockstep_array_key");
+
   private EqualityKeys() {}
 
   public static boolean isCitext(Typed value) {
@@ -56,10 +62,8 @@ public final class EqualityKeys {
   /** Whether an earlier rewriting has made this the key of its first operand. */
   public static boolean isKey(Bound node) {
     return !node.operands().isEmpty()
-        && (node.isCallOf("lockstep_lower")
-            || node.isCallOf(IntervalValues.KEY)
-            || node.isCallOf("lockstep_jsonb_key")
-            || node.isCallOf("lockstep_array_key"));
+        && node.form() == Form.CALL
+        && FUNCTIONS.contains(node.name());
   }
 
   /** Returns the key of a value, or the value itself if that will do. */
