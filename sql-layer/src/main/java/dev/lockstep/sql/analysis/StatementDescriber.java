@@ -1,10 +1,12 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.metadata.TypeInference;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
+import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.text.StatementKind;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -52,7 +54,7 @@ final class StatementDescriber implements AutoCloseable {
     AnalyzedStatement statement = statements.get(number);
     int columns = statement.columns().size();
     boolean isInferred =
-        !statement.mode().isRewritten()
+        hasSqlitesMeaning(statement)
             && statement.systemRead() == null
             && statement.program() == null
             && (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML)
@@ -62,6 +64,14 @@ final class StatementDescriber implements AutoCloseable {
         isInferred
             ? inference.of(statement.sql(), columns, statement.parameterCount())
             : statement.mode().description().padded(columns, statement.parameterCount()));
+  }
+
+  /** The standard mode too leaves a query unbound if it reads only SQLite's catalog. */
+  private static boolean hasSqlitesMeaning(AnalyzedStatement statement) {
+    ModeEffects mode = statement.mode();
+    return !mode.isRewritten()
+        || (mode.description().equals(StatementTypes.NONE)
+            && statement.sql().equals(mode.originalSql()));
   }
 
   @Override

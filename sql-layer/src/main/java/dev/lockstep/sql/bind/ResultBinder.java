@@ -81,7 +81,8 @@ record ResultBinder(QueryBinder queries, Scope scope) {
                 List.of(),
                 List.of(),
                 new Reference(slot.source(), column, notNull, false)));
-        columns.add(column.withNotNull(notNull));
+        Lineage lineage = Lineage.of(List.of(references.get(references.size() - 1)));
+        columns.add(column.withNotNull(notNull).withLineage(lineage));
       }
     }
     return references;

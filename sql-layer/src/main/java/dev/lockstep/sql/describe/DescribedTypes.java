@@ -10,6 +10,7 @@ import dev.lockstep.sql.metadata.Family;
 import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
 import java.util.IdentityHashMap;
@@ -66,9 +67,21 @@ final class DescribedTypes {
           case INTEGER -> isSameKind && named.size() >= bound.size();
           // The binder takes substr() of a blob for a text.
           case TEXT -> isSameKind || other.family() == Family.BLOB;
-          case BOOLEAN, DECIMAL, REAL, DATE, TIME, TIMESTAMP, UUID -> isSameKind;
+          case TIMESTAMP -> isSameKind && named.variant() == bound.variant();
+          case BOOLEAN, DECIMAL, REAL, DATE, TIME, UUID -> isSameKind;
         };
     return agrees ? other : ValueType.declared(bound.sql());
+  }
+
+  /** Drops a type's length and scale, which do not limit the values that it is compared with. */
+  static ColumnType unlimited(ColumnType type) {
+    return switch (type.kind()) {
+      case DECIMAL -> ColumnType.NUMERIC;
+      case TEXT -> ColumnType.TEXT;
+      case TIME, TIMESTAMP ->
+          new ColumnType(type.kind(), type.size(), ColumnType.TIMESTAMP.scale(), type.variant());
+      case BOOLEAN, INTEGER, REAL, DATE, UUID, CUSTOM, ANY -> type;
+    };
   }
 
   private ValueType inSqlite(Bound node) {
@@ -107,12 +120,38 @@ final class DescribedTypes {
       case "abs", "sum", "ceil", "ceiling", "floor" -> of(call.operand(0)).number();
       case "substr", "substring" ->
           of(call.operand(0)).family() == Family.BLOB ? ValueType.BLOB : ValueType.TEXT;
-      case "ntile" -> ValueType.BIGINT;
-      case "json_error_position", "lockstep_lock", "lockstep_unlock" -> ValueType.INTEGER;
-      case "lower_quartile", "upper_quartile", "unixepoch" -> ValueType.NUMERIC;
-      case "stdev" -> ValueType.REAL;
-      case "highlight", "json_type", "offsets", "snippet", "sqlite_version" -> ValueType.TEXT;
+      case "ntile", "year", "quarter", "month", "week", "dayofmonth", "hour", "minute" ->
+          ValueType.BIGINT;
+      case "unixepoch" ->
+          call.operands().stream().skip(1).allMatch(DescribedTypes::keepsWholeSeconds)
+              ? ValueType.BIGINT
+              : ValueType.NUMERIC;
+      case "charindex", "difference", "json_error_position", "lockstep_lock", "lockstep_unlock" ->
+          ValueType.INTEGER;
+      case "lower_quartile", "upper_quartile", "square" -> ValueType.NUMERIC;
+      case "atn2", "coth", "mod", "percentile_disc", "stdev" -> ValueType.REAL;
+      case "highlight",
+          "json_type",
+          "leftstr",
+          "offsets",
+          "padc",
+          "padl",
+          "padr",
+          "proper",
+          "replicate",
+          "rightstr",
+          "snippet",
+          "sqlite_source_id",
+          "sqlite_version",
+          "strfilter",
+          "timediff",
+          "unistr_quote" ->
+          ValueType.TEXT;
       default -> call.is(Kind.TEXT) ? ValueType.TEXT : ValueType.ANY;
     };
+  }
+
+  private static boolean keepsWholeSeconds(Bound modifier) {
+    return modifier.literal() instanceof String text && !SqlNames.lower(text).startsWith("subsec");
   }
 }

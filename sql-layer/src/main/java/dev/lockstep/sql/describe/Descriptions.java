@@ -4,6 +4,7 @@ import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.metadata.Nullability;
 import dev.lockstep.sql.metadata.ParameterTypes;
 import dev.lockstep.sql.metadata.StatementTypes;
@@ -50,14 +51,14 @@ public final class Descriptions {
         converted(new ParameterTypes(), coercions));
   }
 
-  private static boolean isRowid(Lineage lineage) {
-    if (lineage.stored() != null) {
-      return lineage.stored().rowid();
-    }
-    return lineage.values().size() == 1
-        && lineage.values().get(0).ungrouped().meaning() instanceof Reference name
-        && name.column().lineage().stored() != null
-        && isRowid(name.column().lineage());
+  /** Whether a result names the rowid of a table in its own FROM clause. */
+  private static boolean isRowid(Lineage result) {
+    CatalogTable.Column stored =
+        result.values().size() == 1
+                && result.values().get(0).ungrouped().meaning() instanceof Reference name
+            ? name.column().lineage().stored()
+            : null;
+    return stored != null && stored.rowid();
   }
 
   /** A parameter that is converted has the type of its conversion. */
@@ -80,20 +81,10 @@ public final class Descriptions {
   private static ValueType typeOf(ParameterCoercion coercion, ValueType inContext) {
     return switch (coercion.use()) {
       case ASSIGN, CAST, CAST_FOR_DATE, ADD -> DescribedTypes.spelled(coercion.type(), inContext);
-      case COMPARE, CONCAT -> DescribedTypes.spelled(unlimited(coercion.type()), inContext);
+      case COMPARE, CONCAT ->
+          DescribedTypes.spelled(DescribedTypes.unlimited(coercion.type()), inContext);
       // Any number will do.
       case COMPUTE -> inContext.family().isNumber() ? inContext : ValueType.NUMERIC;
-    };
-  }
-
-  /** Drops a type's length and scale, which do not limit the values that it is compared with. */
-  private static ColumnType unlimited(ColumnType type) {
-    return switch (type.kind()) {
-      case DECIMAL -> ColumnType.NUMERIC;
-      case TEXT -> ColumnType.TEXT;
-      case TIME, TIMESTAMP ->
-          new ColumnType(type.kind(), type.size(), ColumnType.TIMESTAMP.scale(), type.variant());
-      case BOOLEAN, INTEGER, REAL, DATE, UUID, CUSTOM, ANY -> type;
     };
   }
 }

@@ -17,6 +17,7 @@ import dev.lockstep.sql.metadata.ParameterTypes;
 import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -168,11 +169,16 @@ record ParameterContexts(DescribedTypes types, ParameterTypes found) {
   }
 
   private ValueType firstType(List<Bound> values) {
-    return values.stream()
-        .map(types::of)
-        .filter(ValueType::isKnown)
-        .findFirst()
-        .orElse(ValueType.ANY);
+    for (Bound value : values) {
+      ValueType type = types.of(value);
+      if (type.isKnown()) {
+        // The digits of a computed value say nothing about those of the parameter.
+        return value.column() == null && (value.is(Kind.DECIMAL) || value.type().isMoment())
+            ? ValueType.declared(DescribedTypes.unlimited(value.type().toConversionTarget()).sql())
+            : type;
+      }
+    }
+    return ValueType.ANY;
   }
 
   private void meet(List<Bound> values, ValueType type) {

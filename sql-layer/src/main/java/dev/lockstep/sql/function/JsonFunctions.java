@@ -5,6 +5,7 @@ import static dev.lockstep.sql.function.JsonSignature.FLAG;
 import static dev.lockstep.sql.function.JsonSignature.PATH;
 import static dev.lockstep.sql.function.SqlFunction.aggregate;
 import static dev.lockstep.sql.function.SqlFunction.scalar;
+import static dev.lockstep.sql.function.TextParameters.VALUE;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Operand;
@@ -12,24 +13,15 @@ import dev.lockstep.sql.lower.value.RuntimeCheck;
 import dev.lockstep.sql.runtime.compute.ValueRange;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.type.ArrayTypes;
-import dev.lockstep.sql.type.Casts.Fit;
 import dev.lockstep.sql.type.JsonTypes;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.Typed;
 import java.util.List;
 
 /** SQLite's functions of JSON. Those that begin with {@code jsonb} return SQLite's binary form. */
 final class JsonFunctions {
-  /** Any value that SQLite can hold. */
-  private static final ParameterType VALUE =
-      new ParameterType(
-          "value",
-          SqlType.DYNAMIC,
-          value -> value.type().isInterval() || value.is(Kind.ROW) ? Fit.NONE : Fit.DYNAMIC);
-
   /** A document or a path. SQLite also takes its binary JSON and numbers. */
-  private static final ParameterType TEXT = new ParameterType("text", SqlType.TEXT, VALUE.fit());
+  private static final ParameterType TEXT = VALUE.describedAs(SqlType.TEXT);
 
   static final List<SqlFunction> ALL =
       List.of(

@@ -30,7 +30,7 @@ final class JsonOperators {
           value -> value.type().matches(JsonTypes.JSONB) ? Fit.EXACT : Fit.NONE);
 
   /** A key, a path of SQLite or an index. */
-  private static final ParameterType KEY = new ParameterType("key", SqlType.TEXT, ANY.fit());
+  private static final ParameterType KEY = ANY.describedAs(SqlType.TEXT);
 
   private static final JsonSignature CONTAINS =
       JsonSignature.of("jsonb_contains", DOCUMENT, DOCUMENT);
@@ -147,6 +147,7 @@ final class JsonOperators {
     Typed document = call.argument(0);
     Typed key = call.argument(1);
     return JsonTypes.isJsonb(document)
+        && !key.is(Kind.BOOLEAN)
         && (document.is(Kind.CUSTOM)
             || (!call.site().isStored()
                 && (key.is(Kind.TEXT) || ArrayTypes.isArray(key) || document.column() != null)));

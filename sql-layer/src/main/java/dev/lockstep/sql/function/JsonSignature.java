@@ -29,8 +29,7 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
 
   /** Any value or row, which becomes JSON. */
   static final ParameterType VALUE =
-      new ParameterType(
-          "value", SqlType.DYNAMIC, value -> value.type().isInterval() ? Fit.NONE : Fit.DYNAMIC);
+      new ParameterType("value", SqlType.DYNAMIC, value -> Fit.DYNAMIC);
 
   /** A key, an index or an array of them. */
   static final ParameterType PATH =
@@ -75,7 +74,11 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
     for (int i = 0; i < call.size(); i++) {
       if (parameter(i).equals(DOCUMENT)) {
         checkDocument(call.argument(i), type);
-      } else if (parameter(i).equals(PATH) && JsonTypes.isJson(call.argument(i))) {
+      } else if (parameter(i).equals(FLAG)) {
+        Casts.checkCondition(call.argument(i));
+      } else if (parameter(i).equals(VALUE)) {
+        TypeErrors.refuseInterval(call.type(i));
+      } else if (JsonTypes.isJson(call.argument(i)) || call.type(i).isInterval()) {
         throw TypeErrors.noFunction(function.apply(call.name()), call.argument(i));
       }
     }

@@ -51,6 +51,11 @@ public record ParameterType(String name, SqlType type, Function<Typed, Fit> fit)
         });
   }
 
+  /** Takes the same values, but tells clients that a parameter has another type. */
+  public ParameterType describedAs(SqlType other) {
+    return new ParameterType(name, other, fit);
+  }
+
   /** Also takes these values, although PostgreSQL would not. */
   public ParameterType or(Predicate<Typed> isTolerated) {
     return new ParameterType(

@@ -49,7 +49,7 @@ final class Rounding {
 
   /** Returns {@code round} or {@code trunc}. */
   static Overload toScale(String step) {
-    return takes(NUMBER, ANY)
+    return takes(NUMBER, ANY.describedAs(SqlType.INTEGER))
         .optional(1)
         .returns(call -> typeAtScale(call, step))
         .loweredBy(call -> atScale(call, step));

@@ -40,19 +40,11 @@ final class SpecialForms {
               .loweredBy(call -> call.conversions().toCondition(call.argument(0))),
           Overload.takes(ANY)
               .variadic()
-              .named(
-                  "AND",
-                  "OR",
-                  "NOT",
-                  "ISNULL",
-                  "NOTNULL",
-                  "NOT NULL",
-                  "GLOB",
-                  "NOT GLOB",
-                  "MATCH",
-                  "NOT MATCH",
-                  "REGEXP",
-                  "NOT REGEXP")
+              .named("AND", "OR", "NOT", "ISNULL", "NOTNULL", "NOT NULL")
+              .returns(SqlType.BOOLEAN),
+          Overload.takes(ANY.describedAs(SqlType.TEXT))
+              .variadic()
+              .named("GLOB", "NOT GLOB", "MATCH", "NOT MATCH", "REGEXP", "NOT REGEXP")
               .returns(SqlType.BOOLEAN));
 
   private SpecialForms() {}

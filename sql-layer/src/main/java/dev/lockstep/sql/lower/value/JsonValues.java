@@ -1,23 +1,24 @@
 package dev.lockstep.sql.lower.value;
 
+import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.bind.tree.WholeRow;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.runtime.value.JsonType;
-import dev.lockstep.sql.type.JsonTypes;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
-import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.JsonTypes;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import java.util.StringJoiner;
+import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeFamily;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-import dev.lockstep.sql.bind.tree.WholeRow;
-import dev.lockstep.sql.text.Words;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
 /** JSON is held as the text that was given, and JSONB as the text of its normal form. */
 public final class JsonValues extends Representation {
   JsonValues(Context context) {
@@ -86,7 +87,9 @@ public final class JsonValues extends Representation {
         : converted.stream().map(EqualityKeys::orValue).toList();
   }
 
-  /** Whether this is a constant without numbers. Only they have several normal forms, as 1 and 1.0. */
+  /**
+   * Whether this is a constant without numbers. Only they have several normal forms, as 1 and 1.0.
+   */
   private static boolean hasOneSpelling(Operand operand) {
     return operand.is(Kind.NULL) || operand.sql().matches("'[^'\\d]*+'");
   }
@@ -114,6 +117,8 @@ public final class JsonValues extends Representation {
       return as(context, JsonTypes.JSON, value).sql();
     } else if (value.literal() != null) {
       return Coercion.literal(Json.text(value.literal()));
+    } else if (value.type().isInterval()) {
+      return of(context, Operand.of(context.conversions().toText(value).sql(), SqlType.TEXT));
     } else if (value.is(Kind.DYNAMIC)) {
       context.parameters().restrict(value, ParameterCheck.Rule.NO_TYPED_VALUE);
     }
