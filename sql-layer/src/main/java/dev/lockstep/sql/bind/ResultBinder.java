@@ -41,6 +41,7 @@ record ResultBinder(QueryBinder queries, Scope scope) {
       if (kind != Kind.OF_SUBQUERY || outputs.size() > 1) {
         queries.expressions().requireValue(value);
       }
+      Widths.requireSingle(value);
       refuseSubscriptAsAlias(output, value);
       String label = kind == Kind.VALUES ? "" : queries.label(output);
       String name = kind == Kind.VALUES ? "column" + (columns.size() + 1) : label;
@@ -63,7 +64,7 @@ record ResultBinder(QueryBinder queries, Scope scope) {
     ExpressionBinder expressions = queries.expressions();
     String table = star.qualifier();
     if (table != null && scope.sources().stream().noneMatch(source -> source.isNamed(table))) {
-      throw expressions.located(NameErrors.noSource(table, scope), star.span());
+      throw queries.errors().noSource(table, star.span(), scope);
     }
     List<Bound> references = new ArrayList<>();
     for (Scope.Slot slot : scope.slots(table)) {

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.lower;
+package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.analytical.QueryTranslation;
@@ -12,6 +12,7 @@ import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.describe.Descriptions;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.StatementLowering;
 import dev.lockstep.sql.lower.value.Clocks;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Padding;
@@ -38,30 +39,30 @@ import org.jspecify.annotations.Nullable;
  * result or reports an error. A lowered view, trigger or index can be translated again. An instance
  * is valid until the schema changes, and is not thread-safe.
  */
-public final class StatementRewriter {
+public final class StandardTranslator {
   private final Catalog catalog;
   private final Binder binder;
 
-  public StatementRewriter(Catalog catalog) {
+  public StandardTranslator(Catalog catalog) {
     this(catalog, false);
   }
 
-  private StatementRewriter(Catalog catalog, boolean isForStored) {
+  private StandardTranslator(Catalog catalog, boolean isForStored) {
     this.catalog = catalog;
     this.binder = new Binder(catalog, isForStored, table -> !OldClockChecks.areIn(table, this));
   }
 
   /** Returns one for existing definitions, which keep their operators on JSONB and arrays. */
-  public static StatementRewriter forStored(Catalog catalog) {
-    return new StatementRewriter(catalog, true);
+  public static StandardTranslator forStored(Catalog catalog) {
+    return new StandardTranslator(catalog, true);
   }
 
   /** Translates a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. Others stay. */
-  public RewrittenStatement rewrite(ParsedStatement statement)
+  public TranslatedStatement translate(ParsedStatement statement)
       throws StatementException, SQLException {
     try {
       if (CatalogQueries.staysAsWritten(statement, catalog)) {
-        return new RewrittenStatement(
+        return new TranslatedStatement(
             statement.sql(), List.of(), List.of(), List.of(), StatementTypes.NONE, List.of());
       }
       BoundStatement bound = binder.bind(statement);
@@ -69,8 +70,11 @@ public final class StatementRewriter {
           StatementLowering.lower(bound, new ParameterSpelling(statement));
       Relation result = bound.result();
       String sql =
- lowered.hasAnalyticalForm() ? QueryTranslation.translate(lowered.sql(), catalog) : lowered.sql();
-      return new RewrittenStatement(sql,
+          lowered.hasAnalyticalForm()
+              ? QueryTranslation.translate(lowered.sql(), catalog)
+              : lowered.sql();
+      return new TranslatedStatement(
+          sql,
           lowered.parameters().coercions(),
           lowered.parameters().checks(),
           result.complete()
@@ -84,12 +88,12 @@ public final class StatementRewriter {
   }
 
   /** Parses a text in SQLite's dialect, and translates it. */
-  public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
-    return rewrite(ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE));
+  public TranslatedStatement translate(String sql) throws StatementException, SQLException {
+    return translate(ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE));
   }
 
   /** Translates the condition of a CHECK constraint. */
-  public RewrittenExpression rewriteCheck(String condition, Dialect dialect, CatalogTable table)
+  public TranslatedExpression translateCheck(String condition, Dialect dialect, CatalogTable table)
       throws StatementException, SQLException {
     Context context = contextAt(binder.site(Site.Destination.TABLE).withClockFraction(false));
     context.setCheck(true);
@@ -101,7 +105,7 @@ public final class StatementRewriter {
    *
    * @param targetColumn the column that receives the value, if there is one
    */
-  public RewrittenExpression rewriteExpression(
+  public TranslatedExpression translateExpression(
       String expression, Dialect dialect, CatalogTable table, @Nullable String targetColumn)
       throws StatementException, SQLException {
     Context context = contextAt(binder.site(Site.Destination.TABLE));
@@ -112,7 +116,7 @@ public final class StatementRewriter {
     return new Context(site, new Parameters(Set.of()));
   }
 
-  private RewrittenExpression expression(
+  private TranslatedExpression expression(
       String written, Dialect dialect, Context context, CatalogTable table, @Nullable String column)
       throws StatementException, SQLException {
     try {
@@ -120,8 +124,11 @@ public final class StatementRewriter {
       Bound value = binder.bind(tree, written, table, context.site());
       BoundChange.Target target = column == null ? null : binder.assign(value, table, column);
       String lowered = StatementLowering.lower(value, written, context, target);
-      String sql = AnalyticalForms.areIn(tree) ? QueryTranslation.translateExpression(lowered, catalog) : lowered;
-      return new RewrittenExpression(sql, callsNodeFunctions(sql));
+      String sql =
+          AnalyticalForms.areIn(tree)
+              ? QueryTranslation.translateExpression(lowered, catalog)
+              : lowered;
+      return new TranslatedExpression(sql, callsNodeFunctions(sql));
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();
     }
@@ -147,7 +154,8 @@ public final class StatementRewriter {
     return SqlTokens.of(sql).stream()
         .anyMatch(
             token ->
-                sql.startsWith("lockstep_", token.start())
+                token.isName()
+                    && token.unquoted(sql).startsWith("lockstep_")
                     && !token.isWord(sql, CancelFunction.CANCEL)
                     && !token.isWord(sql, CancelFunction.TERMINATE)
                     && sql.startsWith("(", token.end()));

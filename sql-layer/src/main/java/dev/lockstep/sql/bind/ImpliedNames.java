@@ -1,28 +1,26 @@
-package dev.lockstep.sql.translate.expand;
+package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a result without an alias the name that PostgreSQL implies, such as {@code count} for
  * {@code count(*)}, if the statement uses that name. Other results keep their text as their label.
  */
-final class ImpliedAliases extends FormExpander {
+final class ImpliedNames extends TreeWalker<RuntimeException> {
   /** The queries of common tables and derived tables. */
   private final List<QueryTree> sources = new ArrayList<>();
 
@@ -31,31 +29,44 @@ final class ImpliedAliases extends FormExpander {
   /** For each column name in lower case, the span from its first use to its last. */
   private final Map<String, Span> uses = new HashMap<>();
 
-  ImpliedAliases(ParsedStatement statement) {
-    super(statement);
-  }
+  private ImpliedNames() {}
 
-  @Override
-  String expand() throws StatementException {
-    statement(statement.tree());
-    // An inner result ends first, and must be edited first.
-    Set<Output> used = new TreeSet<>(Comparator.comparingInt(output -> output.span().end()));
-    for (QueryTree query : sources) {
-      unnamed(query).filter(output -> isUsedOutside(query, output)).forEach(used::add);
+  /** Returns the names by the spans of their results. */
+  static Map<Span, String> in(ParsedStatement statement) {
+    ImpliedNames found = new ImpliedNames();
+    found.statement(statement.tree());
+    List<Output> used = new ArrayList<>();
+    for (QueryTree query : found.sources) {
+      unnamed(query).filter(output -> found.isUsedOutside(query, output)).forEach(used::add);
     }
-    for (QueryTree query : sorted) {
+    for (QueryTree query : found.sorted) {
       unnamed(query).filter(output -> isSortKey(query, output)).forEach(used::add);
     }
+    Map<Span, String> names = new HashMap<>();
     for (Output output : used) {
-      if (!uses.containsKey(SqlNames.lower(text.original(output.span())))) {
-        append(output.span(), " AS " + SqlNames.quoted(impliedName(output.expression())));
+      if (!found.uses.containsKey(SqlNames.lower(output.span().in(statement.sql())))) {
+        names.put(output.span(), of(output));
       }
     }
-    return text.current();
+    return names;
+  }
+
+  /** Returns a result's alias, or the name that PostgreSQL takes from a function or column. */
+  static @Nullable String of(Output output) {
+    return output.alias() == null ? of(output.expression()) : output.alias();
+  }
+
+  private static @Nullable String of(Expression value) {
+    return switch (value.form()) {
+      case CALL, COLUMN -> value.name();
+      case CAST, POSTFIX_CAST, GROUP, SUBSCRIPT -> of(value.operand(0));
+      case SUBQUERY -> of(value.query().selects().get(0).outputs().get(0));
+      default -> null;
+    };
   }
 
   @Override
-  public void query(QueryTree query) throws StatementException {
+  public void query(QueryTree query) {
     super.query(query);
     if (!query.orderBy().isEmpty()) {
       sorted.add(query);
@@ -63,31 +74,15 @@ final class ImpliedAliases extends FormExpander {
   }
 
   @Override
-  protected void commonTable(QueryTree.CommonTable table) throws StatementException {
+  protected void commonTable(QueryTree.CommonTable table) {
     super.commonTable(table);
     if (table.columns().isEmpty()) {
       sources.add(table.query());
-    } else {
-      completeColumnList(table);
-    }
-  }
-
-  /** PostgreSQL lets a common table list only its first columns. The others keep their names. */
-  private void completeColumnList(QueryTree.CommonTable table) throws StatementException {
-    QueryTree.Select first = table.query().selects().get(0);
-    List<String> missing =
-        first.outputs().stream()
-            .skip(table.columns().size())
-            .map(ImpliedAliases::resultName)
-            .toList();
-    if (!first.isValues() && !missing.isEmpty() && missing.stream().allMatch(Objects::nonNull)) {
-      int closing = statement.sql().lastIndexOf(')', table.query().span().start());
-      replace(new Span(closing, closing + 1), ", " + names(missing) + ")");
     }
   }
 
   @Override
-  protected void join(QueryTree.Join join) throws StatementException {
+  protected void join(QueryTree.Join join) {
     super.join(join);
     join.using().forEach(column -> noteUse(column, join.span()));
     if (join.source() instanceof QueryTree.Derived derived && join.columns().isEmpty()) {
@@ -96,7 +91,7 @@ final class ImpliedAliases extends FormExpander {
   }
 
   @Override
-  public void expression(Expression node) throws StatementException {
+  public void expression(Expression node) {
     super.expression(node);
     if (node.form() == Form.COLUMN) {
       noteUse(node.name(), node.span());
@@ -111,7 +106,7 @@ final class ImpliedAliases extends FormExpander {
   }
 
   private boolean isUsedOutside(QueryTree query, Output output) {
-    Span use = uses.get(SqlNames.lower(impliedName(output.expression())));
+    Span use = uses.get(SqlNames.lower(Objects.requireNonNull(of(output))));
     return use != null && (use.start() < query.span().start() || use.end() > query.span().end());
   }
 
@@ -120,8 +115,7 @@ final class ImpliedAliases extends FormExpander {
     // In SELECT date(date) … ORDER BY date, the key remains the table's column.
     return value.form() == Form.CALL
         && !value.contains(node -> node.isWord(value.name()))
-        && query.orderBy().stream()
-            .anyMatch(key -> key.operand(0).isWord(value.name()));
+        && query.orderBy().stream().anyMatch(key -> key.operand(0).isWord(value.name()));
   }
 
   /** Returns the results without a name of their own whose implied name no other result has. */
@@ -129,27 +123,14 @@ final class ImpliedAliases extends FormExpander {
     QueryTree.Select first = query.selects().get(0);
     List<Output> outputs = first.isValues() ? List.of() : first.outputs();
     return outputs.stream()
-        .filter(output -> labelOf(output) == null && impliedName(output.expression()) != null)
+        .filter(output -> output.alias() == null && output.expression().form() != Form.COLUMN)
+        .filter(output -> of(output) != null)
         .filter(output -> outputs.stream().filter(other -> mayClash(output, other)).count() == 1);
   }
 
   private static boolean mayClash(Output output, Output other) {
     return other.expression().form() == Form.STAR
         ? output.expression().form() != Form.CALL
-        : SqlNames.same(impliedName(output.expression()), resultName(other));
-  }
-
-  private static String resultName(Output output) {
-    return output.alias() == null ? impliedName(output.expression()) : output.alias();
-  }
-
-  /** Returns the name that PostgreSQL takes from a function or column, or null. */
-  private static String impliedName(Expression value) {
-    return switch (value.form()) {
-      case CALL, COLUMN -> value.name();
-      case CAST, POSTFIX_CAST, GROUP, SUBSCRIPT -> impliedName(value.operand(0));
-      case SUBQUERY -> resultName(value.query().selects().get(0).outputs().get(0));
-      default -> null;
-    };
+        : SqlNames.same(of(output), of(other));
   }
 }
