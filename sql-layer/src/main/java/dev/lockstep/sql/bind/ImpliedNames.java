@@ -1,20 +1,21 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
 import java.util.stream.Stream;
-import dev.lockstep.sql.syntax.TreeWalker;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Gives a result without an alias the name that PostgreSQL implies, such as {@code count} for
  * {@code count(*)}, if the statement uses that name. Other results keep their text as their label.

@@ -11,15 +11,15 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.Words;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.syntax.QueryTree.Output;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lowers queries. Each call edits its own copy of the text, so a query can be lowered twice. */
