@@ -7,6 +7,7 @@ import java.sql.ParameterMetaData;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The types and modes of a call's markers, as the routine declares them. */
 final class CallParameterMetaData extends LockstepParameterMetaData {
@@ -30,21 +31,31 @@ final class CallParameterMetaData extends LockstepParameterMetaData {
         new RoutineCatalog(new ConnectionMetaDataSource(connection))
             .parametersOf(call.simpleName());
     Parameter[] declared = new Parameter[markers];
-    for (Parameter parameter : parameters) {
-      if (parameter.position() == 0 && call.form() == CallText.Form.ESCAPE_WITH_RESULT) {
-        declared[0] = parameter;
-      }
-      for (int i = 0; i < call.arguments().size(); i++) {
-        CallText.Argument argument = call.arguments().get(i);
-        String name = names.get(argument.firstMarker());
-        boolean matches =
-            name == null ? parameter.position() == i + 1 : name.equalsIgnoreCase(parameter.name());
-        if (argument.isMarker() && matches) {
-          declared[argument.firstMarker() - 1] = parameter;
-        }
+    for (int i = 0; i < call.arguments().size(); i++) {
+      CallText.Argument argument = call.arguments().get(i);
+      String name = names.get(argument.firstMarker());
+      int position = i + 1;
+      if (argument.isMarker()) {
+        declared[argument.firstMarker() - 1] =
+            agreed(
+                parameters,
+                each ->
+                    name == null
+                        ? each.position() == position
+                        : name.equalsIgnoreCase(each.name()));
       }
     }
+    if (call.form() == CallText.Form.ESCAPE_WITH_RESULT) {
+      declared[0] = agreed(parameters, each -> each.position() == 0);
+    }
     return new CallParameterMetaData(declared);
+  }
+
+  /** Returns the parameter that passes a test, or null if overloaded routines differ in it. */
+  private static Parameter agreed(List<Parameter> all, Predicate<Parameter> test) {
+    List<Parameter> found = all.stream().filter(test).toList();
+    long kinds = found.stream().map(each -> List.of(each.type(), each.mode())).distinct().count();
+    return kinds == 1 ? found.get(0) : null;
   }
 
   @Override

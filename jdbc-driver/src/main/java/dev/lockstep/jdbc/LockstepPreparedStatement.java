@@ -54,6 +54,13 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private String sql;
   private final GeneratedKeys keys;
   private final Object[] values;
+
+  /** The classes that the values had when they were set, or null where that says nothing. */
+  private final Class<?>[] classes;
+
+  /** Whether the text calls an overloaded routine, and so is sent with {@link ArgumentCasts}. */
+  private boolean needsCasts;
+
   private final List<Object[]> batch = new ArrayList<>();
   private Described description;
 
@@ -94,6 +101,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
           count + " parameters; the limit is " + Limits.PARAMETERS_MAX);
     }
     this.values = new Object[count];
+    this.classes = new Class<?>[count];
     Arrays.fill(values, UNSET);
   }
 
@@ -106,13 +114,13 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public ResultSet executeQuery() throws SQLException {
-    warningOfShift(() -> execute(call(), Expectation.ROWS, GeneratedKeys.NONE));
+    executeOnce(() -> execute(call(), Expectation.ROWS, GeneratedKeys.NONE));
     return requiredResultSet();
   }
 
   @Override
   public boolean execute() throws SQLException {
-    return warningOfShift(() -> execute(call(), Expectation.ANY, keys));
+    return executeOnce(() -> execute(call(), Expectation.ANY, keys));
   }
 
   @Override
@@ -122,7 +130,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public long executeLargeUpdate() throws SQLException {
-    return warningOfShift(() -> update(call(), keys));
+    return executeOnce(() -> update(call(), keys));
   }
 
   @Override
@@ -152,6 +160,33 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   private interface Run<T> {
     T run() throws SQLException;
+  }
+
+  /** Executes the statement with the present values, whose types may have to choose a routine. */
+  private <T> T executeOnce(Run<T> execution) throws SQLException {
+    if (!needsCasts) {
+      try {
+        return warningOfShift(execution);
+      } catch (SQLException e) {
+        needsCasts =
+            ArgumentCasts.AMBIGUOUS_FUNCTION.equals(e.getSQLState()) && !withCasts().equals(sql);
+        if (!needsCasts) {
+          throw e;
+        }
+      }
+    }
+    String written = sql;
+    sql = withCasts();
+    try {
+      return warningOfShift(execution);
+    } finally {
+      sql = written;
+    }
+  }
+
+  private String withCasts() {
+    return ArgumentCasts.in(
+        sql, marker -> classes[selection == null ? marker : selection[marker] - 1]);
   }
 
   /**
@@ -347,6 +382,10 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   // ---- parameters
 
   private void set(int index, Object given) throws SQLException {
+    set(index, given, null);
+  }
+
+  private void set(int index, Object given, Class<?> type) throws SQLException {
     checkOpen();
     if (index < 1 || index > values.length) {
       throw DriverSqlState.INDEX_OUT_OF_RANGE.exception(
@@ -363,6 +402,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     }
     dependent |= value instanceof DependentValue;
     values[index - 1] = value;
+    classes[index - 1] = type;
     if (batch.isEmpty()) {
       shifted.clear(index);
     }
@@ -374,12 +414,12 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setNull(int index, int jdbcType) throws SQLException {
-    set(index, null);
+    set(index, null, ArgumentCasts.classOf(jdbcType));
   }
 
   @Override
   public void setNull(int index, int jdbcType, String typeName) throws SQLException {
-    set(index, null);
+    set(index, null, ArgumentCasts.classOf(jdbcType));
   }
 
   @Override
@@ -389,22 +429,22 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setByte(int index, byte value) throws SQLException {
-    set(index, (long) value);
+    set(index, (long) value, Byte.class);
   }
 
   @Override
   public void setShort(int index, short value) throws SQLException {
-    set(index, (long) value);
+    set(index, (long) value, Short.class);
   }
 
   @Override
   public void setInt(int index, int value) throws SQLException {
-    set(index, (long) value);
+    set(index, (long) value, Integer.class);
   }
 
   @Override
   public void setLong(int index, long value) throws SQLException {
-    set(index, value);
+    set(index, value, Long.class);
   }
 
   @Override
@@ -424,22 +464,22 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setString(int index, String value) throws SQLException {
-    set(index, value);
+    set(index, value, String.class);
   }
 
   @Override
   public void setNString(int index, String value) throws SQLException {
-    set(index, value);
+    set(index, value, String.class);
   }
 
   @Override
   public void setBytes(int index, byte[] value) throws SQLException {
-    set(index, value == null ? null : value.clone());
+    set(index, value == null ? null : value.clone(), byte[].class);
   }
 
   @Override
   public void setDate(int index, Date value) throws SQLException {
-    set(index, Parameters.of(value, moments()));
+    set(index, Parameters.of(value, moments()), Date.class);
   }
 
   @Override
@@ -449,12 +489,12 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       return;
     }
     MomentFormat there = moments().in(calendar);
-    set(index, there.stored(Moment.local(value, there.zone()).toLocalDate()));
+    set(index, there.stored(Moment.local(value, there.zone()).toLocalDate()), Date.class);
   }
 
   @Override
   public void setTime(int index, Time value) throws SQLException {
-    set(index, Parameters.of(value, moments()));
+    set(index, Parameters.of(value, moments()), Time.class);
   }
 
   @Override
@@ -464,7 +504,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       return;
     }
     MomentFormat there = moments().in(calendar);
-    set(index, there.stored(Moment.local(value, there.zone()).toLocalTime()));
+    set(index, there.stored(Moment.local(value, there.zone()).toLocalTime()), Time.class);
   }
 
   @Override
@@ -484,7 +524,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       set(index, converted);
       return;
     }
-    set(index, Instants.withDay(value, converted, there.zone()));
+    set(index, Instants.withDay(value, converted, there.zone()), Timestamp.class);
     if (CalendarShift.shifts(calendar, value)) {
       shifted.set(index);
     }
@@ -496,7 +536,8 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
         index,
         lockstepConnection().isStandardMode()
             ? TypedParameters.of(value, moments())
-            : Parameters.of(value, moments()));
+            : Parameters.of(value, moments()),
+        value == null ? null : value.getClass());
   }
 
   @Override
@@ -510,7 +551,8 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
         index,
         lockstepConnection().isStandardMode()
             ? TypedParameters.of(value, jdbcType, scale, moments())
-            : Parameters.of(value, jdbcType, scale, moments()));
+            : Parameters.of(value, jdbcType, scale, moments()),
+        ArgumentCasts.classOf(jdbcType));
   }
 
   @Override

@@ -41,7 +41,6 @@ SELECT table_name FROM information_schema.tables WHERE table_schema = 'public'
 > table_name text
 > item
 fails 42723: CREATE FUNCTION plus(int4, int) RETURNS int RETURN 1
-refused 0AL01: CREATE OR REPLACE FUNCTION plus(text) RETURNS int RETURN 1
 refused 0AL01: CREATE FUNCTION lower(int) RETURNS int RETURN 1
 fails 42P13: CREATE OR REPLACE FUNCTION plus(a int, b int = 1) RETURNS bigint RETURN 1
 fails 42P13: CREATE OR REPLACE FUNCTION plus(x int, b int = 1) RETURNS int RETURN 1

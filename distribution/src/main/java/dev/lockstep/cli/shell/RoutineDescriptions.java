@@ -37,17 +37,20 @@ final class RoutineDescriptions {
               SqlNames.lower(routine.kind().name()),
               text.parameters(),
               text.result(),
-              Objects.toString(routines.view(routine.name()).comment(), "")));
+              Objects.toString(routines.view(routine).comment(), "")));
     }
     printer.end();
   }
 
-  /** Prints a statement that can be edited and run again. */
+  /** Prints a statement for each routine of a name, which can be edited and run again. */
   void printDefinition(String name) throws CommandException {
-    RoutineView view = routines.view(name);
-    if (view == null) {
+    if (!routines.has(name)) {
       throw new CommandException("there is no routine " + name + "; \\df lists them");
     }
+    routines.views(name).forEach(this::printDefinition);
+  }
+
+  private void printDefinition(RoutineView view) {
     String sql = view.definition().replaceFirst("CREATE", "CREATE OR REPLACE") + ";";
     sql.lines()
         .map(

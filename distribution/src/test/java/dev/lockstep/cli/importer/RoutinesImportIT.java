@@ -36,8 +36,7 @@ final class RoutinesImportIT {
   @BeforeEach
   void importDump() throws Exception {
     assertThat(succeeded(cluster.load(Path.of(getClass().getResource("bank-clean.sql").toURI()))))
-        .contains("5 routines were created", "1 view was created", "3 triggers were created")
-        .contains("function kind: overloading", "function ask: it calls kind")
+        .contains("8 routines were created", "1 view was created", "3 triggers were created")
         .contains("procedure dynamic: EXECUTE", "procedure forget: it uses audit.journal");
   }
 
@@ -95,6 +94,7 @@ final class RoutinesImportIT {
   private static void assertBankWorks() throws SQLException {
     assertThat(cluster.query("CALL pay(1, fee('basic', 1), NULL)")).startsWith("8");
     assertThat(cluster.query("SELECT name FROM named")).isEqualTo("Ann|Ann");
+    assertThat(cluster.query("SELECT 10 * ask() + kind(5)")).isEqualTo("21");
     cluster.execute("DELETE FROM team");
     assertThat(cluster.query("SELECT edits FROM account WHERE id = 1")).isEqualTo("2");
     cluster.execute("CREATE OR REPLACE FUNCTION name_of(who int) RETURNS text RETURN 'x'");

@@ -8,25 +8,25 @@ import java.util.List;
 public final class RoutineCatalog {
   private static final String ROUTINES =
       """
-      SELECT routine_name, remarks, returns_set FROM information_schema.routines
-      WHERE routine_type LIKE ? AND routine_name ILIKE ? ORDER BY 1
+      SELECT routine_name, remarks, returns_set, specific_name FROM information_schema.routines
+      WHERE routine_type LIKE ? AND routine_name ILIKE ? ORDER BY 1, 4
       """;
 
   private static final String PARAMETERS =
       """
-      SELECT routine_name, position, name, mode, type, default_value FROM (
+      SELECT routine_name, position, name, mode, type, default_value, specific_name FROM (
         SELECT routine_type, routine_name, 0 AS position, 'returnValue' AS name, 'RESULT' AS mode,
-          declared_data_type AS type, NULL AS default_value
+          declared_data_type AS type, NULL AS default_value, specific_name
         FROM information_schema.routines WHERE declared_data_type IS NOT NULL
         UNION ALL
         SELECT r.routine_type, r.routine_name, p.ordinal_position,
           coalesce(p.parameter_name, '$' || p.ordinal_position),
           CASE WHEN r.returns_set = 'YES' AND p.parameter_mode = 'OUT' THEN 'COLUMN'
             ELSE p.parameter_mode END,
-          p.declared_data_type, p.parameter_default
+          p.declared_data_type, p.parameter_default, r.specific_name
         FROM information_schema.routines r
         JOIN information_schema.parameters p ON p.specific_name = r.specific_name) AS parameter
-      WHERE routine_type LIKE ? AND routine_name ILIKE ? AND name ILIKE ? ORDER BY 1, 2
+      WHERE routine_type LIKE ? AND routine_name ILIKE ? AND name ILIKE ? ORDER BY 1, 7, 2
       """;
 
   /** A parameter's mode. A function also has its result, or the columns of its rows. */
@@ -38,7 +38,7 @@ public final class RoutineCatalog {
     COLUMN
   }
 
-  record Routine(String name, String remarks, boolean returnsRows) {}
+  record Routine(String name, String remarks, boolean returnsRows, String specificName) {}
 
   /**
    * A parameter of a routine.
@@ -51,7 +51,8 @@ public final class RoutineCatalog {
       String name,
       Mode mode,
       DeclaredType type,
-      String defaultValue) {}
+      String defaultValue,
+      String specificName) {}
 
   private final MetaDataSource source;
 
@@ -59,7 +60,7 @@ public final class RoutineCatalog {
     this.source = source;
   }
 
-  /** Returns the parameters of the procedure or function with this name. */
+  /** Returns the parameters of the procedures and functions with this name. */
   public List<Parameter> parametersOf(String routine) throws SQLException {
     return parameters("%", routine.replaceAll("[\\\\%_]", "\\\\$0"), null);
   }
@@ -68,7 +69,12 @@ public final class RoutineCatalog {
   List<Routine> routines(String kind, String namePattern) throws SQLException {
     return query(
         ROUTINES,
-        row -> new Routine(row.getString(1), row.getString(2), row.getString(3).equals("YES")),
+        row ->
+            new Routine(
+                row.getString(1),
+                row.getString(2),
+                row.getString(3).equals("YES"),
+                row.getString(4)),
         kind,
         namePattern);
   }
@@ -84,7 +90,8 @@ public final class RoutineCatalog {
                 row.getString(3),
                 Mode.valueOf(row.getString(4)),
                 typeOf(row.getString(5)),
-                row.getString(6)),
+                row.getString(6),
+                row.getString(7)),
         kind,
         routinePattern,
         namePattern);

@@ -28,7 +28,15 @@ final class RoutineRows {
       long type = DatabaseMetaData.procedureNoResult;
       rows.add(
           new Object[] {
-            null, schema, routine.name(), null, null, null, routine.remarks(), type, routine.name()
+            null,
+            schema,
+            routine.name(),
+            null,
+            null,
+            null,
+            routine.remarks(),
+            type,
+            routine.specificName()
           });
     }
     return rows;
@@ -39,8 +47,10 @@ final class RoutineRows {
     Map<String, Routine> functions = new TreeMap<>();
     new Catalog(source)
         .functions(pattern)
-        .forEach(name -> functions.put(name, new Routine(name, null, false)));
-    catalog.routines("FUNCTION", pattern).forEach(stored -> functions.put(stored.name(), stored));
+        .forEach(name -> functions.put(name, new Routine(name, null, false, name)));
+    catalog
+        .routines("FUNCTION", pattern)
+        .forEach(stored -> functions.put(stored.specificName(), stored));
     List<Object[]> rows = new ArrayList<>();
     for (Routine routine : functions.values()) {
       long type =
@@ -48,7 +58,9 @@ final class RoutineRows {
               ? DatabaseMetaData.functionReturnsTable
               : DatabaseMetaData.functionNoTable;
       rows.add(
-          new Object[] {null, schema, routine.name(), routine.remarks(), type, routine.name()});
+          new Object[] {
+            null, schema, routine.name(), routine.remarks(), type, routine.specificName()
+          });
     }
     return rows;
   }
@@ -92,7 +104,7 @@ final class RoutineRows {
     Collections.addAll(row, (long) type.scale(), type.isNumber() ? 10L : null);
     Collections.addAll(row, (long) DatabaseMetaData.procedureNullable, null);
     Collections.addAll(row, afterRemarks);
-    Collections.addAll(row, null, (long) parameter.position(), "YES", parameter.routine());
+    Collections.addAll(row, null, (long) parameter.position(), "YES", parameter.specificName());
     return row.toArray();
   }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.hint.MissingFeatures;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.routine.procedure.ClientCall;
 import dev.lockstep.sql.routine.procedure.NarrowRows;
@@ -23,6 +24,7 @@ import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Recognises the statements that become programs, and lends the pipeline to their compiler. */
@@ -63,7 +65,11 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
   /** Refuses a CREATE FUNCTION or PROCEDURE that no call could run. The schema has its effect. */
   void check(Routine routine) throws StatementException, SQLException {
     Catalog catalog = compiler.mode().catalog();
-    ProgramCompiler.check(catalog.routines().routine(routine.name()), catalog, this);
+    for (Routine stored : catalog.routines().named(routine.name())) {
+      if (stored.source().equals(routine.source())) {
+        ProgramCompiler.check(stored, catalog, this);
+      }
+    }
   }
 
   TriggeredWrite triggers() {
@@ -76,7 +82,7 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
 
   private static boolean namesRoutine(StatementShape shape, Routines routines) {
     return IntStream.range(0, shape.tokens().size())
-        .anyMatch(i -> shape.isSymbol(i + 1, '(') && routines.routine(shape.text(i)) != null);
+        .anyMatch(i -> shape.isSymbol(i + 1, '(') && routines.has(shape.text(i)));
   }
 
   private static ParsedStatement tryParse(String sql) {
@@ -99,6 +105,17 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
       }
     }
     return translation;
+  }
+
+  @Override
+  public StoredCall chooseOverload(String call) throws StatementException, SQLException {
+    try {
+      return new Expansion(compiler)
+          .chooseOverloads(Expansion.parse("SELECT * FROM " + call), Map.of())
+          .get(0);
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
   }
 
   private AnalyzedStatement translateAnew(String sql) throws StatementException, SQLException {

@@ -4,13 +4,17 @@ import dev.lockstep.sql.analytical.QueryTranslation;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.information.InformationSchema;
 import dev.lockstep.sql.routine.fold.Translator;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The stages of the standard mode that take a statement to SQLite's dialect. Each stage decides
@@ -38,6 +42,17 @@ record Expansion(StatementCompiler compiler) implements Translator {
   @Override
   public String lower(String sql) throws StatementException, SQLException {
     return compiler.mode().translator().translate(of(parse(sql))).sql();
+  }
+
+  @Override
+  public List<StoredCall> chooseOverloads(ParsedStatement statement, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
+    ParsedStatement expanded = of(statement);
+    try {
+      return compiler.mode().translator().chooseOverloads(expanded, variables);
+    } catch (StatementException e) {
+      throw e.tracedBack(expanded.sql(), statement.sql());
+    }
   }
 
   /** Returns the input of the next stage, given the text that a stage has produced. */

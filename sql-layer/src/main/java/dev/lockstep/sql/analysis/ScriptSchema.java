@@ -5,6 +5,7 @@ import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.connection.Cancellation;
@@ -165,6 +166,13 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     try (SchemaCopy others = SchemaCopy.ofOtherTables(schema(), table)) {
       return others.compiler().analyze(createTable).get(0).sql();
     }
+  }
+
+  @Override
+  public List<String> functionsIn(String definition) throws StatementException, SQLException {
+    schema();
+    return new FunctionFolding(compiler.mode().catalog(), new Expansion(compiler))
+        .calledBy(definition);
   }
 
   /** Refuses a routine that has just been added, if no call could run it. */

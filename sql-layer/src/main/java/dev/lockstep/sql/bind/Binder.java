@@ -8,6 +8,7 @@ import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
@@ -15,10 +16,12 @@ import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.type.Casts;
 import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeErrors;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Gives each expression of a statement its type and each name its meaning. An instance is valid
@@ -50,6 +53,34 @@ public final class Binder {
 
   /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */
   public BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
+    QueryBinder queries = queriesOf(statement);
+    BoundStatement bound = statement(statement.tree().explained(), queries, new Scope(null));
+    for (Relation.Column column : bound.result().columns()) {
+      TypeErrors.refuseInterval(column.type());
+    }
+    return bound;
+  }
+
+  /**
+   * Binds a statement that still calls stored routines. Returns its calls of overloaded names, in
+   * the order of the text.
+   *
+   * @param variables the types of the names that a routine's body provides
+   */
+  public List<StoredCall> chooseOverloads(ParsedStatement statement, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
+    QueryBinder queries = queriesOf(statement);
+    StoredCallBinder calls = queries.expressions().admitStoredCalls();
+    List<Relation.Column> columns = new ArrayList<>();
+    variables.forEach(
+        (name, type) -> columns.add(new Relation.Column(name, StoredCallBinder.asValue(type))));
+    Scope outer = new Scope(null);
+    outer.add(new Source(null, new Relation(columns, true)), List.of());
+    statement(statement.tree().explained(), queries, new Scope(outer));
+    return calls.choices();
+  }
+
+  private QueryBinder queriesOf(ParsedStatement statement) throws StatementException, SQLException {
     QueryBinder queries =
         new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), tables);
     if (!isStored) {
@@ -58,11 +89,7 @@ public final class Binder {
     if (statement.tree().explained() instanceof StatementTree.SearchedChange) {
       queries.names().permitRowAddresses();
     }
-    BoundStatement bound = statement(statement.tree().explained(), queries, new Scope(null));
-    for (Relation.Column column : bound.result().columns()) {
-      TypeErrors.refuseInterval(column.type());
-    }
-    return bound;
+    return queries;
   }
 
   /** Binds an expression of a table's definition. */

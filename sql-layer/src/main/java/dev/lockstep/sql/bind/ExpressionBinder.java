@@ -26,6 +26,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Binds expressions from the leaves up. Operators and functions are looked up in the catalog. */
 final class ExpressionBinder {
@@ -40,6 +41,7 @@ final class ExpressionBinder {
   private final ComparisonBinder comparisons = new ComparisonBinder(this);
   private final StoredExpressions stored = new StoredExpressions(this);
   private Site site;
+  private @Nullable StoredCallBinder storedCalls;
   private int height;
 
   /** The outermost expressions of the query that is being bound. */
@@ -62,6 +64,16 @@ final class ExpressionBinder {
   /** Returns the text to which the spans of the present tree refer. */
   String source() {
     return inliner.source();
+  }
+
+  /** Lets the text call stored routines. Otherwise their bodies have been folded into it. */
+  StoredCallBinder admitStoredCalls() {
+    storedCalls = new StoredCallBinder(this);
+    return storedCalls;
+  }
+
+  @Nullable StoredCallBinder storedCalls() {
+    return storedCalls;
   }
 
   Inliner inliner() {
@@ -112,6 +124,9 @@ final class ExpressionBinder {
   }
 
   private Bound bindByForm(Expression node, Scope scope) throws StatementException, SQLException {
+    if (storedCalls != null && storedCalls.binds(node)) {
+      return storedCalls.value(node, scope);
+    }
     Bound lowered = stored.read(node, scope);
     if (lowered != null) {
       return lowered;

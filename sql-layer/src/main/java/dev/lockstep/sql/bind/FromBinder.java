@@ -97,6 +97,10 @@ final class FromBinder {
 
   private Rows rowsOf(Join join, Scope before) throws StatementException, SQLException {
     if (join.source() instanceof QueryTree.Named named) {
+      StoredCallBinder calls = queries.expressions().storedCalls();
+      if (calls != null && calls.binds(named)) {
+        return new Rows(new BoundJoin.Table(false), calls.rows(named, join.name(), before));
+      }
       BoundJoin.Inlined inlined = inlined(join, named, before);
       return inlined == null
           ? withArguments(named, named(named), before)

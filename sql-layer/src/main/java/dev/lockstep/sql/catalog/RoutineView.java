@@ -7,6 +7,7 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import java.util.List;
 import java.util.TreeSet;
 
 /**
@@ -22,10 +23,16 @@ public record RoutineView(String name, String definition, String comment, boolea
   public static final String TRIGGER_PREFIX = "lockstep_trigger_";
 
   private static final String MARK = FormatGate.mark("a stored routine");
+  private static final String OVERLOAD_MARK = FormatGate.mark(5, "an overloaded routine");
   private static final int TOKENS = 24;
 
   public static String nameOf(String routine) {
     return ROUTINE_PREFIX + SqlNames.lower(routine);
+  }
+
+  /** Returns the name for a further routine of a name, such as {@code lockstep_routine_f(text)}. */
+  public static String nameOfOverload(String routine, List<String> types) {
+    return nameOf(routine + "(" + String.join(",", types) + ")");
   }
 
   /** The length keeps the trigger c of a_b apart from the trigger b_c of a. */
@@ -65,6 +72,7 @@ public record RoutineView(String name, String definition, String comment, boolea
     boolean firesAfter = isTrigger() && isEnabled && !trigger().isBefore();
     return head()
         + ", "
+        + (isOverload() ? OVERLOAD_MARK + " " : "")
         + (firesAfter ? Words.string(new TreeSet<>(trigger().events()).toString()) : "NULL")
         + " AS after_events, "
         + (firesAfter ? Words.string(trigger().table()) : "NULL")
@@ -91,6 +99,24 @@ public record RoutineView(String name, String definition, String comment, boolea
 
   public boolean isTrigger() {
     return name.startsWith(TRIGGER_PREFIX);
+  }
+
+  /** Whether the routine was created beside another of its name. Older formats cannot find it. */
+  public boolean isOverload() {
+    return !isTrigger() && !name.equals(nameOf(routineName()));
+  }
+
+  /** Whether this view has a name that the routine could have got. */
+  public boolean isNameFor(Routine routine) {
+    String plain = nameOf(routine.name());
+    return name.equals(plain) || (name.startsWith(plain + "(") && name.endsWith(")"));
+  }
+
+  /** Returns the routine's name in lower case. */
+  public String routineName() {
+    return name.endsWith(")")
+        ? SqlNames.lower(routine().name())
+        : name.substring(ROUTINE_PREFIX.length());
   }
 
   public Routine routine() {

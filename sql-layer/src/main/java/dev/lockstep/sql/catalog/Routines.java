@@ -3,6 +3,7 @@ package dev.lockstep.sql.catalog;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,10 @@ public final class Routines {
   public static final String DERIVED_PREFIX = "lockstep_before_";
 
   private final Map<String, RoutineView> views = new TreeMap<>();
+
+  /** The views of the routines of each name in lower case. */
+  private final Map<String, List<RoutineView>> overloads = new TreeMap<>();
+
   private final Map<String, Routine> parsed = new HashMap<>();
   private List<FunctionTrigger> triggers;
 
@@ -29,6 +34,11 @@ public final class Routines {
         .map(RoutineView::parse)
         .filter(Objects::nonNull)
         .forEach(view -> views.put(view.name(), view));
+    for (RoutineView view : views.values()) {
+      if (!view.isTrigger()) {
+        overloads.computeIfAbsent(view.routineName(), name -> new ArrayList<>()).add(view);
+      }
+    }
   }
 
   /** Whether there is no routine and no function trigger. */
@@ -36,10 +46,22 @@ public final class Routines {
     return views.isEmpty();
   }
 
-  /** Returns the function or procedure of this name, or null. */
-  public Routine routine(String name) {
-    RoutineView view = view(name);
-    return view == null ? null : routineIn(view);
+  public boolean has(String name) {
+    return !views(name).isEmpty();
+  }
+
+  public boolean isOverloaded(String name) {
+    return views(name).size() > 1;
+  }
+
+  /** Returns the functions and procedures of a name. */
+  public List<Routine> named(String name) {
+    return views(name).stream().map(this::routineIn).toList();
+  }
+
+  /** Returns the routine of a name that has no inputs, as a trigger calls it; or null. */
+  public Routine withoutInputs(String name) {
+    return named(name).stream().filter(each -> each.inputs().isEmpty()).findAny().orElse(null);
   }
 
   private Routine routineIn(RoutineView view) {
@@ -47,12 +69,28 @@ public final class Routines {
   }
 
   public List<Routine> all() {
-    return views.values().stream().filter(view -> !view.isTrigger()).map(this::routineIn).toList();
+    return overloads.values().stream().flatMap(List::stream).map(this::routineIn).toList();
   }
 
-  /** Returns the view of a routine, or null. */
-  public RoutineView view(String routine) {
-    return views.get(RoutineView.nameOf(routine));
+  /** Returns the views of the routines of a name. */
+  public List<RoutineView> views(String name) {
+    return overloads.getOrDefault(SqlNames.lower(name), List.of());
+  }
+
+  /** Returns the view of a stored routine. */
+  public RoutineView view(Routine routine) {
+    return views(routine.name()).stream()
+        .filter(view -> routineIn(view).sql().equals(routine.sql()))
+        .findAny()
+        .orElseThrow();
+  }
+
+  /** Returns a name that no other routine has. */
+  public String specificName(Routine routine) {
+    RoutineView view = view(routine);
+    return view.isOverload()
+        ? view.name().substring(RoutineView.ROUTINE_PREFIX.length())
+        : routine.name();
   }
 
   /** Returns the view of a trigger, or null. */
@@ -67,7 +105,7 @@ public final class Routines {
   public List<FunctionTrigger> triggersOf(String table) {
     return triggers().stream()
         .filter(each -> SqlNames.same(table, each.table()))
-        .filter(each -> each.isEnabled() && view(each.function()) != null)
+        .filter(each -> each.isEnabled() && withoutInputs(each.function()) != null)
         .toList();
   }
 

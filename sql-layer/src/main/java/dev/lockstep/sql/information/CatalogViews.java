@@ -191,20 +191,28 @@ final class CatalogViews {
     return new View<>(schema.catalog().routines().triggers())
         .text("tgrelid", trigger -> oid(schema.table(trigger.table())))
         .text("tgname", FunctionTrigger::name)
-        .text("tgfoid", trigger -> Sequence.spelled(trigger.function()))
+        .text(
+            "tgfoid",
+            trigger -> oid(schema.catalog().routines().withoutInputs(trigger.function()), schema))
         .text("tgenabled", trigger -> trigger.isEnabled() ? "O" : "D")
         .bool("tgisinternal", trigger -> false);
   }
 
   private static View<?> routines(DescribedSchema schema) {
     return new View<>(schema.catalog().routines().all())
-        .text("oid", routine -> Sequence.spelled(routine.name()))
+        .text("oid", routine -> oid(routine, schema))
         .text("proname", Routine::name)
         .text("pronamespace", routine -> View.SCHEMA)
         .text("prokind", routine -> routine.kind() == Routine.Kind.PROCEDURE ? "p" : "f")
         .bool("prosecdef", Routine::isSecurityDefiner)
         .number("pronargs", routine -> routine.inputs().size())
         .text("prosrc", Routine::source);
+  }
+
+  private static String oid(Routine routine, DescribedSchema schema) {
+    return routine == null
+        ? NO_OID
+        : Sequence.spelled(schema.catalog().routines().specificName(routine));
   }
 
   private static String oid(DescribedTable table) {

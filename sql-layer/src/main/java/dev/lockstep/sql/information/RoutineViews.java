@@ -44,7 +44,7 @@ final class RoutineViews {
 
   View<?> routines() {
     return new View<>(routines.all())
-        .name("specific", Routine::name)
+        .name("specific", routines::specificName)
         .name("routine", Routine::name)
         .text("routine_type", routine -> routine.kind().name())
         .text("data_type", ofResult(DescribedType::name))
@@ -69,7 +69,7 @@ final class RoutineViews {
                     ? declared(routine.returns())
                     : null)
         .flag("returns_set", Routine::returnsSet)
-        .text("remarks", routine -> routines.view(routine.name()).comment());
+        .text("remarks", routine -> routines.view(routine).comment());
   }
 
   private Function<Routine, String> ofResult(Function<DescribedType, String> part) {
@@ -85,7 +85,7 @@ final class RoutineViews {
       }
     }
     return new View<>(all)
-        .name("specific", each -> each.routine().name())
+        .name("specific", each -> routines.specificName(each.routine()))
         .number("ordinal_position", Parameter::position)
         .text(
             "parameter_mode",

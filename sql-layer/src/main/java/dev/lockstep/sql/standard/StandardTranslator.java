@@ -12,6 +12,7 @@ import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.describe.Descriptions;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.lower.StatementLowering;
 import dev.lockstep.sql.lower.value.Clocks;
 import dev.lockstep.sql.lower.value.Context;
@@ -29,8 +30,10 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.system.CancelFunction;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +93,16 @@ public final class StandardTranslator {
   /** Parses a text in SQLite's dialect, and translates it. */
   public TranslatedStatement translate(String sql) throws StatementException, SQLException {
     return translate(ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE));
+  }
+
+  /** See {@link Binder#chooseOverloads}. */
+  public List<StoredCall> chooseOverloads(ParsedStatement statement, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
+    try {
+      return binder.chooseOverloads(statement, variables);
+    } catch (StackOverflowError e) {
+      throw Refusal.tooDeep();
+    }
   }
 
   /** Translates the condition of a CHECK constraint. */

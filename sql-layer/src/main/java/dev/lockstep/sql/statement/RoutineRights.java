@@ -2,6 +2,7 @@ package dev.lockstep.sql.statement;
 
 import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.syntax.routine.Routine;
 import java.util.Map;
 
 /**
@@ -12,9 +13,9 @@ public final class RoutineRights {
   private RoutineRights() {}
 
   /** Returns what a caller needs for a routine itself, apart from the rights for its statements. */
-  public static RequiredRights toCall(String routine, Routines routines) {
+  public static RequiredRights toCall(Routine routine, Routines routines) {
     RoutineView view = routines.view(routine);
-    return view == null || view.isEnabled()
+    return view.isEnabled()
         ? RequiredRights.NOTHING
         : new RequiredRights(Map.of(view.name(), Privilege.EXECUTE.bit()), 0);
   }

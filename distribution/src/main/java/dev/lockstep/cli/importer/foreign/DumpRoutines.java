@@ -33,8 +33,12 @@ final class DumpRoutines {
     void execute(List<String> statements) throws SQLException, NotImportable;
   }
 
-  /** The statements for one routine or trigger, of which the first creates it. */
-  private record Script(String description, List<String> statements) {}
+  /** The statements for a trigger, or for the routines of one name. */
+  private record Script(String description, List<String> statements) {
+    List<String> definitions() {
+      return statements.stream().filter(sql -> sql.regionMatches(true, 0, "CREATE", 0, 6)).toList();
+    }
+  }
 
   private final DumpContext context;
   private final Map<String, Script> routines = new LinkedHashMap<>();
@@ -44,6 +48,7 @@ final class DumpRoutines {
 
   private final Set<String> triggerTables = new TreeSet<>(SqlNames.ORDER);
   private final Set<String> leftOut = new HashSet<>();
+  private int routinesCreated;
 
   DumpRoutines(DumpContext context) {
     this.context = context;
@@ -78,7 +83,7 @@ final class DumpRoutines {
     if (command instanceof RoutineCommand.Create create) {
       String name = SqlNames.lower(create.routine().name());
       context.schema().functions.add(inPublic(name));
-      // A second signature fails, and so takes the first with it: callers could mean either.
+      // The routines of a name come or stay out together, or callers could get the wrong one.
       routines.putIfAbsent(
           name,
           new Script(SqlNames.lower(create.routine().kind() + " " + name), new ArrayList<>()));
@@ -130,7 +135,7 @@ final class DumpRoutines {
     for (String name : List.copyOf(routines.keySet())) {
       createRoutine(name, target);
     }
-    return context.schema().importedFunctions.size();
+    return routinesCreated;
   }
 
   /** Creates a routine after those that it calls. */
@@ -143,9 +148,10 @@ final class DumpRoutines {
       createRoutine(called, target);
     }
     if (leftOut.contains(name)) {
-      context.report().leftOut(script.description() + ": overloading is not supported");
+      context.report().leftOut(script.description() + ": another routine of its name is left out");
     } else if (create(script, target)) {
       context.schema().importedFunctions.add(inPublic(name));
+      routinesCreated += script.definitions().size();
     } else {
       leftOut.add(name);
     }
@@ -203,7 +209,7 @@ final class DumpRoutines {
 
   /** Returns the words of a definition that a symbol follows, or all words for an empty symbol. */
   private static Set<String> words(Script script, String symbol) {
-    return WORD.matcher(SqlNames.lower(script.statements().get(0)))
+    return WORD.matcher(SqlNames.lower(String.join("\n", script.definitions())))
         .results()
         .filter(word -> word.group(2).startsWith(symbol))
         .map(word -> word.group(1))

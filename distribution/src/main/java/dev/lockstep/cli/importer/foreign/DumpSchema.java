@@ -186,6 +186,14 @@ final class DumpSchema {
     return withOrWithoutSchema(existingViews, name);
   }
 
+  /** Returns the views that store the target database's routines of a name. */
+  List<String> routineViews(String name) {
+    String plain = RoutineView.nameOf(name);
+    return existingViews.keySet().stream()
+        .filter(view -> view.equals(plain) || view.startsWith(plain + "("))
+        .toList();
+  }
+
   /** Whether a table of the target database has a function trigger. */
   boolean hasFunctionTrigger(String table) {
     return existingViews.keySet().stream()

@@ -7,7 +7,7 @@ import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpSplitter;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
-import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.translate.expand.DefaultSchema;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ final class DumpTranslator implements StatementSource {
       statement.items().forEach(item -> dropView(name(item)));
     } else if (statement.skip("DROP", "FUNCTION") || statement.skip("DROP", "PROCEDURE")) {
       statement.skip("IF", "EXISTS");
-      statement.items().forEach(item -> dropRoutine(name(item)));
+      statement.items().forEach(this::dropRoutine);
     } else if (statement.skip("ALTER", "TABLE")) {
       switchTriggers(name(statement), statement);
     } else if (statement.skip("UPDATE")) {
@@ -186,13 +186,18 @@ final class DumpTranslator implements StatementSource {
     }
   }
 
-  private void dropRoutine(DumpName name) {
-    String view = context.schema().existingView(new DumpName("", RoutineView.nameOf(name.name())));
-    if (view != null && context.keepsTypes() && name.isInDefaultSchema()) {
-      pending.add(
-          forStaging
-              ? "DROP VIEW IF EXISTS " + ImportSql.quoted(view)
-              : "DROP ROUTINE IF EXISTS " + ImportSql.quoted(name.name()));
+  private void dropRoutine(DumpTokens signature) {
+    DumpName name = name(signature);
+    List<String> views = context.schema().routineViews(name.name());
+    if (views.isEmpty() || !context.keepsTypes() || !name.isInDefaultSchema()) {
+      return;
+    }
+    if (forStaging) {
+      views.forEach(view -> pending.add("DROP VIEW IF EXISTS " + ImportSql.quoted(view)));
+    } else {
+      String parameters =
+          views.size() == 1 ? "" : DefaultSchema.withoutPrefixes(signature.toString());
+      pending.add("DROP ROUTINE IF EXISTS " + ImportSql.quoted(name.name()) + parameters);
     }
   }
 

@@ -28,6 +28,9 @@ public interface Workspace {
   /** Returns the stored form of a CREATE TABLE, as if the table did not exist yet. */
   String compileAnew(String table, String createTable) throws StatementException, SQLException;
 
+  /** Returns the specific names of the functions that a view's or trigger's text calls now. */
+  List<String> functionsIn(String definition) throws StatementException, SQLException;
+
   /** Appends statements to those that will run. */
   void add(List<AnalyzedStatement> statements);
 

@@ -12,6 +12,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.FunctionTable;
 import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
@@ -26,6 +27,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Carries out the statements on functions and procedures. */
@@ -72,11 +74,13 @@ final class RoutineChanges {
 
   /** Takes a view from a dump, in which the objects that it uses may come later. */
   private void restore(RoutineView view) throws StatementException, SQLException {
-    String name =
+    boolean fits =
         view.isTrigger()
-            ? RoutineView.of(RoutineParser.trigger(view.definition()), null).name()
-            : RoutineView.nameOf(RoutineParser.routine(view.definition()).name());
-    if (!name.equals(view.name()) || store.catalog().isUsed(name)) {
+            ? RoutineView.of(RoutineParser.trigger(view.definition()), null)
+                .name()
+                .equals(view.name())
+            : view.isNameFor(RoutineParser.routine(view.definition()));
+    if (!fits || store.catalog().isUsed(view.name())) {
       throw Refusal.of(
           SqlState.DUPLICATE_OBJECT,
           "the name " + view.name() + " belongs to another routine or trigger");
@@ -90,32 +94,38 @@ final class RoutineChanges {
     String name = routine.name();
     String definition = signatures.resolved(routine, name);
     // Readers of the catalog rely on a definition that can be parsed.
-    RoutineParser.routine(definition);
-    Routine old = catalog.routines().routine(name);
-    if (old == null || !orReplace || !signatures.areSame(old.inputs(), routine.inputs())) {
-      requireUnused(name, routine);
-      store.put(
+    Routine resolved = RoutineParser.routine(definition);
+    Routine old = signatures.twinOf(routine, name);
+    if (old == null || !orReplace) {
+      add(
           new RoutineView(
-              RoutineView.nameOf(name), definition, null, !routine.isSecurityDefiner()));
+              viewNameFor(name, resolved), definition, null, !routine.isSecurityDefiner()));
       return;
     }
     signatures.checkReplacement(old, routine);
     RoutineView view = viewOf(old);
-    Recompilation callers = new FunctionCallers(patch, name).dropForReplacement();
+    Recompilation callers = new FunctionCallers(patch, old).dropForReplacement();
     boolean gainsRights = routine.isSecurityDefiner() && !old.isSecurityDefiner();
     store.put(
         new RoutineView(view.name(), definition, view.comment(), view.isEnabled() && !gainsRights));
     callers.create();
   }
 
-  private void requireUnused(String name, Routine routine) throws StatementException, SQLException {
+  /** Stores a new routine, unless that would change what a view calls. */
+  private void add(RoutineView view) throws StatementException, SQLException {
+    FunctionCallers callers = new FunctionCallers(patch, view.routine());
+    Map<StoredDefinition, List<String>> before = callers.choices();
+    store.put(view);
+    callers.requireSame(before);
+  }
+
+  /** Returns the name of the view for a new routine, or refuses the routine's name. */
+  private String viewNameFor(String name, Routine routine) throws StatementException, SQLException {
     Catalog catalog = store.catalog();
-    Routine other = catalog.routines().routine(name);
-    if (other != null && !new Signatures(catalog).areSame(other.inputs(), routine.inputs())) {
-      throw Refusal.unsupported(
-          "overloading is not supported; drop %s(%s) first, or choose another name"
-              .formatted(name, new RoutineText(other).parameters()));
-    } else if (catalog.isUsed(RoutineView.nameOf(name))) {
+    boolean isOverload = catalog.routines().has(name);
+    if (isOverload
+        ? new Signatures(catalog).twinOf(routine, name) != null
+        : catalog.isUsed(RoutineView.nameOf(name))) {
       throw Refusal.of(SqlState.DUPLICATE_FUNCTION, "routine " + name + " already exists");
     } else if (routine.kind() == Routine.Kind.FUNCTION && isBuiltIn(name)) {
       throw Refusal.unsupported(
@@ -123,6 +133,9 @@ final class RoutineChanges {
               + name
               + " is not supported; use that function, or choose another name");
     }
+    return isOverload
+        ? new Signatures(catalog).viewOfOverload(routine, name)
+        : RoutineView.nameOf(name);
   }
 
   private boolean isBuiltIn(String name) throws StatementException, SQLException {
@@ -144,7 +157,7 @@ final class RoutineChanges {
         continue;
       }
       Routine routine = existing(reference);
-      for (FunctionTrigger trigger : store.triggersCalling(routine.name())) {
+      for (FunctionTrigger trigger : store.triggersCalling(routine)) {
         if (!drop.cascades()) {
           throw Dependents.refusal(
               "drop function " + routine.name(),
@@ -152,7 +165,7 @@ final class RoutineChanges {
         }
         store.remove(trigger);
       }
-      FunctionCallers callers = new FunctionCallers(patch, routine.name());
+      FunctionCallers callers = new FunctionCallers(patch, routine);
       if (drop.cascades()) {
         callers.drop();
       } else {
@@ -163,16 +176,13 @@ final class RoutineChanges {
   }
 
   private void rename(Routine routine, String name) throws StatementException, SQLException {
-    requireUnused(name, routine);
-    new FunctionCallers(patch, routine.name()).refuse("rename");
+    String viewName = viewNameFor(name, routine);
+    new FunctionCallers(patch, routine).refuse("rename");
     RoutineView view = viewOf(routine);
-    store.put(
+    add(
         new RoutineView(
-            RoutineView.nameOf(name),
-            new RoutineText(routine).definition(name),
-            view.comment(),
-            view.isEnabled()));
-    for (FunctionTrigger trigger : store.triggersCalling(routine.name())) {
+            viewName, new RoutineText(routine).definition(name), view.comment(), view.isEnabled()));
+    for (FunctionTrigger trigger : store.triggersCalling(routine)) {
       store.replace(trigger, trigger.withFunction(name));
     }
     store.remove(view);
@@ -207,20 +217,25 @@ final class RoutineChanges {
   }
 
   private RoutineView viewOf(Routine routine) throws StatementException, SQLException {
-    return store.routines().view(routine.name());
+    return store.routines().view(routine);
   }
 
   private Routine find(Reference reference) throws StatementException, SQLException {
     Catalog catalog = store.catalog();
-    Routine routine = catalog.routines().routine(reference.name());
-    if (routine == null) {
-      return null;
+    List<Routine> found = new ArrayList<>();
+    for (Routine routine : catalog.routines().named(reference.name())) {
+      if (reference.parameters() == null
+          ? reference.kind() == null || reference.kind() == routine.kind()
+          : new Signatures(catalog).identifies(reference.parameters(), routine)) {
+        found.add(routine);
+      }
     }
-    boolean matches =
-        reference.parameters() == null
-            ? reference.kind() == null || reference.kind() == routine.kind()
-            : new Signatures(catalog).identifies(reference.parameters(), routine);
-    return matches ? routine : null;
+    if (found.size() > 1) {
+      throw Refusal.of(
+          SqlState.AMBIGUOUS_FUNCTION,
+          "the name " + reference.name() + " is not unique; add the types of the parameters");
+    }
+    return found.isEmpty() ? null : found.get(0);
   }
 
   private Routine existing(Reference reference) throws StatementException, SQLException {

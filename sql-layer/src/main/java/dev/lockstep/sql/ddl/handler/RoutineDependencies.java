@@ -18,6 +18,7 @@ import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Makes triggers and signatures follow the tables, columns and types that they name. As in
@@ -59,7 +60,12 @@ record RoutineDependencies(RoutineStore store, Definer steps) {
       if (!cascades) {
         throw Dependents.refusal("drop " + type, "routine " + routine.name());
       }
-      steps.define("DROP ROUTINE " + SqlNames.quoted(routine.name()) + " CASCADE");
+      String inputs =
+          routine.inputs().stream()
+              .map(each -> each.type().text())
+              .collect(Collectors.joining(", "));
+      steps.define(
+          "DROP ROUTINE %s(%s) CASCADE".formatted(SqlNames.quoted(routine.name()), inputs));
     }
   }
 
@@ -103,7 +109,7 @@ record RoutineDependencies(RoutineStore store, Definer steps) {
                 ? Words.of(type.text()).replace(new Words.Range(0, 1), RoutineText.name(newName))
                 : type.text();
     for (Routine routine : usersOf(name)) {
-      RoutineView view = store.routines().view(routine.name());
+      RoutineView view = store.routines().view(routine);
       store.put(
           new RoutineView(
               view.name(),

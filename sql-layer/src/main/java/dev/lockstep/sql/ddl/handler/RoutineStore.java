@@ -6,6 +6,7 @@ import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
@@ -49,9 +50,10 @@ record RoutineStore(Workspace workspace) {
         .toList();
   }
 
-  List<FunctionTrigger> triggersCalling(String function) throws StatementException, SQLException {
+  List<FunctionTrigger> triggersCalling(Routine function) throws StatementException, SQLException {
     return routines().triggers().stream()
-        .filter(each -> SqlNames.same(function, each.function()))
+        .filter(
+            each -> function.inputs().isEmpty() && SqlNames.same(function.name(), each.function()))
         .toList();
   }
 }

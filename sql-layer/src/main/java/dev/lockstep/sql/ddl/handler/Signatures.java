@@ -1,19 +1,21 @@
 package dev.lockstep.sql.ddl.handler;
 
-import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.ddl.type.DeclaredTypes;
+import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.ArgumentType;
 import dev.lockstep.sql.information.DescribedType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineText;
 import dev.lockstep.sql.syntax.routine.RoutineType;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +90,35 @@ record Signatures(Catalog catalog) {
         || (routine.kind() == Routine.Kind.PROCEDURE && areSame(listed, routine.parameters()));
   }
 
-  boolean areSame(List<Routine.Parameter> some, List<Routine.Parameter> others)
+  /** Returns the stored routine of a name that has the same inputs as another, or null. */
+  Routine twinOf(Routine routine, String name) throws StatementException, SQLException {
+    for (Routine other : catalog.routines().named(name)) {
+      if (areSame(other.inputs(), routine.inputs())) {
+        return other;
+      }
+    }
+    return null;
+  }
+
+  /** Names the view for a further routine of a name. Refuses one that no call could single out. */
+  String viewOfOverload(Routine routine, String name) throws StatementException, SQLException {
+    List<ArgumentType> types = ArgumentType.of(routine.inputs(), catalog);
+    for (Routine other : catalog.routines().named(name)) {
+      if (types.equals(ArgumentType.of(other.inputs(), catalog))) {
+        throw Refusal.unsupported(
+            "calls could not tell this routine from %s(%s); drop that, or choose another name"
+                .formatted(name, new RoutineText(other).parameters()));
+      }
+    }
+    List<String> names = new ArrayList<>(types.stream().map(ArgumentType::name).toList());
+    // A view keeps its name when a type is renamed, so the name may be taken.
+    while (catalog.isUsed(RoutineView.nameOfOverload(name, names))) {
+      names.add("_");
+    }
+    return RoutineView.nameOfOverload(name, names);
+  }
+
+  private boolean areSame(List<Routine.Parameter> some, List<Routine.Parameter> others)
       throws StatementException, SQLException {
     boolean same = some.size() == others.size();
     for (int i = 0; same && i < some.size(); i++) {

@@ -63,8 +63,8 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
     if (trigger.when() != null) {
       checkCondition(trigger, table);
     }
-    Routine function = catalog.routines().routine(trigger.function());
-    if (function == null || !function.inputs().isEmpty()) {
+    Routine function = catalog.routines().withoutInputs(trigger.function());
+    if (function == null) {
       throw Refusal.of(
           SqlState.UNDEFINED_FUNCTION, "no such function: " + trigger.function() + "()");
     } else if (!function.isTriggerFunction()) {

@@ -96,7 +96,7 @@ public final class ExportedTexts {
     for (StoredDefinition object : objects) {
       Words text = Words.of(texts.getOrDefault(checksum(object), ""));
       if (IntStream.range(0, text.size())
-              .anyMatch(i -> text.isSymbol(i + 1, '(') && routines.view(text.unquoted(i)) != null)
+              .anyMatch(i -> text.isSymbol(i + 1, '(') && routines.has(text.unquoted(i)))
           && defines(text.sql(), object)) {
         callers.put(object.sql(), text.sql());
       }

@@ -79,7 +79,7 @@ abstract class BodyEvaluator {
 
   final String expression(String written) throws StatementException, SQLException {
     String sql = VariableResolver.inExpression(positional(written), catalog, variables, conflict());
-    return stack.foldValue(sql);
+    return stack.foldValue(sql, variables.types());
   }
 
   final BodyQuery query(String written) throws StatementException, SQLException {
@@ -89,7 +89,7 @@ abstract class BodyEvaluator {
     } else if (!read.query().locks().isEmpty()) {
       throw unfoldable("locks rows");
     }
-    return BodyQuery.of(stack.fold(sql), catalog);
+    return BodyQuery.of(stack.fold(sql, variables.types()), catalog);
   }
 
   private String positional(String written) throws StatementException {

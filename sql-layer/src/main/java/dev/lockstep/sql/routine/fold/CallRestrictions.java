@@ -29,9 +29,7 @@ final class CallRestrictions {
     }
   }
 
-  static void checkPlace(Invocation call) throws StatementException {
-    Routine routine = call.routine();
-    StatementTree statement = call.statement();
+  static void checkPlace(Invocation call, Routine routine) throws StatementException {
     if (routine.kind() == Routine.Kind.PROCEDURE) {
       throw Refusal.of(SqlState.WRONG_OBJECT_TYPE, routine.name() + " is a procedure; use CALL");
     } else if (routine.isTriggerFunction()) {
@@ -41,14 +39,20 @@ final class CallRestrictions {
         && ((QueryTree.Named) call.source().source()).withOrdinality()) {
       throw Refusal.unsupported(
           "WITH ORDINALITY cannot follow function " + routine.name() + "; use row_number()");
-    } else if (statement instanceof Definition
+    }
+    checkStatement(call);
+  }
+
+  static void checkStatement(Invocation call) throws StatementException {
+    StatementTree statement = call.statement();
+    if (statement instanceof Definition
         && !(statement instanceof Definition.CreateView
             || statement instanceof Definition.CreateTableAs
             || statement instanceof Definition.CreateTrigger)) {
       throw Refusal.unsupported(
           ("function %s cannot be used in an index, a check, a default or a generated column;"
                   + " write out its expression, or use a BEFORE trigger")
-              .formatted(routine.name()));
+              .formatted(call.name()));
     }
   }
 
@@ -56,7 +60,7 @@ final class CallRestrictions {
    * Refuses a function that reads what its statement writes. In PostgreSQL, a volatile one sees the
    * rows changed so far. A folded one sees none of them, except in RETURNING and ON CONFLICT.
    */
-  static void checkVisibility(Invocation call, ReadSet reads, Catalog catalog)
+  static void checkVisibility(Invocation call, Routine routine, ReadSet reads, Catalog catalog)
       throws StatementException, SQLException {
     StatementTree write = call.statement();
     StatementTree.Target target = ChangedRows.target(write);
@@ -70,13 +74,12 @@ final class CallRestrictions {
       return;
     }
     boolean expectsOldRows =
-        call.routine().volatility() != Routine.Volatility.VOLATILE
-            || ChangedRows.atMostOne(write, table);
+        routine.volatility() != Routine.Volatility.VOLATILE || ChangedRows.atMostOne(write, table);
     if (!expectsOldRows || !runsBeforeChanges(call)) {
       throw Refusal.unsupported(
           ("function %s reads %s, which this statement changes; declare it STABLE, and call it"
                   + " outside RETURNING and ON CONFLICT")
-              .formatted(call.routine().name(), table.name()));
+              .formatted(routine.name(), table.name()));
     }
   }
 

@@ -1,15 +1,12 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Routines;
-import dev.lockstep.sql.function.FunctionTable;
-import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
@@ -30,7 +27,7 @@ final class CallSites extends TreeWalker<RuntimeException> {
    * @param statement the statement, or the step of a trigger, that has the call
    */
   record Invocation(
-      Routine routine,
+      String name,
       Span span,
       List<Expression> arguments,
       QueryTree.Join source,
@@ -86,7 +83,8 @@ final class CallSites extends TreeWalker<RuntimeException> {
 
   private QueryTree.Join targetAs(String alias) {
     StatementTree.Target target = ChangedRows.target(statement);
-    QueryTree.Named table = new QueryTree.Named(target.name().span(), null, target.table(), List.of(), false);
+    QueryTree.Named table =
+        new QueryTree.Named(target.name().span(), null, target.table(), List.of(), false);
     return new QueryTree.Join(
         target.span(), Set.of(), table, alias, List.of(), null, null, List.of());
   }
@@ -124,7 +122,8 @@ final class CallSites extends TreeWalker<RuntimeException> {
     super.join(
         new QueryTree.Join(
             join.span(), join.words(), join.source(), null, List.of(), null, null, List.of()));
-    if (join.source() instanceof QueryTree.Named named && routines.routine(named.name()) != null) {
+    if (join.source() instanceof QueryTree.Named named
+        && StoredCall.isCalled(named.name(), routines)) {
       Fragment text = Fragment.of(sql);
       int name = join.span().firstToken(text.words().tokens());
       int open = name + (text.words().are(name, "LATERAL") ? 2 : 1);
@@ -155,22 +154,14 @@ final class CallSites extends TreeWalker<RuntimeException> {
   @Override
   public void expression(Expression node) {
     super.expression(node);
-    boolean isPlain =
-        node.clauses().isEmpty()
-            && !(node.detail() instanceof Detail.Call call && (call.distinct() || call.star()));
-    if (node.form() == Form.CALL && isPlain) {
+    if (StoredCall.isCall(node, routines)) {
       add(node.name(), node.span(), node.operands(), null);
     }
   }
 
   private void add(String name, Span span, List<Expression> arguments, QueryTree.Join source) {
-    Routine routine = routines.routine(name);
-    // A stored function that has the name of a built-in one is older than that, and stays in use.
-    if (routine != null
-        && (routine.kind() == Routine.Kind.FUNCTION || FunctionTable.find(name) == null)) {
-      boolean follows =
-          source != null && select != null && !select.from().get(0).span().equals(source.span());
-      sites.add(new Invocation(routine, span, arguments, source, follows, rows, statement));
-    }
+    boolean follows =
+        source != null && select != null && !select.from().get(0).span().equals(source.span());
+    sites.add(new Invocation(name, span, arguments, source, follows, rows, statement));
   }
 }

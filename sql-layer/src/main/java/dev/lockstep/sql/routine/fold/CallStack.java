@@ -8,8 +8,10 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +28,7 @@ record CallStack(FunctionFolding folding, List<Routine> routines, ReadSet reads)
   }
 
   CallStack push(Routine routine) throws StatementException {
-    if (routines.stream().anyMatch(each -> each.name().equals(routine.name()))) {
+    if (routines.stream().anyMatch(each -> each.sql().equals(routine.sql()))) {
       throw Refusal.unsupported(
           "the recursive function %s cannot be part of a statement; call it alone"
               .formatted(routine.name()));
@@ -46,7 +48,8 @@ record CallStack(FunctionFolding folding, List<Routine> routines, ReadSet reads)
   }
 
   /** Folds the calls in a query of the innermost body, whose variables have been replaced. */
-  String fold(String query) throws StatementException, SQLException {
+  String fold(String query, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
     ParsedStatement statement = ParsedStatement.of(query, Dialect.EXTENDED);
     reads.add(statement.tree());
     new TreeWalker<StatementException>() {
@@ -61,11 +64,12 @@ record CallStack(FunctionFolding folding, List<Routine> routines, ReadSet reads)
         super.expression(node);
       }
     }.statement(statement.tree());
-    return folding.fold(statement, this);
+    return folding.fold(statement, this, variables);
   }
 
   /** Like {@link #fold}, for an expression. */
-  String foldValue(String expression) throws StatementException, SQLException {
-    return fold("SELECT (" + expression + ")").substring("SELECT ".length());
+  String foldValue(String expression, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
+    return fold("SELECT (" + expression + ")", variables).substring("SELECT ".length());
   }
 }

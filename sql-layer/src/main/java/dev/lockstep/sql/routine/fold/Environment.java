@@ -1,9 +1,7 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.ddl.type.DeclaredTypes;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -12,7 +10,10 @@ import dev.lockstep.sql.routine.variable.Variables;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.routine.RoutineType;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,21 @@ final class Environment implements Variables {
     List<String> path = qualifier == null ? List.of(name) : List.of(qualifier, name);
     // A bare name would get a blank before a following subscript, which then reads as an alias.
     return find(path) instanceof Slot slot ? "(" + slot.value + ")" : null;
+  }
+
+  /** Returns the types of the bindings that the visible variables hold. */
+  Map<String, SqlType> types() {
+    Map<String, SqlType> types = outer == null ? new HashMap<>() : outer.types();
+    for (Object variable : variables.values()) {
+      if (variable instanceof Slot slot) {
+        types.put(slot.value, SqlType.of(slot.type.column()));
+      } else if (variable instanceof Row row) {
+        row.fields()
+            .values()
+            .forEach(each -> types.put(each.value, SqlType.of(each.type.column())));
+      }
+    }
+    return types;
   }
 
   /** Notes the row that a trigger's event lacks. */

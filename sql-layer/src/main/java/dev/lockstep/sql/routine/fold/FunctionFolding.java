@@ -4,8 +4,10 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.routine.fold.CallSites.Invocation;
 import dev.lockstep.sql.routine.variable.RoutineCall;
+import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.statement.CallerView;
 import dev.lockstep.sql.statement.RoutineRights;
 import dev.lockstep.sql.syntax.Dialect;
@@ -18,14 +20,16 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Replaces the calls of stored functions in one statement with their bodies. The result is in the
@@ -39,7 +43,7 @@ public final class FunctionFolding {
   private final Catalog catalog;
   private final Translator translator;
   private final boolean skipsDefiners;
-  private final Set<String> called = new TreeSet<>();
+  private final List<Routine> called = new ArrayList<>();
   private final Set<String> checked = new HashSet<>();
   private int characters;
 
@@ -73,7 +77,15 @@ public final class FunctionFolding {
     // With their numbers, parameters can be moved and repeated.
     String numbered =
         new ParameterSpelling(statement).numbered(new Span(0, statement.sql().length()));
-    return fold(statement.withText(numbered, Dialect.EXTENDED), null);
+    return fold(statement.withText(numbered, Dialect.EXTENDED), null, Map.of());
+  }
+
+  /** Returns the specific names of the functions in a view or trigger, one for each call. */
+  public List<String> calledBy(String definition) throws StatementException, SQLException {
+    fold(
+        VariableResolver.parse(
+            RoutineCall.withPositionalArguments(definition, catalog.routines())));
+    return called.stream().map(catalog.routines()::specificName).toList();
   }
 
   /**
@@ -83,7 +95,7 @@ public final class FunctionFolding {
    */
   public CallerView callerView(ParsedStatement written, String lowered)
       throws StatementException, SQLException {
-    if (called.stream().map(catalog.routines()::routine).noneMatch(Routine::isSecurityDefiner)) {
+    if (called.stream().noneMatch(Routine::isSecurityDefiner)) {
       return new CallerView(lowered, rightsToCall());
     }
     FunctionFolding asCaller = new FunctionFolding(catalog, translator, true);
@@ -93,27 +105,33 @@ public final class FunctionFolding {
 
   private Map<String, Integer> rightsToCall() {
     Map<String, Integer> rights = new HashMap<>();
-    called.forEach(name -> rights.putAll(RoutineRights.toCall(name, catalog.routines()).tables()));
+    called.forEach(each -> rights.putAll(RoutineRights.toCall(each, catalog.routines()).tables()));
     return rights;
   }
 
   /** Folds a statement of a body, or for a stack of null the client's. */
-  String fold(ParsedStatement statement, CallStack stack) throws StatementException, SQLException {
+  String fold(ParsedStatement statement, CallStack stack, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
     CallSites found = new CallSites(statement, catalog.routines());
     if (found.hidesBoolean && !found.sites.isEmpty()) {
       throw Refusal.unsupported("an alias TRUE or FALSE would change a function's body; rename it");
     }
+    Map<Span, StoredCall> choices = chooseOverloads(statement, found, variables);
     EditedText text = new EditedText(statement.sql());
     for (CallSites.Site site : found.sites) {
       if (site instanceof Invocation call) {
-        CallRestrictions.checkPlace(call);
-        CallStack inner = (stack == null ? CallStack.empty(this) : stack).push(call.routine());
-        List<String> arguments =
-            RoutineCall.withDefaults(
-                call.routine(),
-                call.arguments().stream().map(a -> text.current(a.span())).toList());
-        for (int i = call.arguments().size(); i < arguments.size(); i++) {
-          arguments.set(i, inner.foldValue(arguments.get(i)));
+        StoredCall choice = choices.get(call.span());
+        Routine routine = choice.routine();
+        CallRestrictions.checkPlace(call, routine);
+        CallStack inner = (stack == null ? CallStack.empty(this) : stack).push(routine);
+        List<String> given =
+            RoutineCall.arranged(
+                choice, call.arguments().stream().map(a -> text.current(a.span())).toList());
+        List<String> arguments = RoutineCall.withDefaults(routine, given);
+        for (int i = 0; i < arguments.size(); i++) {
+          if (i >= given.size() || given.get(i) == null) {
+            arguments.set(i, inner.foldValue(arguments.get(i), Map.of()));
+          }
         }
         String row =
             call.rows() == null
@@ -121,8 +139,8 @@ public final class FunctionFolding {
                 : OuterReferences.anyColumn(call.rows(), found.commonTables, catalog);
         text.replace(call.span(), replacement(call, inner, arguments, row));
         inner.reads().refuseHiding(found.commonTables);
-        CallRestrictions.checkVisibility(call, inner.reads(), catalog);
-        checkNames(call);
+        CallRestrictions.checkVisibility(call, routine, inner.reads(), catalog);
+        checkNames(call, routine);
       } else if (site instanceof CallSites.Label label) {
         keepLabel(label.output(), text, stack == null);
       }
@@ -130,11 +148,40 @@ public final class FunctionFolding {
     return text.current();
   }
 
+  /** Returns the routine of each call. Only an overloaded name needs the arguments' types. */
+  private Map<Span, StoredCall> chooseOverloads(
+      ParsedStatement statement, CallSites found, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
+    Map<Span, StoredCall> choices = new HashMap<>();
+    List<Span> open = new ArrayList<>();
+    for (CallSites.Site site : found.sites) {
+      if (site instanceof Invocation call) {
+        List<Routine> named = catalog.routines().named(call.name());
+        if (named.size() == 1) {
+          choices.put(call.span(), StoredCall.inOrder(named.get(0), call.arguments().size()));
+        } else {
+          CallRestrictions.checkStatement(call);
+          open.add(call.span());
+        }
+      }
+    }
+    List<StoredCall> chosen =
+        open.isEmpty() ? List.of() : translator.chooseOverloads(statement, variables);
+    if (chosen.size() != open.size()) {
+      throw Refusal.unsupported("an overloaded function cannot be called here; use a subquery");
+    }
+    open.sort(Comparator.comparingInt(Span::start));
+    for (int i = 0; i < open.size(); i++) {
+      choices.put(open.get(i), chosen.get(i));
+    }
+    return choices;
+  }
+
   private String replacement(Invocation call, CallStack stack, List<String> arguments, String row)
       throws StatementException, SQLException {
-    Routine routine = call.routine();
+    Routine routine = stack.routine();
     QueryTree.Join source = call.source();
-    called.add(routine.name());
+    called.add(routine);
     FunctionBody body =
         new FunctionBody(
             stack,
@@ -163,9 +210,9 @@ public final class FunctionFolding {
   }
 
   /** Binds a body on its own. In place, a name that it lacks could find the caller's column. */
-  private void checkNames(Invocation call) throws StatementException, SQLException {
-    Routine routine = call.routine();
-    if (skipsDefiners || !checked.add(routine.name())) {
+  private void checkNames(Invocation call, Routine routine)
+      throws StatementException, SQLException {
+    if (skipsDefiners || !checked.add(routine.sql())) {
       return;
     }
     FunctionBody body =

@@ -76,7 +76,7 @@ final class RowTransform {
     CallStack stack = CallStack.empty(new FunctionFolding(catalog, translator));
     this.reads = stack.reads();
     for (FunctionTrigger trigger : triggers) {
-      CallStack inside = stack.push(catalog.routines().routine(trigger.function()));
+      CallStack inside = stack.push(catalog.routines().withoutInputs(trigger.function()));
       new TriggerBody(inside, bindings, trigger, event, row(stored), newRow).evaluate();
     }
     initial.forEach(

@@ -39,7 +39,7 @@ public record TriggerRestrictions(TriggerFolding folding) {
   /** Returns what to tell the author of a trigger. */
   public List<String> warnings(FunctionTrigger trigger) {
     boolean hasNotice =
-        folding.catalog().routines().routine(trigger.function()).body().flattened().stream()
+        folding.catalog().routines().withoutInputs(trigger.function()).body().flattened().stream()
             .anyMatch(
                 each ->
                     each instanceof PlStatement.Raise raise

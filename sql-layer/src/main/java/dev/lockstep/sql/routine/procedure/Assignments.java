@@ -8,6 +8,7 @@ import dev.lockstep.sql.routine.variable.RecordChoice;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineType;
@@ -131,8 +132,9 @@ record Assignments(Unit unit, Routine routine, Status status) {
         && !words.isOneOf(open + 1, "SELECT", "WITH")) {
       list = words.text(open + 1, words.size() - 1);
     } else {
-      Routine function = unit.calls.routineOf(Values.parse(unit.resolve(value, scope)));
-      if (function == null || function.returnsSet()) {
+      Expression call = Values.parse(unit.resolve(value, scope));
+      if (!unit.calls.isCall(call)
+          || unit.catalog.routines().named(call.name()).stream().allMatch(Routine::returnsSet)) {
         throw Refusal.unsupported(
             "a record can only come from a record, a function or ROW(…); use SELECT … INTO");
       }

@@ -2,7 +2,9 @@ package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.routine.procedure.Assembler.Label;
+import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
@@ -10,7 +12,6 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -97,7 +98,7 @@ final class CallHoisting {
   }
 
   private boolean isHoisted(Expression node) {
-    return unit.calls.routineOf(node) != null
+    return unit.calls.isCall(node)
         || (hoistsSequences && (node.isCallOf("nextval") || node.isCallOf("setval")));
   }
 
@@ -120,12 +121,12 @@ final class CallHoisting {
 
   private Slot call(Expression node) throws StatementException, SQLException {
     List<String> arguments = hoistAll(node.operands());
-    Routine routine = unit.calls.routineOf(node);
-    if (routine == null) {
+    if (!unit.calls.isCall(node)) {
       return unit.calls.sequence(text.current(node.span()));
     }
-    hasWritten |= unit.calls.mayWrite(routine, new HashSet<>());
-    return unit.calls.scalar(routine, arguments);
+    StoredCall choice = unit.calls.choose(node.name(), arguments);
+    hasWritten |= unit.calls.mayWrite(choice.routine(), new HashSet<>());
+    return unit.calls.scalar(choice.routine(), RoutineCall.arranged(choice, arguments));
   }
 
   /** Evaluates operands from the left, as long as each passes a test. */

@@ -4,6 +4,7 @@ import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.routine.variable.VariableType;
@@ -30,9 +31,17 @@ final class Calls {
     this.unit = unit;
   }
 
-  /** Returns the routine that a node calls, or null. */
-  Routine routineOf(Expression node) {
-    return FunctionSource.routineOf(node, unit.catalog.routines());
+  boolean isCall(Expression node) {
+    return FunctionSource.isCall(node, unit.catalog.routines());
+  }
+
+  /** Returns the routine of a name that takes some hoisted arguments. */
+  StoredCall choose(String name, List<String> arguments) throws StatementException, SQLException {
+    List<Routine> named = unit.catalog.routines().named(name);
+    return named.size() == 1
+        ? StoredCall.inOrder(named.get(0), arguments.size())
+        : unit.program.translator.chooseOverload(
+            SqlNames.quoted(name) + "(" + String.join(", ", arguments) + ")");
   }
 
   /** Calls a function whose result is one value. */
@@ -76,20 +85,25 @@ final class Calls {
   /** Calls a procedure, given the resolved text after CALL. */
   Outcome procedure(String sql) throws StatementException, SQLException {
     Expression node = Values.parse(sql);
-    Routine procedure = routineOf(node);
+
     if (node.form() != Form.CALL) {
       throw Refusal.of(Refusal.SYNTAX, "syntax error: CALL needs a procedure and its arguments");
-    } else if (procedure == null) {
+    } else if (!isCall(node)) {
       throw Refusal.of(SqlState.UNDEFINED_FUNCTION, "procedure " + node.name() + " does not exist");
     }
+    List<String> arguments = CallHoisting.inArguments(sql, node.operands(), unit);
+    StoredCall choice = choose(node.name(), arguments);
+    Routine procedure = choice.routine();
     requireKind(procedure, Routine.Kind.PROCEDURE);
     List<String> written =
         RoutineCall.withDefaults(
-            procedure, node.operands().stream().map(each -> each.span().in(sql)).toList());
+            procedure,
+            RoutineCall.arranged(
+                choice, node.operands().stream().map(each -> each.span().in(sql)).toList()));
     List<Field> columns = Signature.of(procedure, unit.catalog).results();
     return new Outcome(
         columns,
-        call(procedure, CallHoisting.inArguments(sql, node.operands(), unit), columns, Op.NONE),
+        call(procedure, RoutineCall.arranged(choice, arguments), columns, Op.NONE),
         IntStream.range(0, written.size())
             .filter(i -> procedure.parameters().get(i).isOutput())
             .mapToObj(written::get)
@@ -113,7 +127,7 @@ final class Calls {
     List<String> arguments = RoutineCall.withDefaults(routine, given);
     List<Integer> inputs = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i++) {
-      Routine.Parameter parameter = RoutineCall.parameters(routine).get(i);
+      Routine.Parameter parameter = routine.arguments().get(i);
       String argument = arguments.get(i);
       if (parameter.isInput()) {
         VariableType type = types.get(inputs.size());
@@ -172,12 +186,12 @@ final class Calls {
 
   /** Whether a routine, or one that it names, has a verb that changes rows. */
   boolean mayWrite(Routine routine, Set<String> visited) {
-    Words words = Words.of(visited.add(routine.name()) ? routine.source() : "");
+    Words words = Words.of(visited.add(routine.sql()) ? routine.source() : "");
     for (int i = 0; i < words.size(); i++) {
-      Routine callee = unit.catalog.routines().routine(words.unquoted(i));
+      List<Routine> callees = unit.catalog.routines().named(words.unquoted(i));
       if (words.isOneOf(i, "INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE")
           || words.are(i, "REPLACE", "INTO")
-          || (callee != null && mayWrite(callee, visited))) {
+          || callees.stream().anyMatch(callee -> mayWrite(callee, visited))) {
         return true;
       }
     }

@@ -35,9 +35,7 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
     return query.tree() instanceof StatementTree.Read
         && CallHoisting.evaluatedOnce(query.tree()).stream()
             .anyMatch(
-                value ->
-                    value.contains(
-                        node -> FunctionSource.routineOf(node, catalog.routines()) != null));
+                value -> value.contains(node -> FunctionSource.isCall(node, catalog.routines())));
   }
 
   /** Translates a DO block. */

@@ -25,7 +25,7 @@ import java.util.Objects;
  * @param join null if the call stands in the select list
  */
 record FunctionSource(
-    Routine function, List<Expression> arguments, List<Output> outputs, QueryTree.Join join) {
+    String name, List<Expression> arguments, List<Output> outputs, QueryTree.Join join) {
 
   /** A column of the query, with its position among the function's results. */
   record Selected(Field field, int position) {}
@@ -41,18 +41,19 @@ record FunctionSource(
     List<Output> outputs = select.outputs();
     if (select.from().isEmpty()) {
       Expression call = outputs.get(0).expression();
-      Routine function = outputs.size() == 1 ? routineOf(call, routines) : null;
-      return function == null ? null : new FunctionSource(function, call.operands(), outputs, null);
+      return outputs.size() == 1 && isCall(call, routines)
+          ? new FunctionSource(call.name(), call.operands(), outputs, null)
+          : null;
     }
     QueryTree.Join join = select.from().get(0);
     return join.source() instanceof QueryTree.Named named
             && named.schema() == null
             && !named.withOrdinality()
-            && routines.routine(named.name()) != null
+            && routines.has(named.name())
             && outputs.stream()
                 .map(output -> output.expression().form())
                 .allMatch(form -> form == Form.STAR || form == Form.COLUMN)
-        ? new FunctionSource(routines.routine(named.name()), named.arguments(), outputs, join)
+        ? new FunctionSource(named.name(), named.arguments(), outputs, join)
         : null;
   }
 
@@ -80,18 +81,18 @@ record FunctionSource(
         : null;
   }
 
-  static Routine routineOf(Expression node, Routines routines) {
+  static boolean isCall(Expression node, Routines routines) {
     return node.detail() instanceof Detail.Call call
-            && !call.distinct()
-            && !call.star()
-            && node.qualifier() == null
-            && node.clauses().isEmpty()
-        ? routines.routine(node.name())
-        : null;
+        && !call.distinct()
+        && !call.star()
+        && node.qualifier() == null
+        && node.clauses().isEmpty()
+        && routines.has(node.name());
   }
 
   /** Returns the query's columns, given the function's. */
-  List<Selected> select(List<Field> results, boolean returnsRow) throws StatementException {
+  List<Selected> select(Routine function, List<Field> results, boolean returnsRow)
+      throws StatementException {
     if (join == null && !returnsRow) {
       String label = Objects.requireNonNullElse(outputs.get(0).alias(), function.name());
       return List.of(new Selected(new Field(label, results.get(0).type()), 0));
@@ -101,10 +102,10 @@ record FunctionSource(
       Expression column = output.expression();
       int before = selected.size();
       for (int i = 0; i < results.size(); i++) {
-        String name = nameOf(i, results.get(i), returnsRow);
-        if ((column.form() != Form.COLUMN || SqlNames.same(name, column.name()))
-            && (column.qualifier() == null || SqlNames.same(alias(), column.qualifier()))) {
-          String label = join == null || output.alias() == null ? name : output.alias();
+        String shown = nameOf(function, i, results.get(i), returnsRow);
+        if ((column.form() != Form.COLUMN || SqlNames.same(shown, column.name()))
+            && (column.qualifier() == null || SqlNames.same(alias(function), column.qualifier()))) {
+          String label = join == null || output.alias() == null ? shown : output.alias();
           selected.add(new Selected(new Field(label, results.get(i).type()), i));
         }
       }
@@ -115,15 +116,15 @@ record FunctionSource(
     return selected;
   }
 
-  private String nameOf(int position, Field result, boolean returnsRow) {
+  private String nameOf(Routine function, int position, Field result, boolean returnsRow) {
     if (join != null && position < join.columns().size()) {
       return join.columns().get(position);
     }
     boolean isNamed = function.outputs().stream().anyMatch(output -> output.name() != null);
-    return returnsRow || isNamed ? result.name() : alias();
+    return returnsRow || isNamed ? result.name() : alias(function);
   }
 
-  private String alias() {
+  private String alias(Routine function) {
     return Objects.requireNonNullElse(join.alias(), function.name());
   }
 }

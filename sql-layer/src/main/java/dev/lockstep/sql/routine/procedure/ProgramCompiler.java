@@ -73,7 +73,7 @@ public final class ProgramCompiler {
   /** Returns the index of a routine's unit, which is compiled later. */
   int add(Routine routine, boolean needsRight) {
     if (needsRight && routine.kind() != Routine.Kind.DO) {
-      rights.putAll(RoutineRights.toCall(routine.name(), catalog.routines()).tables());
+      rights.putAll(RoutineRights.toCall(routine, catalog.routines()).tables());
     }
     boolean asCaller = needsRight && !routine.isSecurityDefiner();
     Unit unit = new Unit(this, routine.variableConflict(), asCaller, 0);
@@ -87,7 +87,7 @@ public final class ProgramCompiler {
    * arguments are all columns of the old row, and then those of the new one.
    */
   int addTrigger(FunctionTrigger trigger, Definition.Event event) {
-    Routine function = catalog.routines().routine(trigger.function());
+    Routine function = catalog.routines().withoutInputs(trigger.function());
     Unit unit = new Unit(this, function.variableConflict(), false, 0);
     Step body =
         () -> {

@@ -1,7 +1,9 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.routine.procedure.Assembler.Label;
+import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -37,11 +39,12 @@ sealed interface Rows {
     if (source == null) {
       return new OfStatement(unit, unit.translate(CallHoisting.inStatement(statement, unit)));
     }
-    Routine function = source.function();
+    List<String> arguments = CallHoisting.inArguments(statement.sql(), source.arguments(), unit);
+    StoredCall choice = unit.calls.choose(source.name(), arguments);
+    Routine function = choice.routine();
     int cursor = function.returnsSet() ? unit.code.register() : Op.NONE;
     List<Slot> results =
-        unit.calls.function(
-            function, CallHoisting.inArguments(statement.sql(), source.arguments(), unit), cursor);
+        unit.calls.function(function, RoutineCall.arranged(choice, arguments), cursor);
     boolean returnsRow = Signature.of(function, unit.catalog).returnsRow();
     if (returnsRow && source.join() == null && !spreadsRecord) {
       throw Calls.onlyInFrom(function);
@@ -49,7 +52,7 @@ sealed interface Rows {
     List<Field> fields = unit.calls.resultsOf(function);
     return new OfFunction(
         unit,
-        source.select(fields, returnsRow),
+        source.select(function, fields, returnsRow),
         function.returnsSet() ? unit.code.slots(fields) : results,
         cursor);
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.sql.SQLException;
 import java.util.List;
@@ -10,6 +11,9 @@ public interface StatementTranslator {
 
   /** Translates a query or a change of rows, and refuses what a program cannot run. */
   AnalyzedStatement translate(String sql) throws StatementException, SQLException;
+
+  /** Returns the routine that a call of an overloaded name means. */
+  StoredCall chooseOverload(String call) throws StatementException, SQLException;
 
   /**
    * Returns the queries that count the rows which a translated statement visits, or null if only a

@@ -33,9 +33,10 @@ final class UsedTables {
   }
 
   private void addRoutine(String name) throws SQLException {
-    Routine routine = catalog.routines().routine(name);
-    if (routine != null && routines.add(routine.name())) {
-      scan(routine.source());
+    for (Routine routine : catalog.routines().named(name)) {
+      if (routines.add(routine.sql())) {
+        scan(routine.source());
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.ParameterNumbers;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -25,16 +26,32 @@ public final class RoutineCall {
 
   private RoutineCall() {}
 
-  /** Returns the parameters that take arguments. A procedure's outputs are among them. */
-  public static List<Parameter> parameters(Routine routine) {
-    return routine.kind() == Routine.Kind.PROCEDURE ? routine.parameters() : routine.inputs();
+  /** Puts the arguments of a call in the order of the parameters, with null for missing ones. */
+  public static List<String> arranged(StoredCall call, List<String> arguments) {
+    List<String> all = new ArrayList<>();
+    for (int i = 0; i < arguments.size(); i++) {
+      int position = call.positions().get(i);
+      while (all.size() <= position) {
+        all.add(null);
+      }
+      all.set(position, withoutName(arguments.get(i)));
+    }
+    return all;
+  }
+
+  private static String withoutName(String argument) {
+    if (!argument.stripLeading().startsWith(StoredCall.NAMED + "(")) {
+      return argument;
+    }
+    Words words = new Words(argument, ClientTokens.of(argument));
+    return words.size() > 5 ? words.text(4, words.size() - 1) : argument;
   }
 
   /** Returns an argument for each parameter, with defaults for those that are missing or null. */
   public static List<String> withDefaults(Routine routine, List<String> given)
       throws StatementException {
     List<String> all = new ArrayList<>();
-    for (Parameter parameter : parameters(routine)) {
+    for (Parameter parameter : routine.arguments()) {
       String argument = all.size() < given.size() ? given.get(all.size()) : null;
       all.add(argument == null ? parameter.defaultValue() : argument);
     }
@@ -51,13 +68,16 @@ public final class RoutineCall {
             .formatted(
                 SqlNames.lower(routine.kind().name()),
                 routine.name(),
-                parameters(routine).stream()
+                routine.arguments().stream()
                     .map(
                         each -> (each.name() == null ? "" : each.name() + " ") + each.type().text())
                     .collect(Collectors.joining(", "))));
   }
 
-  /** Rewrites the calls that name their arguments, as in {@code f(b => 2)}, by position. */
+  /**
+   * Rewrites the calls that name their arguments, as in {@code f(b => 2)}, by position. If the
+   * routine is overloaded, the names stay for the binder, as {@link StoredCall#NAMED}.
+   */
   public static String withPositionalArguments(String sql, Routines routines)
       throws StatementException {
     String written = withQuotedNames(sql, routines);
@@ -72,14 +92,18 @@ public final class RoutineCall {
     }
     boolean hasNames = false;
     for (int i = words.size() - 2; i >= 0; i--) {
-      Routine routine = words.isSymbol(i + 1, '(') ? routines.routine(words.unquoted(i)) : null;
-      if (routine != null) {
+      if (words.isSymbol(i + 1, '(') && routines.has(words.unquoted(i))) {
+        List<Routine> named = routines.named(words.unquoted(i));
         List<Words.Range> arguments = arguments(words, i + 1);
         if (arguments.stream().anyMatch(argument -> isNamed(words, argument))) {
           hasNames = true;
           text.replace(
               span(words, i + 2, arguments.get(arguments.size() - 1).end()),
-              String.join(", ", inOrder(routine, words, arguments, text)));
+              String.join(
+                  ", ",
+                  named.size() == 1
+                      ? inOrder(named.get(0), words, arguments, text)
+                      : withNames(words, arguments, text)));
         }
       }
     }
@@ -90,7 +114,7 @@ public final class RoutineCall {
   private static String withQuotedNames(String sql, Routines routines) {
     String[] reserved =
         Stream.of("add", "nothing", "index", "transaction", "commit", "delete")
-            .filter(name -> routines.routine(name) != null)
+            .filter(routines::has)
             .toArray(String[]::new);
     if (reserved.length == 0 || sql.regionMatches(true, 0, "ALTER", 0, "ALTER".length())) {
       return sql;
@@ -120,16 +144,14 @@ public final class RoutineCall {
       Routine routine, Words words, List<Words.Range> arguments, EditedText text)
       throws StatementException {
     List<String> names =
-        parameters(routine).stream()
+        routine.arguments().stream()
             .map(each -> SqlNames.lower(Objects.toString(each.name(), "")))
             .toList();
     String[] given = new String[names.size()];
     for (int i = 0; i < arguments.size(); i++) {
       Words.Range argument = arguments.get(i);
       boolean isNamed = isNamed(words, argument);
-      if (!isNamed && i > 0 && isNamed(words, arguments.get(i - 1))) {
-        throw Refusal.of(Refusal.SYNTAX, "a positional argument cannot follow a named one");
-      }
+      checkOrder(words, arguments, i);
       int position = isNamed ? names.indexOf(SqlNames.lower(words.unquoted(argument.begin()))) : i;
       if (position < 0
           || position >= given.length
@@ -141,6 +163,32 @@ public final class RoutineCall {
           text.current(span(words, argument.begin() + (isNamed ? 3 : 0), argument.end()));
     }
     return withDefaults(routine, Arrays.asList(given));
+  }
+
+  private static List<String> withNames(Words words, List<Words.Range> arguments, EditedText text)
+      throws StatementException {
+    List<String> all = new ArrayList<>();
+    for (Words.Range argument : arguments) {
+      checkOrder(words, arguments, all.size());
+      if (argument.size() == 0) {
+        throw Refusal.of(Refusal.SYNTAX, "syntax error: an argument is missing");
+      }
+      boolean isNamed = isNamed(words, argument);
+      String value =
+          text.current(span(words, argument.begin() + (isNamed ? 3 : 0), argument.end()));
+      String name = Words.string(words.unquoted(argument.begin()));
+      all.add(isNamed ? "%s(%s, %s)".formatted(StoredCall.NAMED, name, value) : value);
+    }
+    return all;
+  }
+
+  private static void checkOrder(Words words, List<Words.Range> arguments, int index)
+      throws StatementException {
+    if (index > 0
+        && !isNamed(words, arguments.get(index))
+        && isNamed(words, arguments.get(index - 1))) {
+      throw Refusal.of(Refusal.SYNTAX, "a positional argument cannot follow a named one");
+    }
   }
 
   private static boolean isNamed(Words words, Words.Range argument) {

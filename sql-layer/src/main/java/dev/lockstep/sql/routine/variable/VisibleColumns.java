@@ -12,9 +12,11 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -74,13 +76,17 @@ public final class VisibleColumns {
         return columns;
       }
     }
-    Routine function = catalog.routines().routine(name);
-    if (function != null) {
-      List<String> columns =
-          function.outputs().isEmpty()
-              ? columnsOfTable(function.returns().name())
-              : function.outputs().stream().map(Routine.Parameter::name).toList();
-      return columns.isEmpty() ? List.of(alias) : columns;
+    if (catalog.routines().has(name)) {
+      Set<List<String>> results = new HashSet<>();
+      for (Routine function : catalog.routines().named(name)) {
+        List<String> columns =
+            function.outputs().isEmpty()
+                ? columnsOfTable(function.returns().name())
+                : function.outputs().stream().map(Routine.Parameter::name).toList();
+        results.add(columns.isEmpty() ? List.of(alias) : columns);
+      }
+      // Only the binder knows which overload is meant.
+      return results.size() == 1 ? results.iterator().next() : List.of();
     } else if (name.matches("jsonb?_each(_text)?")) {
       return List.of("key", "value");
     } else if (name.matches("jsonb?_array_elements(_text)?")) {

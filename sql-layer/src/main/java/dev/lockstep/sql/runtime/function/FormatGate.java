@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  */
 public final class FormatGate {
   private static final int MARK_FORMAT = 4;
-  private static final Pattern MARK = Pattern.compile("/\\*format 4: ([^*]{1,80})\\*/");
+  private static final Pattern MARK = Pattern.compile("/\\*format (\\d): ([^*]{1,80})\\*/");
   private static final Pattern NAME = Pattern.compile("\\blockstep_(\\w+)");
 
   private static final String INTERVAL = SqlNames.lower(IntervalType.INTERVAL.storedName());
@@ -24,7 +24,12 @@ public final class FormatGate {
    * @param feature the subject of the refusal, such as {@code CREATE TYPE}
    */
   public static String mark(String feature) {
-    return "/*format 4: " + feature + "*/";
+    return mark(MARK_FORMAT, feature);
+  }
+
+  /** Like {@link #mark(String)}, for any format. */
+  public static String mark(int format, String feature) {
+    return "/*format " + format + ": " + feature + "*/";
   }
 
   /** Returns the name of a feature in the SQL that needs a newer format, or null. */
@@ -33,8 +38,10 @@ public final class FormatGate {
       return null;
     }
     Matcher mark = MARK.matcher(sql);
-    if (agreedFormat < MARK_FORMAT && mark.find()) {
-      return mark.group(1);
+    while (mark.find()) {
+      if (agreedFormat < Integer.parseInt(mark.group(1))) {
+        return mark.group(2);
+      }
     }
     String lower = SqlNames.lower(sql);
     if (agreedFormat < IntervalType.FORMAT && lower.contains(INTERVAL)) {

@@ -98,6 +98,11 @@ public record Routine(
     return parameters.stream().filter(Parameter::isInput).toList();
   }
 
+  /** Returns the parameters that take arguments. A procedure's outputs are among them. */
+  public List<Parameter> arguments() {
+    return kind == Kind.PROCEDURE ? parameters : inputs();
+  }
+
   public List<Parameter> outputs() {
     return parameters.stream().filter(Parameter::isOutput).toList();
   }

@@ -68,6 +68,29 @@ final class CallableStatementIT {
     connection.close();
   }
 
+  @Test
+  void setterChoosesAmongOverloads() throws SQLException {
+    connection
+        .createStatement()
+        .execute("CREATE FUNCTION twice(t text) RETURNS text RETURN t || t");
+
+    try (CallableStatement call = connection.prepareCall("{? = call twice(?)}")) {
+      call.registerOutParameter(1, Types.OTHER);
+      call.setInt(2, 21);
+      call.execute();
+      assertThat(call.getString(1)).isEqualTo("42");
+      call.setString(2, "21");
+      call.execute();
+      assertThat(call.getString(1)).isEqualTo("2121");
+    }
+    try (ResultSet functions = connection.getMetaData().getFunctions(null, null, "twice")) {
+      for (String name : new String[] {"twice", "twice(text)"}) {
+        assertThat(functions.next()).isTrue();
+        assertThat(functions.getString("SPECIFIC_NAME")).isEqualTo(name);
+      }
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
