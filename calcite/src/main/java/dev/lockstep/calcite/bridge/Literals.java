@@ -5,6 +5,7 @@ import static org.apache.calcite.sql.parser.SqlParserPos.ZERO;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.legacy.MarkedTypes;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.regex.Matcher;
@@ -81,7 +82,8 @@ final class Literals {
 
   /** Returns a type in upper case, and without the words that SQLite refuses after a precision. */
   static String typeName(String written) {
-    if (StoredTypeName.isStored(written)) {
+    // The marker of a lowered expression is a stored name too, followed by "(0)".
+    if (StoredTypeName.isStored(written) || MarkedTypes.read(written) != null) {
       return written;
     }
     return SqlNames.upper(written)
