@@ -6,11 +6,14 @@ import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.ddl.mode.TypedDefinitions;
 import dev.lockstep.sql.ddl.plan.ColumnTyping;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.information.InformationSchema;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
 import dev.lockstep.sql.standard.StandardTranslator;
+import dev.lockstep.sql.standard.TranslatedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
@@ -99,8 +102,17 @@ final class DatabaseMode {
     return catalogDigest;
   }
 
-  void countCatalogRead() {
-    catalogReads++;
+  /** Binds and lowers a statement of the standard mode. */
+  TranslatedStatement translate(ParsedStatement statement) throws StatementException, SQLException {
+    InformationSchema views = InformationSchema.of(statement, connection);
+    if (views == null) {
+      return translator.translate(statement);
+    }
+    try {
+      return translator.translate(statement, views);
+    } finally {
+      catalogReads += views.wasRead() ? 1 : 0;
+    }
   }
 
   int catalogReads() {

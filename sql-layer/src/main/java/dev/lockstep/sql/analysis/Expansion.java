@@ -4,7 +4,6 @@ import dev.lockstep.sql.analytical.QueryTranslation;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.information.InformationSchema;
 import dev.lockstep.sql.routine.fold.Translator;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -21,10 +20,6 @@ record Expansion(StatementCompiler compiler) implements Translator {
   ParsedStatement of(ParsedStatement written) throws StatementException, SQLException {
     ParsedStatement statement = written;
     try {
-      statement = next(statement, InformationSchema.expand(statement, compiler.connection()));
-      if (!statement.sql().equals(written.sql())) {
-        compiler.mode().countCatalogRead();
-      }
 
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
 
@@ -37,7 +32,7 @@ record Expansion(StatementCompiler compiler) implements Translator {
 
   @Override
   public String lower(String sql) throws StatementException, SQLException {
-    return compiler.mode().translator().translate(of(parse(sql))).sql();
+    return compiler.mode().translate(of(parse(sql))).sql();
   }
 
   /** Returns the input of the next stage, given the text that a stage has produced. */

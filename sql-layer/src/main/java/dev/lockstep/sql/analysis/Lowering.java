@@ -14,7 +14,7 @@ record Lowering(StatementCompiler compiler) {
   AnalyzedStatement ofStatement(ParsedStatement statement) throws StatementException, SQLException {
     TranslatedStatement lowered;
     try {
-      lowered = compiler.mode().translator().translate(statement);
+      lowered = compiler.mode().translate(statement);
     } catch (SQLException e) {
       throw new StatementException(SqliteCompiler.statementError(e));
     }

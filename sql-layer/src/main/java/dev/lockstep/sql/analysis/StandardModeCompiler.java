@@ -7,11 +7,11 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.FurtherSchemas;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.translate.expand.FurtherSchemas;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.sqlitemode.Alternatives;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.translate.Alternatives;
 import java.sql.SQLException;
 
 /** Words the errors of the parser. */

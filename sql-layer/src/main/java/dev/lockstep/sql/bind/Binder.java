@@ -49,9 +49,11 @@ public final class Binder {
   }
 
   /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */
-  public BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
+  public BoundStatement bind(ParsedStatement statement, SchemaViews views)
+      throws StatementException, SQLException {
     QueryBinder queries =
         new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), tables);
+    queries.expressions().setViews(views);
     if (!isStored) {
       queries.setImpliedNames(ImpliedNames.in(statement));
     }

@@ -40,6 +40,7 @@ final class ExpressionBinder {
   private final ComparisonBinder comparisons = new ComparisonBinder(this);
   private final StoredExpressions stored = new StoredExpressions(this);
   private Site site;
+  private SchemaViews views = SchemaViews.NONE;
   private int height;
 
   /** The outermost expressions of the query that is being bound. */
@@ -62,6 +63,14 @@ final class ExpressionBinder {
   /** Returns the text to which the spans of the present tree refer. */
   String source() {
     return inliner.source();
+  }
+
+  SchemaViews views() {
+    return views;
+  }
+
+  void setViews(SchemaViews ofStatement) {
+    views = ofStatement;
   }
 
   Inliner inliner() {
@@ -115,6 +124,12 @@ final class ExpressionBinder {
     Bound lowered = stored.read(node, scope);
     if (lowered != null) {
       return lowered;
+    }
+    String lookup = views.definitionOf(node);
+    if (lookup != null) {
+      List<Bound> name = values(node.operands(), scope);
+      Application call = new Application(node.name(), node, name, List.of(), name, site);
+      return inliner.inline(Template.of(lookup), call, scope).inlinedFor(node);
     }
     return switch (node.form()) {
       case NULL -> leaf(node, SqlType.NULL);

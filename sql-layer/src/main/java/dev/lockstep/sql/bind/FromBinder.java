@@ -14,12 +14,16 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.type.CommonTypes;
 import dev.lockstep.sql.type.Site;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Binds one FROM clause: first its sources, and later the conditions, which see all of them. */
@@ -84,7 +88,11 @@ final class FromBinder {
         new Source(
             join.name(),
             isOptional ? relation.nullable() : relation,
-            isInlined && relation.columns().size() == 1 ? Source.Role.SCALAR : Source.Role.TABLE);
+            join.source() instanceof QueryTree.Named named
+                    && SetFunctions.isCall(named)
+                    && relation.columns().size() == 1
+                ? Source.Role.SCALAR
+                : Source.Role.TABLE);
     List<BoundJoin.Match> matches = merge(join, source, into);
     List<String> merged = matches.stream().map(match -> match.right().name()).toList();
     if (nested == null) {
@@ -116,15 +124,44 @@ final class FromBinder {
     return new PivotBinder(queries, join(input, false, new Scope(outer)), outer);
   }
 
-  /** Returns the query that defines a function, or null if SQLite has the name. */
+  /**
+   * Returns the query that defines a function or a view of the catalog, or null if SQLite has the
+   * name.
+   */
   private BoundJoin.@Nullable Inlined inlined(Join join, QueryTree.Named named, Scope before)
       throws StatementException, SQLException {
     if (SetFunctions.isCall(named) && !queries.expressions().site().isStored()) {
       return new SetBinder(queries, before).inFrom(join, named);
     }
+    String view =
+        named.schema() == null && outer.commonTable(named.name()) != null
+            ? null
+            : queries.expressions().views().queryOf(named);
+    if (view != null) {
+      return new BoundJoin.Inlined(
+          query(view, join.columns()),
+          Objects.requireNonNullElse(join.alias(), SqlNames.lower(named.name())),
+          false);
+    }
     BoundQuery rows =
         named.name().equals(Inliner.ROWS) ? queries.expressions().inliner().rows(outer) : null;
     return rows == null ? null : new BoundJoin.Inlined(rows, Inliner.ROWS, false);
+  }
+
+  /** Binds the query of a view, whose columns may get other names. */
+  private BoundQuery query(String view, List<String> names)
+      throws StatementException, SQLException {
+    String columns = names.stream().map(Words::name).collect(Collectors.joining(", "));
+    Template template =
+        Template.of(
+            names.isEmpty()
+                ? view
+                : "(WITH lockstep_view (%s) AS %s SELECT * FROM lockstep_view)"
+                    .formatted(columns, view));
+    return queries
+        .expressions()
+        .inliner()
+        .within(template, List.of(), () -> queries.query(template.body().query(), new Scope(null)));
   }
 
   /** Applies the list of columns after an alias. */

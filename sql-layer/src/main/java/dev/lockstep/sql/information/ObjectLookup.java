@@ -36,12 +36,6 @@ record ObjectLookup(Expression node, String type) {
         : null;
   }
 
-  /** Returns the label that PostgreSQL gives the result. */
-  String label() {
-    boolean castsColumn = node.form() != Form.CALL && node.operand(0).form() == Form.COLUMN;
-    return SqlNames.quoted(castsColumn ? node.operand(0).name() : SqlNames.lower(node.name()));
-  }
-
   /** Returns the SQL that gives the OID, given that of the name. */
   String sql(String name, DescribedSchema schema) throws StatementException, SQLException {
     Map<String, String> oids = oidsByName(schema);

@@ -24,6 +24,7 @@ import dev.lockstep.sql.lower.value.Splice;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.type.Site.Destination;
 import dev.lockstep.sql.type.SqlType;
@@ -148,16 +149,24 @@ final class ExpressionLowering {
     String table = reference.source().alias();
     if (reference.source().role() == Source.Role.RETURNED_ALIAS && !reference.isOuter()) {
       return Words.name(node.name());
-    } else if (context.hasAnalyticalForm()
-        && !context.site().isTable()
-        && table != null
-        && node.syntax().qualifier() == null) {
+    } else if (table != null
+        && (hasSchemaOfViews(node)
+            || (context.hasAnalyticalForm()
+                && !context.site().isTable()
+                && node.syntax().qualifier() == null))) {
       return Words.name(table) + "." + Words.name(node.name());
     }
     String sql = node.syntax().span().in(node.source());
     return node.syntax().qualifier() == null && sql.startsWith("\"") && !context.site().isTable()
         ? "`" + node.name().replace("`", "``") + "`"
         : sql;
+  }
+
+  /** The views of these schemas become subqueries, which have no schema. */
+  private static boolean hasSchemaOfViews(Bound column) {
+    return column.detail() instanceof Detail.Column name
+        && (SqlNames.same("information_schema", name.schema())
+            || SqlNames.same("pg_catalog", name.schema()));
   }
 
   private static String withoutNationalPrefix(Bound string) {

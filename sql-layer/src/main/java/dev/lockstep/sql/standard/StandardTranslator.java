@@ -3,6 +3,7 @@ package dev.lockstep.sql.standard;
 import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.analytical.QueryTranslation;
 import dev.lockstep.sql.bind.Binder;
+import dev.lockstep.sql.bind.SchemaViews;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
@@ -60,12 +61,18 @@ public final class StandardTranslator {
   /** Translates a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. Others stay. */
   public TranslatedStatement translate(ParsedStatement statement)
       throws StatementException, SQLException {
+    return translate(statement, SchemaViews.NONE);
+  }
+
+  /** Translates a statement that may read the views of the catalog. */
+  public TranslatedStatement translate(ParsedStatement statement, SchemaViews views)
+      throws StatementException, SQLException {
     try {
-      if (CatalogQueries.staysAsWritten(statement, catalog)) {
+      if (views.equals(SchemaViews.NONE) && CatalogQueries.staysAsWritten(statement, catalog)) {
         return new TranslatedStatement(
             statement.sql(), List.of(), List.of(), List.of(), StatementTypes.NONE, List.of());
       }
-      BoundStatement bound = binder.bind(statement);
+      BoundStatement bound = binder.bind(statement, views);
       StatementLowering.Result lowered =
           StatementLowering.lower(bound, new ParameterSpelling(statement));
       Relation result = bound.result();

@@ -1,18 +1,19 @@
 package dev.lockstep.sql.syntax;
 
-import java.util.stream.Collectors;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.Set;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.Words;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Names the results of a query. One that is no column and has no alias is named after its text, in
  * which casts, intervals, ILIKE, clocks and a few functions are respelled. Released programs look
@@ -24,9 +25,12 @@ public final class Labels extends TreeWalker<RuntimeException> {
   private static final List<String> FIELDS =
       List.of("YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND");
   private static final Pattern AFTER_FIRST_UNIT = Pattern.compile("S?(\\W.*)?$", Pattern.DOTALL);
-  private static final Pattern ARRAY_TYPE = Pattern.compile("(?is).*(\\sARRAY|\\[[\\d\\s\\[\\]]*+)");
+  private static final Pattern ARRAY_TYPE =
+      Pattern.compile("(?is).*(\\sARRAY|\\[[\\d\\s\\[\\]]*+)");
   private static final Pattern ZONED_TYPE =
       Pattern.compile("(\\w+)\\s*+(\\([^)]*\\))?\\s*+WITH(OUT)?\\s+TIME\\s+ZONE");
+
+  private static final Pattern LOOKUP = Pattern.compile("(?i)reg(class|type|namespace)");
 
   private final EditedText text;
 
@@ -42,9 +46,28 @@ public final class Labels extends TreeWalker<RuntimeException> {
     } else if (inner.form() == Form.COLUMN && !inner.isWord("LOCALTIMESTAMP")) {
       return inner.name();
     }
+    Expression node = output.expression();
+    if (isLookup(node)) {
+      boolean castsColumn = node.form() != Form.CALL && node.operand(0).form() == Form.COLUMN;
+      return castsColumn ? node.operand(0).name() : SqlNames.lower(node.name());
+    }
     Labels labels = new Labels(sql);
     labels.expression(output.expression());
     return labels.textOf(output.expression());
+  }
+
+  /**
+   * Whether this is a cast such as {@code 't'::regclass}, or a call such as {@code
+   * to_regclass('t')}.
+   */
+  private static boolean isLookup(Expression node) {
+    return switch (node.form()) {
+      case CAST, POSTFIX_CAST -> LOOKUP.matcher(node.name()).matches();
+      case CALL ->
+          node.name().startsWith("to_")
+              && LOOKUP.matcher(node.name().substring("to_".length())).matches();
+      default -> false;
+    };
   }
 
   @Override
@@ -60,14 +83,18 @@ public final class Labels extends TreeWalker<RuntimeException> {
     return switch (node.form()) {
       case POSTFIX_CAST, TYPED_LITERAL -> cast(node);
       case CAST ->
-          node.name().contains("(") && !typeName(node.name()).equals(node.name()) ? cast(node) : null;
+          node.name().contains("(") && !typeName(node.name()).equals(node.name())
+              ? cast(node)
+              : null;
       case INTERVAL -> interval(node);
       case STRING ->
           Character.toUpperCase(text.charAt(node.span().start())) == 'N'
               ? Words.string(node.name())
               : null;
       case LIKE ->
-          node.name().endsWith("ILIKE") && node.operand(1).form() != Form.QUANTIFIED ? ilike(node) : null;
+          node.name().endsWith("ILIKE") && node.operand(1).form() != Form.QUANTIFIED
+              ? ilike(node)
+              : null;
       case COLUMN -> node.isWord("LOCALTIMESTAMP") ? "CAST(CURRENT_TIMESTAMP AS TIMESTAMP)" : null;
       case CALL -> call(node);
       default -> null;
@@ -87,7 +114,9 @@ public final class Labels extends TreeWalker<RuntimeException> {
   private static String typeName(String written) {
     Matcher zoned = ZONED_TYPE.matcher(SqlNames.upper(written));
     return zoned.matches()
-        ? zoned.group(1) + (zoned.group(3) == null ? "TZ" : "") + Objects.toString(zoned.group(2), "")
+        ? zoned.group(1)
+            + (zoned.group(3) == null ? "TZ" : "")
+            + Objects.toString(zoned.group(2), "")
         : written;
   }
 
@@ -106,7 +135,9 @@ public final class Labels extends TreeWalker<RuntimeException> {
     int start = node.span().start();
     if (IN_LOWER_CASE.contains(node.name()) && !node.operands().isEmpty()) {
       String rest = afterToken(start, node, 0);
-      return (rest.startsWith("(") ? "" : "lockstep_") + node.name().replace("truncate", "trunc") + rest;
+      return (rest.startsWith("(") ? "" : "lockstep_")
+          + node.name().replace("truncate", "trunc")
+          + rest;
     } else if (node.name().equals("extract") && node.operands().size() == 2) {
       Span field = node.operand(0).span();
       String written = text.original(field);
@@ -127,7 +158,10 @@ public final class Labels extends TreeWalker<RuntimeException> {
       return "CURRENT_TIMESTAMP";
     }
     return call.operand(0).form() == Form.NUMBER
-        ? "CAST(CURRENT_TIMESTAMP AS " + type + afterToken(call.span().start(), call, 0).strip() + ")"
+        ? "CAST(CURRENT_TIMESTAMP AS "
+            + type
+            + afterToken(call.span().start(), call, 0).strip()
+            + ")"
         : null;
   }
 
@@ -148,7 +182,9 @@ public final class Labels extends TreeWalker<RuntimeException> {
     }
     String value = unsigned.name().strip();
     String ago = amount.form() == Form.SIGN && amount.name().equals("-") ? " ago" : "";
-    return "interval(" + Words.string(withUnits(value, firstUnit(value, interval.name())) + ago) + ")";
+    return "interval("
+        + Words.string(withUnits(value, firstUnit(value, interval.name())) + ago)
+        + ")";
   }
 
   private static String unitOf(String fields) {

@@ -8,7 +8,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import dev.lockstep.sql.translate.StandardSql;
+import dev.lockstep.sql.sqlitemode.StandardSql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;

@@ -34,7 +34,7 @@ public record BoundJoin(Join tree, Source source, Origin origin, List<Match> mer
   public record Packed(BoundQuery query) implements Origin {}
 
   /**
-   * The query that defines a function.
+   * The query that defines a function, or a view of the catalog.
    *
    * @param isLateral whether the arguments read the sources before it
    */

@@ -1,14 +1,9 @@
-package dev.lockstep.sql.translate.expand;
+package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.Constraint;
-import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.Set;

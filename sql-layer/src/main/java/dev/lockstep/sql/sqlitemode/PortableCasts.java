@@ -1,4 +1,4 @@
-package dev.lockstep.sql.translate;
+package dev.lockstep.sql.sqlitemode;
 
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.text.Words;

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.translate.expand;
+package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.Words;

@@ -1,12 +1,7 @@
-package dev.lockstep.sql.translate.expand;
+package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.Detail;
-import dev.lockstep.sql.syntax.Dialect;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
-import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.translate;
+package dev.lockstep.sql.sqlitemode;
 
 import dev.lockstep.sql.analytical.QueryTranslation;
 import dev.lockstep.sql.catalog.Catalog;

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.translate;
+package dev.lockstep.sql.sqlitemode;
 
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.text.SqlNames;

@@ -1,0 +1,28 @@
+package dev.lockstep.sql.bind;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Defines the views of {@code information_schema} and {@code pg_catalog}, and the lookups in them.
+ */
+public interface SchemaViews {
+  /** For a statement that uses neither. */
+  SchemaViews NONE = new SchemaViews() {};
+
+  /** Returns the query of a view in parentheses, or null for any other name. */
+  default @Nullable String queryOf(QueryTree.Named name) throws StatementException, SQLException {
+    return null;
+  }
+
+  /**
+   * Returns the {@link Template} of a lookup such as {@code 't'::regclass}, or null for any other
+   * node.
+   */
+  default @Nullable String definitionOf(Expression node) throws StatementException, SQLException {
+    return null;
+  }
+}
