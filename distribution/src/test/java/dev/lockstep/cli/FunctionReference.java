@@ -4,7 +4,6 @@ import dev.lockstep.sql.function.FunctionTable;
 import dev.lockstep.sql.function.SqlFunction;
 import dev.lockstep.sql.function.SqlFunction.Portability;
 import dev.lockstep.sql.function.SqlFunction.Volatility;
-import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,17 +18,17 @@ final class FunctionReference {
         + "\n);\n```";
   }
 
-  static String sections() {
+  static String sections(FunctionResults results) {
     StringBuilder page = new StringBuilder();
     for (FunctionTable.Section section : FunctionTable.SECTIONS) {
       page.append("\n## ").append(section.title()).append("\n\n");
       page.append(GeneratedPage.header("function", "result", "meaning", "example", "notes"));
-      section.functions().forEach(function -> page.append(row(function)));
+      section.functions().forEach(function -> page.append(row(function, results)));
     }
     return page.toString();
   }
 
-  private static String row(SqlFunction function) {
+  private static String row(SqlFunction function, FunctionResults results) {
     String synonyms =
         function.names().stream()
             .skip(1)
@@ -37,20 +36,10 @@ final class FunctionReference {
             .collect(Collectors.joining());
     return GeneratedPage.row(
         "`" + function.name() + "(" + function.parameters() + ")`" + synonyms,
-        result(function),
+        results.of(function),
         function.description(),
         "`" + function.examples().get(0) + "`",
         notes(function));
-  }
-
-  private static String result(SqlFunction function) {
-    return switch (function.result()) {
-      case ANY -> "untyped";
-      case ARGUMENT -> "as given";
-      case TEXT_ARRAY -> "text[]";
-      case COUNT -> "bigint";
-      default -> SqlNames.lower(function.result().name());
-    };
   }
 
   private static String notes(SqlFunction function) {

@@ -3,8 +3,10 @@ package dev.lockstep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The manual's references agree with the code. {@code -Drenew=true} renews them. */
@@ -26,13 +28,15 @@ final class ReferencePagesTest {
   }
 
   @Test
-  void functionsAreThoseOfTheTable() throws IOException {
-    new GeneratedPage("FUNCTIONS.md")
-        .assertCurrent(
-            part ->
-                part.equals("table")
-                    ? FunctionReference.exampleTable()
-                    : FunctionReference.sections());
+  void functionsAreThoseOfTheTable(@TempDir Path directory) throws Exception {
+    try (FunctionResults results = new FunctionResults(directory)) {
+      new GeneratedPage("FUNCTIONS.md")
+          .assertCurrent(
+              part ->
+                  part.equals("table")
+                      ? FunctionReference.exampleTable()
+                      : FunctionReference.sections(results));
+    }
   }
 
   @Test

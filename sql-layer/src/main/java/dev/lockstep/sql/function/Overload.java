@@ -39,6 +39,7 @@ public final class Overload implements Meaning {
   private @Nullable SqlFunction function;
   private Predicate<Application> condition = call -> true;
   private Typing typing = call -> SqlType.DYNAMIC;
+  private @Nullable SqlType fixedResult;
   private @Nullable Definition definition;
   private @Nullable Synonym synonym;
   private Lowering lowering = Call::keep;
@@ -104,11 +105,14 @@ public final class Overload implements Meaning {
   }
 
   Overload returns(SqlType type) {
-    return returns(call -> type);
+    returns(call -> type);
+    fixedResult = type;
+    return this;
   }
 
   Overload returns(Typing rule) {
     typing = rule;
+    fixedResult = null;
     return this;
   }
 
@@ -161,6 +165,11 @@ public final class Overload implements Meaning {
 
   public SqlType type(Application call) throws StatementException {
     return typing.of(call);
+  }
+
+  /** Returns the type of all results, or null if a rule or a definition gives it. */
+  public @Nullable SqlType fixedResult() {
+    return fixedResult;
   }
 
   /** Returns the template to inline, or null if the overload has a lowering of its own. */
