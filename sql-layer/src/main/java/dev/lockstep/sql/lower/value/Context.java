@@ -1,23 +1,26 @@
 package dev.lockstep.sql.lower.value;
 
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
+
 /** The state of one lowering of a statement, and the services that depend on it. */
 public final class Context {
   private final Parameters parameters;
   private final Conversions conversions = new Conversions(this);
   private final Comparisons comparisons = new Comparisons(this);
+  private final LongDecimals longDecimals = new LongDecimals(this);
   private final List<Representation> representations =
       List.of(
           new JsonValues(this),
           new ArrayValues(this),
           new EnumValues(this),
           new BytesValues(this),
-          new CitextValues(this));
+          new CitextValues(this),
+          new IntervalValues(this));
 
   private Site site;
   private boolean isCheck;
@@ -43,6 +46,10 @@ public final class Context {
 
   public Conversions conversions() {
     return conversions;
+  }
+
+  public LongDecimals longDecimals() {
+    return longDecimals;
   }
 
   public Comparisons comparisons() {
