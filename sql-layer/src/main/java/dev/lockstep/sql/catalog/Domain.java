@@ -6,6 +6,9 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
@@ -87,7 +90,7 @@ public record Domain(
   }
 
   /** Returns a condition that is true if the value fits, and raises an error otherwise. */
-  public String condition(String value) {
+  public String condition(String value) throws StatementException {
     StringBuilder branches = new StringBuilder();
     if (notNull) {
       branches.append(
@@ -96,14 +99,22 @@ public record Domain(
               SqlState.NOT_NULL_VIOLATION,
               "domain " + name + " does not allow null values"));
     }
-    checks.forEach(
-        (constraint, check) ->
-            branches.append(
-                failure(
-                    "NOT (" + withValue(check, value) + ")",
-                    SqlState.CHECK_VIOLATION,
-                    "value for domain " + name + " violates check constraint " + constraint)));
+    for (Map.Entry<String, String> check : checks.entrySet()) {
+      branches.append(
+          failure(
+              "NOT (" + withValue(respelled(check.getValue()), value) + ")",
+              SqlState.CHECK_VIOLATION,
+              "value for domain " + name + " violates check constraint " + check.getKey()));
+    }
     return branches.isEmpty() ? "1 = 1" : "CASE" + branches + " END IS NULL";
+  }
+
+  /** Replaces the spellings that SQLite lacks, such as {@code E'…'}. */
+  private static String respelled(String check) throws StatementException {
+    String query = "SELECT " + check;
+    EditedText text = new EditedText(query);
+    ParsedStatement.of(query, Dialect.EXTENDED).synonyms().forEach(text::replace);
+    return text.current().substring("SELECT ".length());
   }
 
   private static String withValue(String check, String value) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Defines a cast to a domain as a cast to its base type, followed by its checks. */
-final class DomainCasts {
+public final class DomainCasts {
   static final List<Overload> ALL =
       List.of(
           Overload.of("CAST", ParameterType.ANY)
@@ -19,7 +19,7 @@ final class DomainCasts {
 
   private DomainCasts() {}
 
-  private static boolean isCastToDomain(Expression node, Site site) {
+  public static boolean isCastToDomain(Expression node, Site site) {
     try {
       return (node.form() == Form.CAST || node.form() == Form.POSTFIX_CAST)
           && site.catalog().types().domainNamedBy(node.name()) != null;
@@ -49,7 +49,7 @@ final class DomainCasts {
             .formatted(checked("lockstep_value", domain), value);
   }
 
-  private static String checked(String value, Domain domain) {
+  private static String checked(String value, Domain domain) throws StatementException {
     return "(CASE WHEN " + domain.condition(value) + " THEN " + value + " END)";
   }
 }

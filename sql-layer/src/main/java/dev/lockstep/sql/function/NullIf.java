@@ -7,6 +7,7 @@ import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.type.CitextTypes;
 import dev.lockstep.sql.type.CommonTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
@@ -20,6 +21,10 @@ final class NullIf {
   private NullIf() {}
 
   static SqlType typeOf(Application call) throws StatementException {
+    if (CitextTypes.isCitext(call.argument(0))) {
+      // Any value can be an alternative to a CITEXT, but not be compared with one.
+      CommonTypes.checkComparison("=", call.arguments());
+    }
     SqlType value = call.type(0);
     SqlType common = Choices.orderedType(call);
     if (value.is(Kind.DATE)) {

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.AggregateNames;
 import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -182,22 +182,6 @@ public record Expression(
   public boolean isAggregateCall() {
     boolean isScalar = (isCallOf("min") || isCallOf("max")) && operands.size() > 1;
     return form == Form.CALL && !isScalar && AggregateNames.contains(name);
-  }
-
-  /** Whether this calls a function that has side effects, or another result each time. */
-  public boolean isVolatileCall() {
-    return form == Form.CALL
-        && switch (name) {
-          case "random",
-              "randomblob",
-              "nextval",
-              "gen_random_uuid",
-              "uuid_generate_v4",
-              "uuidv4",
-              "raise" ->
-              true;
-          default -> name.endsWith("lock");
-        };
   }
 
   /** Whether this node or one below it passes a test. Does not look into subqueries. */

@@ -1,18 +1,21 @@
 package dev.lockstep.sql.syntax;
 
-import java.util.stream.Collectors;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.Set;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.text.Words;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Names the results of a query. One that is no column and has no alias is named after its text, in
  * which casts, intervals, ILIKE, clocks and a few functions are respelled. Released programs look
@@ -24,32 +27,52 @@ public final class Labels extends TreeWalker<RuntimeException> {
   private static final List<String> FIELDS =
       List.of("YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND");
   private static final Pattern AFTER_FIRST_UNIT = Pattern.compile("S?(\\W.*)?$", Pattern.DOTALL);
-  private static final Pattern ARRAY_TYPE = Pattern.compile("(?is).*(\\sARRAY|\\[[\\d\\s\\[\\]]*+)");
+  private static final Pattern ARRAY_TYPE =
+      Pattern.compile("(?is).*(\\sARRAY|\\[[\\d\\s\\[\\]]*+)");
   private static final Pattern ZONED_TYPE =
       Pattern.compile("(\\w+)\\s*+(\\([^)]*\\))?\\s*+WITH(OUT)?\\s+TIME\\s+ZONE");
 
-  private final EditedText text;
+  private static final Set<String> BY_NAME = Set.of("currval", "lastval", "pg_get_serial_sequence");
+  private static final Set<String> OF_ENUMS = Set.of("enum_range", "enum_first", "enum_last");
 
-  private Labels(String sql) {
+  private final EditedText text;
+  private final Predicate<Expression> isCastToDomain;
+
+  /** A result that depends on the definition of a domain or an enum is not respelled at all. */
+  private boolean staysAsWritten;
+
+  private Labels(String sql, Predicate<Expression> isCastToDomain) {
+    this.isCastToDomain = isCastToDomain;
     this.text = new EditedText(sql);
   }
 
-  /** Returns the label of a result other than {@code *}. */
   public static String of(QueryTree.Output output, String sql) {
+    return of(output, sql, node -> false);
+  }
+
+  /** Returns the label of a result other than {@code *}. */
+  public static String of(
+      QueryTree.Output output, String sql, Predicate<Expression> isCastToDomain) {
     Expression inner = output.expression().bare();
     if (output.alias() != null) {
       return output.alias();
     } else if (inner.form() == Form.COLUMN && !inner.isWord("LOCALTIMESTAMP")) {
       return inner.name();
+    } else if (BY_NAME.stream().anyMatch(output.expression()::isCallOf)) {
+      return inner.name();
     }
-    Labels labels = new Labels(sql);
+    Labels labels = new Labels(sql, isCastToDomain);
     labels.expression(output.expression());
-    return labels.textOf(output.expression());
+    return labels.staysAsWritten
+        ? output.expression().span().in(sql)
+        : labels.textOf(output.expression());
   }
 
   @Override
   public void expression(Expression node) {
     super.expression(node);
+    staysAsWritten |=
+        isCastToDomain.test(node) || (node.form() == Form.CALL && OF_ENUMS.contains(node.name()));
     String spelling = respelled(node);
     if (spelling != null) {
       text.replace(node.span(), spelling);
@@ -60,15 +83,20 @@ public final class Labels extends TreeWalker<RuntimeException> {
     return switch (node.form()) {
       case POSTFIX_CAST, TYPED_LITERAL -> cast(node);
       case CAST ->
-          node.name().contains("(") && !typeName(node.name()).equals(node.name()) ? cast(node) : null;
+          node.name().contains("(") && !typeName(node.name()).equals(node.name())
+              ? cast(node)
+              : null;
       case INTERVAL -> interval(node);
       case STRING ->
           Character.toUpperCase(text.charAt(node.span().start())) == 'N'
               ? Words.string(node.name())
               : null;
       case LIKE ->
-          node.name().endsWith("ILIKE") && node.operand(1).form() != Form.QUANTIFIED ? ilike(node) : null;
+          node.name().endsWith("ILIKE") && node.operand(1).form() != Form.QUANTIFIED
+              ? ilike(node)
+              : null;
       case COLUMN -> node.isWord("LOCALTIMESTAMP") ? "CAST(CURRENT_TIMESTAMP AS TIMESTAMP)" : null;
+      case NEXT_VALUE -> nextValue(node.name());
       case CALL -> call(node);
       default -> null;
     };
@@ -87,7 +115,9 @@ public final class Labels extends TreeWalker<RuntimeException> {
   private static String typeName(String written) {
     Matcher zoned = ZONED_TYPE.matcher(SqlNames.upper(written));
     return zoned.matches()
-        ? zoned.group(1) + (zoned.group(3) == null ? "TZ" : "") + Objects.toString(zoned.group(2), "")
+        ? zoned.group(1)
+            + (zoned.group(3) == null ? "TZ" : "")
+            + Objects.toString(zoned.group(2), "")
         : written;
   }
 
@@ -106,7 +136,9 @@ public final class Labels extends TreeWalker<RuntimeException> {
     int start = node.span().start();
     if (IN_LOWER_CASE.contains(node.name()) && !node.operands().isEmpty()) {
       String rest = afterToken(start, node, 0);
-      return (rest.startsWith("(") ? "" : "lockstep_") + node.name().replace("truncate", "trunc") + rest;
+      return (rest.startsWith("(") ? "" : "lockstep_")
+          + node.name().replace("truncate", "trunc")
+          + rest;
     } else if (node.name().equals("extract") && node.operands().size() == 2) {
       Span field = node.operand(0).span();
       String written = text.original(field);
@@ -117,9 +149,22 @@ public final class Labels extends TreeWalker<RuntimeException> {
     }
     return switch (node.name()) {
       case "now", "current_timestamp" -> clock(node, "TIMESTAMPTZ");
+      case "nextval" -> nextValueOfCast(node);
       case "localtimestamp" -> clock(node, "TIMESTAMP");
       default -> null;
     };
+  }
+
+  private static @Nullable String nextValueOfCast(Expression call) {
+    boolean isCast =
+        call.operands().size() == 1
+            && call.operand(0).form() == Form.POSTFIX_CAST
+            && call.operand(0).operand(0).form() == Form.STRING;
+    return isCast ? nextValue(NextValueFunction.sequence(call.operand(0).operand(0).name())) : null;
+  }
+
+  private static String nextValue(String sequence) {
+    return "nextval(" + Words.string(sequence) + ")";
   }
 
   private @Nullable String clock(Expression call, String type) {
@@ -127,7 +172,10 @@ public final class Labels extends TreeWalker<RuntimeException> {
       return "CURRENT_TIMESTAMP";
     }
     return call.operand(0).form() == Form.NUMBER
-        ? "CAST(CURRENT_TIMESTAMP AS " + type + afterToken(call.span().start(), call, 0).strip() + ")"
+        ? "CAST(CURRENT_TIMESTAMP AS "
+            + type
+            + afterToken(call.span().start(), call, 0).strip()
+            + ")"
         : null;
   }
 
@@ -148,7 +196,9 @@ public final class Labels extends TreeWalker<RuntimeException> {
     }
     String value = unsigned.name().strip();
     String ago = amount.form() == Form.SIGN && amount.name().equals("-") ? " ago" : "";
-    return "interval(" + Words.string(withUnits(value, firstUnit(value, interval.name())) + ago) + ")";
+    return "interval("
+        + Words.string(withUnits(value, firstUnit(value, interval.name())) + ago)
+        + ")";
   }
 
   private static String unitOf(String fields) {

@@ -14,25 +14,16 @@ public record Template(String sql, Expression body) {
   private static final int CACHED_CHARACTERS_MAX = 1_000;
   private static final Map<String, Template> CACHE = new ConcurrentHashMap<>();
 
-  /** Returns a definition, which is parsed only once. */
+  /** Returns a definition of Lockstep's own, which is parsed only once. */
   public static Template of(String sql) throws StatementException {
     Template template = CACHE.get(sql);
     if (template == null) {
-      template = parse(sql);
+      template = new Template(sql, new SqlParser(sql, Dialect.EXTENDED).parseExpression());
       if (sql.length() <= CACHED_CHARACTERS_MAX && CACHE.size() < CACHED_MAX) {
         CACHE.put(sql, template);
       }
     }
     return template;
-  }
-
-  private static Template parse(String sql) throws StatementException {
-    SqlParser parser = new SqlParser(sql, Dialect.EXTENDED);
-    Expression body = parser.parseExpression();
-    // The check of a domain is as its author wrote it.
-    EditedText respelled = new EditedText(sql);
-    parser.synonyms().forEach(respelled::replace);
-    return respelled.current().equals(sql) ? new Template(sql, body) : parse(respelled.current());
   }
 
   /** Whether a parameter is a whole argument of a call, so that no operator can tear it apart. */

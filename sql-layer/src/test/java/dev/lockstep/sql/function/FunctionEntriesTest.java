@@ -80,17 +80,13 @@ final class FunctionEntriesTest {
   }
 
   @Test
-  void theTreeKnowsTheSameAggregatesAndVolatileFunctions() throws Exception {
+  void theTreeKnowsTheSameAggregates() throws Exception {
     for (String name : names(database.writer.connection(), "true")) {
       Expression call = parse(SqlNames.quoted(name) + "(1)");
       softly
           .assertThat(call.isAggregateCall())
           .as(name)
           .isEqualTo(FunctionTable.isAggregateCall(call));
-      softly
-          .assertThat(call.isVolatileCall())
-          .as(name)
-          .isEqualTo(FunctionTable.isCallOf(call, SqlFunction::isVolatile));
     }
   }
 

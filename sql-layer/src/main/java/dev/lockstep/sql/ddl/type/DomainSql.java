@@ -1,6 +1,7 @@
 package dev.lockstep.sql.ddl.type;
 
 import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
@@ -27,7 +28,7 @@ public final class DomainSql {
   }
 
   /** Returns the type and the constraints that replace a domain's name in a column. */
-  static String declaration(Domain domain, Definition.Column column) {
+  static String declaration(Domain domain, Definition.Column column) throws StatementException {
     boolean inherits =
         domain.defaultValue() != null
             && column.constraints().stream()
