@@ -103,7 +103,7 @@ record ComparisonBinder(ExpressionBinder expressions) {
     if (member.ungrouped().form() != Form.SUBQUERY) {
       return expressions.value(member, scope);
     } else if (member.form() == Form.SUBQUERY) {
-      return expressions.subquery(member, Subquery.Role.SET, scope);
+      return expressions.requireValue(expressions.subquery(member, Subquery.Role.SET, scope));
     }
     Bound inner = set(member.operand(0), scope);
     return new Bound(member, expressions.source(), inner.type(), List.of(inner));

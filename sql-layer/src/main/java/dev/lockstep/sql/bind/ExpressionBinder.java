@@ -99,9 +99,9 @@ final class ExpressionBinder {
   /** Refuses a whole row. */
   Bound requireValue(Bound value) throws StatementException {
     if (value.is(Kind.ROW)) {
+      Span place = value.place();
       throw located(
-          Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + value.place().in(source())),
-          value.place());
+          Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + place.in(source())), place);
     }
     return value;
   }
@@ -157,6 +157,9 @@ final class ExpressionBinder {
       case CAST, POSTFIX_CAST, TYPED_LITERAL ->
           operation(node.as(Form.CAST, TypeNames.shortened(node.name())), scope).inlinedFor(node);
       case CALL -> {
+        if (node.name().equals("current_database") && node.operands().isEmpty()) {
+          yield queries.names().aboutSession(node, scope);
+        }
         String column = SetFunctions.isCall(node) ? scope.columnFor(node) : null;
         yield column == null
             ? operation(node, scope)
@@ -206,6 +209,10 @@ final class ExpressionBinder {
               : operand(node, i, scope);
       if (node.form() != Form.CALL) {
         requireValue(operand);
+      }
+      // CASE (a, b) WHEN (1, 2) compares rows.
+      if (node.form() != Form.SIMPLE_CASE) {
+        Widths.requireSingle(operand);
       }
       operands.add(Operators.passesOverflowOn(node) ? operand : checked(operand));
     }
@@ -257,7 +264,9 @@ final class ExpressionBinder {
       for (Bound operand : call.operands()) {
         requireValue(operand);
       }
-      throw located(e, call.syntax().span());
+      throw call.syntax().form() == Form.CALL
+          ? queries.errors().inCall(e, call.syntax())
+          : located(e, call.syntax().span());
     }
   }
 
