@@ -147,7 +147,6 @@ CALL pass_locked()
 DROP PROCEDURE pass_locked
 refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN PERFORM lockstep_lock('a', 1); END $$
 refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ BEGIN PERFORM sqlite_version(); END $$
-refused 0AL01: CREATE PROCEDURE bad() LANGUAGE plpgsql AS $$ DECLARE i interval; BEGIN END $$
 refused 0AL01: CREATE FUNCTION bad() RETURNS text LANGUAGE plpgsql AS $$ BEGIN RETURN 1; EXCEPTION WHEN OTHERS THEN RETURN SQLERRM; END $$
 refused 0AL01: CREATE FUNCTION bad() RETURNS void STABLE LANGUAGE sql AS 'DELETE FROM item'
 -- No handler hides a refusal

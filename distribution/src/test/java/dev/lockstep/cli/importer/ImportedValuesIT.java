@@ -69,7 +69,6 @@ class ImportedValuesIT {
     assertRulesOfShop();
     assertThat(report)
         .contains("merged into one table: reading, visit", "audit.bill to audit_bill")
-        .contains("interval became TEXT")
         .contains(
             "EXCLUDE",
             "ROW LEVEL SECURITY",
@@ -77,6 +76,7 @@ class ImportedValuesIT {
             isStandardMode() ? "1 routine was created" : "function one",
             "rule keep")
         .doesNotContain("Lost", "numbering");
+    assertThat(report.contains("interval became TEXT")).isEqualTo(!isStandardMode());
     assertThat(report.contains("zip ~")).isEqualTo(!isStandardMode());
     assertThat(report.contains("sqlMode=standard")).isEqualTo(!isStandardMode());
     assertThat(report.contains("DEFAULT (CURRENT_DATE + 7) of bill.due"))

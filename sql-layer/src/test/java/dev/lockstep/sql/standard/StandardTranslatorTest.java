@@ -91,7 +91,7 @@ final class StandardTranslatorTest {
           EXTRACT(HOUR FROM sum(seen - due))                  => 0AL01
           seen - due                                          => 0AL01
           seen + INTERVAL 'soon'                              => 22007
-          INTERVAL '1 month' > INTERVAL '2 months'            => 0AL01
+          INTERVAL '1 month' > INTERVAL '2 months'            => 0
           count(*) OVER (ORDER BY due RANGE 1 PRECEDING)      => 0AL01
           due = '2026-02-30'                                  => 22008
           due * 2                                             => 42883

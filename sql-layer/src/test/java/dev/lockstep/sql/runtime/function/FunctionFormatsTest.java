@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.value.IntervalType;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.sql.ResultSet;
@@ -54,6 +55,16 @@ final class FunctionFormatsTest {
       assertThat(FormatGate.newFeatureIn(sql, format - 1)).as(name).isNotNull();
       assertThat(FormatGate.newFeatureIn(sql, format)).as(name).isNull();
     }
+  }
+
+  @Test
+  void gateHoldsTheTypeIntervalBackButNotItsReleasedForms() {
+    String column = "ALTER TABLE t ADD d " + IntervalType.INTERVAL.storedName();
+    String sum = "UPDATE t SET a = lockstep_datetime('m+u', a, CAST(1 AS LOCKSTEP_DURATION))";
+
+    assertThat(FormatGate.newFeatureIn(column, 4)).isEqualTo("the type INTERVAL");
+    assertThat(FormatGate.newFeatureIn(column, 5)).isNull();
+    assertThat(FormatGate.newFeatureIn(sum, 4)).isNull();
   }
 
   @Test
