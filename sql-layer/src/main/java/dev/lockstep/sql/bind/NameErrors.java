@@ -107,7 +107,8 @@ final class NameErrors {
   /** Points the catalog's refusal of a call at the function's name. */
   StatementException inCall(StatementException refusal, Expression call) {
     List<String> meant = List.of();
-    if (FunctionTable.find(call.name()) == null) {
+    if (FunctionTable.find(call.name()) == null
+        && refusal.error().sqlState().equals(SqlState.UNDEFINED_FUNCTION.code())) {
       meant =
           NearestNames.nearest(
               call.name(),

@@ -30,12 +30,10 @@ final class Placement {
     boolean mergesRows =
         select.hasAggregate()
             || !tree.groupBy().isEmpty()
+            || tree.having() != null
             || (!tree.windows().isEmpty() && firstAggregate(select.clauses()) != null);
     for (Bound value : select.results().values()) {
       checkNesting(value);
-    }
-    if (tree.having() != null && !mergesRows) {
-      throw Refusal.of(SqlState.GROUPING_ERROR, "HAVING clause on a non-aggregate query");
     }
     for (Bound clause : select.clauses()) {
       checkNesting(clause);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.rows.Database.Call;
 import dev.lockstep.sql.standard.StandardTranslator;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.SqlTokens;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -57,8 +59,11 @@ final class RewrittenRangesTest {
         Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
       database.writer.offerAllFunctions();
       for (String key : List.of("id", "owner")) {
-        String any = sql.formatted("lockstep_operator('ANY', " + key + ", '=', ?)");
-        String rewritten = new StandardTranslator(new Catalog(catalog)).translate(any).sql();
+        String any = sql.formatted(key + " = ANY (?)");
+        String rewritten =
+            new StandardTranslator(new Catalog(catalog))
+                .translate(ParsedStatement.of(any, Dialect.EXTENDED))
+                .sql();
 
         assertThat(database.effects(Call.of(rewritten, "{1,NULL,7}"), true).reads())
             .map(KeyRange::toString)

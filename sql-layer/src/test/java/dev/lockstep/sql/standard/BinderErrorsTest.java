@@ -69,7 +69,6 @@ final class BinderErrorsTest {
           SELECT count(*) FROM orders WHERE max(total) > 1
           SELECT max(min(total)) FROM orders
           SELECT total FROM orders GROUP BY count(*)
-          SELECT total FROM orders HAVING total > 1
           SELECT total FROM orders ORDER BY count(*)
           SELECT id FROM orders WHERE row_number() OVER () = 1
           SELECT row_number() FROM orders

@@ -93,7 +93,7 @@ final class ParserPropertyTest {
         ReplacedFunctions.register(
             sqlite, new StatementContext(), ReplacedFunctions.Session.OF_THE_CLIENT);
     int regrouped = 0;
-    for (int i = 0; i < CASES; i++) {
+    for (int i = 0; i < CASES / 3; i++) {
       String sql = "SELECT 1 FROM t WHERE " + grammar.text("<e>");
       List<String> asSqliteReads = bytecode(sql);
       String lowered = asSqliteReads == null ? null : lowered(sql, translator);

@@ -1,0 +1,33 @@
+CREATE TABLE staff (id INTEGER PRIMARY KEY, name TEXT, pay INTEGER, boss INTEGER, email TEXT)
+CREATE TABLE task (id INTEGER PRIMARY KEY, staff_id INTEGER, name TEXT)
+INSERT INTO staff VALUES (1, 'ann', 10, NULL, 'Ann@x'), (2, 'bob', 20, 1, 'bob@x'), (3, 'cy', 30, 1, 'cy@x')
+INSERT INTO task VALUES (9, 1, 'plan'), (8, 2, 'dig'), (7, 2, 'fill')
+-- The name of a result wins in ORDER BY.
+SELECT s.id, t.name FROM staff s JOIN task t ON t.staff_id = s.id ORDER BY id DESC, name
+SELECT t.id FROM staff s LEFT JOIN task t USING (id) ORDER BY id
+SELECT t.id FROM staff s FULL JOIN task t USING (id) ORDER BY id
+fails 42702: SELECT s.id, t.id FROM staff s JOIN task t ON t.staff_id = s.id ORDER BY id
+fails 42702: SELECT s.pay FROM staff s JOIN task t ON t.staff_id = s.id ORDER BY name
+-- Counts of rows, limits, and common tables that hide a table.
+SELECT s.id, count(t.*) AS tasks, count(s.*) AS lines FROM staff s LEFT JOIN task t ON t.staff_id = s.id GROUP BY s.id ORDER BY id
+SELECT id FROM staff ORDER BY id LIMIT NULL OFFSET NULL
+WITH staff AS (SELECT * FROM staff WHERE id > 1) SELECT name FROM staff ORDER BY id
+WITH busy AS (SELECT staff_id FROM task), task AS (SELECT 0 AS staff_id) SELECT staff_id FROM busy ORDER BY 1
+-- An index on an expression decides a conflict.
+CREATE UNIQUE INDEX staff_email ON staff (lower(email))
+INSERT INTO staff (id, email) VALUES (4, 'ANN@X') ON CONFLICT (lower(email)) DO UPDATE SET pay = staff.pay + 1 RETURNING id, pay
+-- A subquery in RETURNING sees the table as it was.
+INSERT INTO staff (id, boss) VALUES (4, 2)
+  RETURNING (SELECT count(*) FROM staff) AS earlier, (SELECT name FROM staff b WHERE b.id = staff.boss) AS chief
+DELETE FROM staff WHERE id = 4 RETURNING (SELECT max(o.id) FROM staff o) AS last
+UPDATE staff SET pay = pay + 1 WHERE id = 2 RETURNING pay, (SELECT name FROM staff b WHERE b.id = staff.boss) AS chief
+refused 0AL01: UPDATE staff SET pay = 0 WHERE id = 2 RETURNING (SELECT pay FROM staff o WHERE o.id = staff.id)
+refused 0AL01: UPDATE staff SET pay = 0 RETURNING (SELECT sum(x.pay) FROM (SELECT * FROM staff) x)
+refused 0AL01: INSERT INTO staff (id) VALUES (5), (6) RETURNING (SELECT count(*) FROM staff)
+refused 0AL01: DELETE FROM staff RETURNING (SELECT count(*) FROM staff)
+refused 0AL01: INSERT INTO staff (id) VALUES (1) ON CONFLICT (id) DO UPDATE SET pay = 0
+  RETURNING (SELECT pay FROM staff o WHERE o.id = staff.id)
+-- Aggregates need their place.
+fails 42803: UPDATE staff SET pay = max(pay) + (SELECT min(pay) FROM staff)
+fails 42803: SELECT pay FROM staff HAVING pay > 1
+fails 42P20: SELECT id FROM staff WHERE row_number() OVER () = 1
