@@ -1,20 +1,21 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.function.FunctionTable;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.function.SqlFunction;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.function.SqlFunction;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** Refuses aggregates and window functions where they have no meaning. */
 final class Placement {
   private final Aggregates aggregates;
@@ -29,12 +30,10 @@ final class Placement {
     boolean mergesRows =
         select.hasAggregate()
             || !tree.groupBy().isEmpty()
+            || tree.having() != null
             || (!tree.windows().isEmpty() && firstAggregate(select.clauses()) != null);
     for (Bound value : select.results().values()) {
       checkNesting(value);
-    }
-    if (tree.having() != null && !mergesRows) {
-      throw Refusal.of(SqlState.GROUPING_ERROR, "HAVING clause on a non-aggregate query");
     }
     for (Bound clause : select.clauses()) {
       checkNesting(clause);
@@ -45,14 +44,17 @@ final class Placement {
     List<Bound> beforeGrouping = new ArrayList<>(select.from().expressions());
     Optional.ofNullable(select.where()).ifPresent(beforeGrouping::add);
     for (Bound condition : beforeGrouping) {
-      refuseAggregates(condition, mergesRows ? "misuse of aggregate: " : "misuse of aggregate function ");
+      refuseAggregates(
+          condition, mergesRows ? "misuse of aggregate: " : "misuse of aggregate function ");
       refuseWindows(condition);
     }
     for (Bound key : select.groupBy()) {
       refuseWindows(key);
     }
     if (firstAggregate(select.groupBy()) != null) {
-      throw Refusal.of(SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION, "aggregate functions are not allowed in the GROUP BY clause");
+      throw Refusal.of(
+          SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION,
+          "aggregate functions are not allowed in the GROUP BY clause");
     }
     for (BoundQuery.SortKey key : orderBy) {
       checkNesting(key.node());
@@ -71,7 +73,11 @@ final class Placement {
   }
 
   private @Nullable Bound firstAggregate(List<Bound> nodes) {
-    return nodes.stream().map(aggregates::firstIn).filter(Objects::nonNull).findFirst().orElse(null);
+    return nodes.stream()
+        .map(aggregates::firstIn)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   private void checkNesting(Bound node) throws StatementException {
@@ -115,7 +121,8 @@ final class Placement {
   }
 
   private static boolean isWindowFunction(Bound node) {
-    return FunctionTable.isCallOf(node.syntax(), function -> function.kind() == SqlFunction.Kind.WINDOW);
+    return FunctionTable.isCallOf(
+        node.syntax(), function -> function.kind() == SqlFunction.Kind.WINDOW);
   }
 
   private static StatementException misusedWindow(Bound call) {

@@ -4,6 +4,7 @@ import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
+import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.catalog.CatalogTable;
@@ -21,7 +22,6 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.CommonTypes;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.type.Typed;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -183,6 +183,9 @@ final class QueryBinder {
     Results results =
         new ResultBinder(this, scope)
             .bind(select.outputs(), select.isValues() ? ResultBinder.Kind.VALUES : kind);
+    if (hasGroupingSets(select)) {
+      results = withOptionalKeys(results);
+    }
     scope.setResults(results.relation());
     Aggregates aggregates = new Aggregates(scope);
     BoundFrom sources = from.finish();
@@ -197,12 +200,26 @@ final class QueryBinder {
         results.values().stream().anyMatch(value -> aggregates.firstIn(value) != null));
   }
 
+  private static boolean hasGroupingSets(Select select) {
+    return select.groupBy().stream().anyMatch(key -> key.form() == Form.GROUPING);
+  }
+
+  /** A grouping set gives NULL for the keys that it lacks. */
+  private static Results withOptionalKeys(Results results) {
+    List<Relation.Column> columns = new ArrayList<>();
+    for (Bound value : results.values()) {
+      Relation.Column column = results.relation().columns().get(columns.size());
+      columns.add(value.isAggregate() ? column : column.nullable());
+    }
+    return new Results(results.items(), new Relation(columns, results.relation().complete()));
+  }
+
   private static Relation union(List<BoundSelect> selects) throws StatementException {
     Relation first = selects.get(0).results().relation();
     if (selects.size() == 1) {
       return first;
     }
-    List<List<? extends Typed>> known = new ArrayList<>();
+    List<List<Bound>> known = new ArrayList<>();
     for (BoundSelect select : selects) {
       Relation own = select.results().relation();
       if (own.complete() && own.columns().size() == first.columns().size()) {
@@ -212,10 +229,14 @@ final class QueryBinder {
     List<Relation.Column> columns = new ArrayList<>();
     for (Relation.Column column : first.columns()) {
       int index = columns.size();
-      SqlType type = CommonTypes.of(known.stream().map(row -> row.get(index)).toList());
+      List<Bound> values = known.stream().map(row -> row.get(index)).toList();
+      SqlType type = CommonTypes.of(values);
+      Lineage lineage = known.size() == selects.size() ? Lineage.of(values) : Lineage.UNKNOWN;
+      boolean isOptional = selects.stream().anyMatch(each -> hasGroupingSets(each.tree()));
       columns.add(
           column
               .withType(known.size() == selects.size() ? type : SqlType.DYNAMIC)
+              .withLineage(isOptional ? lineage.optional() : lineage)
               .withNotNull(
                   selects.stream().allMatch(each -> each.results().relation().isNotNull(index))));
     }

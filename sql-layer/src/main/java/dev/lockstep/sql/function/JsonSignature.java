@@ -8,7 +8,6 @@ import dev.lockstep.sql.type.Casts;
 import dev.lockstep.sql.type.Casts.Fit;
 import dev.lockstep.sql.type.JsonTypes;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeFamily;
 import dev.lockstep.sql.type.Typed;
@@ -30,10 +29,7 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
 
   /** Any value or row, which becomes JSON. */
   static final ParameterType VALUE =
-      new ParameterType(
-          "value",
-          SqlType.DYNAMIC,
-          value -> value.is(Kind.DURATION) || value.is(Kind.PERIOD) ? Fit.NONE : Fit.DYNAMIC);
+      new ParameterType("value", SqlType.DYNAMIC, value -> Fit.DYNAMIC);
 
   /** A key, an index or an array of them. */
   static final ParameterType PATH =
@@ -78,7 +74,11 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
     for (int i = 0; i < call.size(); i++) {
       if (parameter(i).equals(DOCUMENT)) {
         checkDocument(call.argument(i), type);
-      } else if (parameter(i).equals(PATH) && JsonTypes.isJson(call.argument(i))) {
+      } else if (parameter(i).equals(FLAG)) {
+        Casts.checkCondition(call.argument(i));
+      } else if (parameter(i).equals(VALUE)) {
+        TypeErrors.refuseInterval(call.type(i));
+      } else if (JsonTypes.isJson(call.argument(i)) || call.type(i).isInterval()) {
         throw TypeErrors.noFunction(function.apply(call.name()), call.argument(i));
       }
     }

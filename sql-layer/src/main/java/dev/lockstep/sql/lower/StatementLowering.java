@@ -22,9 +22,10 @@ public final class StatementLowering {
   private final QueryLowering queries;
   private final EditedText text;
 
-  private StatementLowering(String sql, Context context, NumberedLabels labels) {
+  private StatementLowering(
+      String sql, Context context, NumberedLabels labels, boolean handsOnDigits) {
     this.context = context;
-    this.queries = new QueryLowering(context, labels);
+    this.queries = new QueryLowering(context, labels, new DigitColumns(context, handsOnDigits));
     this.text = new EditedText(sql);
   }
 
@@ -35,6 +36,7 @@ public final class StatementLowering {
       throws StatementException {
     Set<Integer> unconverted = new HashSet<>();
     boolean keepsNumbers = false;
+    boolean handsOnDigits = true;
     boolean isAnalytical = AnalyticalForms.areIn(statement.tree());
     while (true) {
       Parameters parameters = new Parameters(Set.copyOf(unconverted));
@@ -42,14 +44,16 @@ public final class StatementLowering {
           new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
       StatementLowering lowering =
           new StatementLowering(
-              statement.source(), new Context(statement.site(), parameters), labels);
+              statement.source(), new Context(statement.site(), parameters), labels, handsOnDigits);
       if (isAnalytical) {
         lowering.context.noteAnalyticalForm();
       }
       lowering.statement(statement);
       boolean hasFoundForm = !isAnalytical && lowering.context.hasAnalyticalForm();
       isAnalytical |= hasFoundForm;
-      if (unconverted.addAll(parameters.conflicting()) || hasFoundForm) {
+      boolean hasMisusedDigits = lowering.queries.digits().isMisused();
+      handsOnDigits &= !hasMisusedDigits;
+      if (unconverted.addAll(parameters.conflicting()) || hasFoundForm || hasMisusedDigits) {
         continue;
       }
       String numbered = lowering.text.current();
@@ -67,7 +71,8 @@ public final class StatementLowering {
   public static String lower(
       Bound value, String sql, Context context, BoundChange.@Nullable Target target)
       throws StatementException {
-    StatementLowering lowering = new StatementLowering(sql, context, new NumberedLabels(null, sql));
+    StatementLowering lowering =
+        new StatementLowering(sql, context, new NumberedLabels(null, sql), false);
     Operand lowered = lowering.queries.expressions().lower(value);
     if (target != null) {
       lowered = context.conversions().assign(lowered, target.type(), target.label(), true);

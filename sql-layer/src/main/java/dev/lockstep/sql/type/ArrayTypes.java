@@ -1,15 +1,19 @@
 package dev.lockstep.sql.type;
 
-import java.util.ArrayList;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayText;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.type.SqlType.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-/** The rules of arrays. An <em>unchecked</em> array is a column of 0.2.0, which may hold anything. */
+
+/**
+ * The rules of arrays. An <em>unchecked</em> array is a column of 0.2.0, which may hold anything.
+ */
 public final class ArrayTypes extends TypeFamily {
   /** Any element of an array. */
   private record Element(SqlType type) implements Typed {
@@ -51,6 +55,10 @@ public final class ArrayTypes extends TypeFamily {
       common = common.is(Kind.BOOLEAN) ? common : common.or(next);
     }
     boolean hasOpen = typed.size() < arrays.size() + elements.size();
+    if (common.isInterval() && (hasOpen || use == Use.COMPARE)) {
+      throw Refusal.unsupported(
+          "an array holds intervals as texts, which cannot be compared; use IN with a list");
+    }
     return ArrayType.of(elementType(common, hasOpen, use));
   }
 
