@@ -218,6 +218,7 @@ SELECT justify_interval(allowed) AS a FROM job INTERSECT SELECT justify_interval
 > 9 days
 refused 0AL01: SELECT allowed FROM job INTERSECT SELECT INTERVAL '216 hours'
 refused 0AL01: SELECT sum(DISTINCT allowed) FROM job
+refused 0AL01: SELECT id FROM job WHERE allowed = ANY ('{30 days}'::interval[])
 refused 0AL01: SELECT count(*) FROM job a JOIN job b USING (allowed)
 SELECT team, sum(allowed) AS a, avg(allowed) AS b, sum(done - started) AS c, avg(done - started) AS d,
   min(done - started) AS e, max(done - started) AS f FROM job GROUP BY team ORDER BY team

@@ -14,6 +14,7 @@ import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.IntervalTypes;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -125,6 +126,10 @@ record FromLowering(QueryLowering queries, EditedText text) {
     Operand right = Operand.of(name, match.right());
     if (EqualityKeys.isCitext(left) && EqualityKeys.isCitext(right)) {
       throw Refusal.unsupported("USING and NATURAL cannot join the CITEXT " + name + "; write ON");
+    } else if (left.type().matches(IntervalTypes.INTERVAL)
+        || right.type().matches(IntervalTypes.INTERVAL)) {
+      throw Refusal.unsupported(
+          "USING and NATURAL cannot join the INTERVAL " + name + "; write ON");
     }
     Padding.checkJoinColumns(left, right);
     queries.context().comparisons().unify(List.of(left, right));

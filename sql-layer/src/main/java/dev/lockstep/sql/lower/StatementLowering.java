@@ -92,8 +92,8 @@ public final class StatementLowering {
     } else if (statement instanceof BoundStatement.Index index) {
       for (Bound node : index.expressions()) {
         Operand key = queries.expressions().checked(node);
-        // For a CITEXT column, CitextIndexes adds a second index.
-        boolean needsKey = EqualityKeys.isCitext(key) && node.bare().form() != Form.COLUMN;
+        // For a bare column, CompanionIndexes adds a second index.
+        boolean needsKey = EqualityKeys.isIndexedByKey(key) && node.bare().form() != Form.COLUMN;
         text.replace(node.place(), (needsKey ? EqualityKeys.orValue(key) : key).sql());
       }
     } else if (statement instanceof BoundStatement.Trigger trigger) {
