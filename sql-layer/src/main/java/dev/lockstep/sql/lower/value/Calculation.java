@@ -313,7 +313,7 @@ public record Calculation(
     return type.withMagnitude(type.magnitude().min(representable(type.scale())));
   }
 
-  boolean canRepeatUnits() {
+  private boolean canRepeatUnits() {
     return units != null && repeatable && units.length() <= Operand.REPEATED_CHARACTERS_MAX;
   }
 

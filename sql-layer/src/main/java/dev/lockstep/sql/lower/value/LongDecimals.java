@@ -146,11 +146,6 @@ public final class LongDecimals {
       return null;
     }
     Calculation difference = Calculation.of(sides.get(0)).apply("-", Calculation.of(sides.get(1)));
-    if (!difference.canRepeatUnits()
-        && sides.stream().anyMatch(side -> isLong(side) && Calculation.of(side).canRepeatUnits())) {
-      // That side is faster alone.
-      return null;
-    }
     String sign = difference.ifOverflowing("CAST(" + difference.unrounded("digits") + " AS REAL)");
     return List.of(sides.get(0).with(sign, SqlType.REAL), sides.get(1).with("0", SqlType.REAL));
   }
@@ -190,7 +185,7 @@ public final class LongDecimals {
             .filter(other -> mayBeRounded || other.column() == null)
             .toList();
     if (!rivals.isEmpty()
-        && (value.isVolatile() || !rivals.stream().allMatch(LongDecimals::isCheap))) {
+        && (value.isVolatile() || !rivals.stream().allMatch(LongDecimals::canRepeat))) {
       return value;
     }
     String between = exact.unrounded("comparand");
@@ -219,7 +214,7 @@ public final class LongDecimals {
     List<Operand> huge = others.stream().filter(other -> mayBeHuge(other.type())).toList();
     if (!mayBeHuge(exact.type())
         || value.isVolatile()
-        || !huge.stream().allMatch(LongDecimals::isCheap)) {
+        || !huge.stream().allMatch(LongDecimals::canRepeat)) {
       return between;
     }
     String real = asReal(exact);
@@ -235,8 +230,9 @@ public final class LongDecimals {
     return type.magnitude().compareTo(HUGE) >= 0;
   }
 
-  /** Whether a side can be repeated in the other one, without the loss of an index. */
-  private static boolean isCheap(Operand side) {
-    return side.node() != null && side.column() == null && !side.isVolatile();
+  /** Whether a side can be tested in the other one, exactly and without the loss of an index. */
+  private static boolean canRepeat(Operand side) {
+    boolean isRoundedBySqlite = side.literal() instanceof BigDecimal && side.type().scale() < 0;
+    return side.node() != null && side.column() == null && !side.isVolatile() && !isRoundedBySqlite;
   }
 }
