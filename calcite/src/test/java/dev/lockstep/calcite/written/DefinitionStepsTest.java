@@ -128,6 +128,21 @@ final class DefinitionStepsTest {
     assertThat(warningsOf("CREATE TABLE c (id INT PRIMARY KEY, up INT REFERENCES C)")).isEmpty();
   }
 
+  @Test
+  void errorInAnExpressionOfATablePointsAtItsPlace() throws Exception {
+    db.run("CREATE TABLE t (a INT)");
+
+    for (String sql :
+        List.of(
+            "CREATE TABLE u (a INT DEFAULT 1::int, CHECK (a > nope))",
+            "ALTER TABLE IF EXISTS t ADD CHECK (a::text > nope)",
+            "ALTER TABLE t ADD b INT DEFAULT 1::int CHECK (b > nope)",
+            "CREATE TABLE u AS SELECT a::text, nope FROM t")) {
+      assertThatThrownBy(() -> db.analyze(sql))
+          .hasMessageContaining("offset " + sql.indexOf("nope"));
+    }
+  }
+
   private List<String> warningsOf(String sql) throws Exception {
     return db.analyze(sql).statements().get(0).mode().warnings();
   }

@@ -142,13 +142,13 @@ final class DefinitionCompiler {
     }
   }
 
-  private List<AnalyzedStatement> alteration(StatementShape skeleton, Plan.Alter alter)
+  private List<AnalyzedStatement> alteration(StatementShape shape, Plan.Alter alter)
       throws StatementException, SQLException {
-    AnalyzedStatement compiled = compiler.compileOrRefuse(skeleton);
-    typing().checkNewName(TextRules.definedName(skeleton));
+    AnalyzedStatement compiled = compileLowered(alter.skeleton(), alter.sql());
+    typing().checkNewName(TextRules.definedName(shape));
     Plan.Completed completed = complete(alter);
-    if (!completed.lowered().equals(skeleton.sql())) {
-      compiled = compileLowered(completed.lowered(), skeleton.sql());
+    if (!completed.lowered().equals(alter.skeleton())) {
+      compiled = compileLowered(completed.lowered(), alter.sql());
     }
     return completed.substitute() == null ? List.of(compiled) : verbatim(completed.substitute());
   }
@@ -175,7 +175,7 @@ final class DefinitionCompiler {
     try {
       query = new Lowering(compiler).ofStatement(parse(written));
     } catch (StatementException e) {
-      throw e.tracedBack(written, sql).withoutProbe();
+      throw e.within(table.query().span()).withoutProbe();
     }
     // Only this form shows what the statement as a whole computes.
     AnalyzedStatement whole =

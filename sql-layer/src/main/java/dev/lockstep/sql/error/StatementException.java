@@ -98,6 +98,13 @@ public final class StatementException extends Exception {
     return new StatementException(error, probe, place.tracedBack(translated, written));
   }
 
+  /** Returns a copy whose position refers to the whole text, given the part that has failed. */
+  public StatementException within(Span part) {
+    return !place.isKnown()
+        ? this
+        : at(new Span(part.start() + place.start(), part.start() + place.end()));
+  }
+
   public ErrorLocation place() {
     return place;
   }

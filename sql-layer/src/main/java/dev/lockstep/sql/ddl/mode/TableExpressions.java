@@ -13,6 +13,8 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
@@ -73,13 +75,23 @@ final class TableExpressions {
     return new CatalogTable(table.name(), columns, null, table.sql(), strict, false);
   }
 
-  String condition(String sql) throws StatementException, SQLException {
-    return translator.translateCheck(sql, dialect, table).sql();
+  /** Lowers the condition that is a part of this statement. */
+  String condition(String sql, Span part) throws StatementException, SQLException {
+    try {
+      return translator.translateCheck(part.in(sql), dialect, table).sql();
+    } catch (StatementException e) {
+      throw e.within(part);
+    }
   }
 
-  /** Lowers an expression, and converts its value for the column unless that is null. */
-  TranslatedExpression value(String sql, String column) throws StatementException, SQLException {
-    return translator.translateExpression(sql, dialect, table, column);
+  /** Lowers a part of this statement, and converts its value for the column unless that is null. */
+  TranslatedExpression value(String sql, Span part, String column)
+      throws StatementException, SQLException {
+    try {
+      return translator.translateExpression(part.in(sql), dialect, table, column);
+    } catch (StatementException e) {
+      throw e.within(part);
+    }
   }
 
   /** Returns what stands after DEFAULT in place of a node of this statement. */
@@ -88,7 +100,12 @@ final class TableExpressions {
     boolean isClock =
         dialect == Dialect.EXTENDED && SqlNames.same("LOCALTIMESTAMP", given.span().in(sql));
     String original = isClock ? "CURRENT_TIMESTAMP" : defaultText(sql, given);
-    String value = value(original, column).sql();
+    String value;
+    try {
+      value = lowerDefault(original, column);
+    } catch (StatementException e) {
+      throw e.tracedBack(original, given.span().in(sql)).within(given.span());
+    }
     if (given.form() == Form.GROUP) {
       EditedText edited = new EditedText(sql);
       edited.replace(given.operand(0).span(), value);
@@ -100,6 +117,22 @@ final class TableExpressions {
             && !(given.form() == Form.CALL && given.operands().isEmpty());
     boolean isLiteral = value.equals(original) && !ColumnDefaults.needsParentheses(given);
     return isLiteral || (!isComputed && Words.of(value).size() == 1) ? value : "(" + value + ")";
+  }
+
+  /**
+   * SQLite looks up a default's functions only when a row needs it, so released schemas may call
+   * unknown ones.
+   */
+  private String lowerDefault(String value, String column) throws StatementException, SQLException {
+    try {
+      return translator.translateExpression(value, dialect, table, column).sql();
+    } catch (StatementException e) {
+      if (e.error().message().startsWith("no such function")
+          && SqlParser.tryParse("SELECT (" + value + ")") != null) {
+        return value;
+      }
+      throw e;
+    }
   }
 
   /** Returns a default as an expression. SQLite treats a name after DEFAULT as a string. */

@@ -16,6 +16,7 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.text.SourceText;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.Connection;
@@ -122,38 +123,29 @@ public final class TypedDefinitions implements ColumnTyping {
   }
 
   @Override
-  public String condition(String createTable, String condition)
-      throws InvalidStatementException, SQLException {
-    try {
-      return written(createTable).condition(condition);
-    } catch (StatementException e) {
-      throw invalid(e);
-    }
+  public String condition(String createTable, String sql, Span condition)
+      throws StatementException, SQLException {
+    return written(createTable).condition(sql, condition);
   }
 
   @Override
-  public String column(String createTable, String declaration)
-      throws InvalidStatementException, SQLException {
+  public String column(String createTable, String sql, Span column)
+      throws StatementException, SQLException {
+    TableExpressions expressions = written(createTable);
+    String head = "CREATE TABLE " + Words.name(expressions.table().name()) + " (";
+    String alone = head + column.in(sql) + ")";
     try {
-      TableExpressions expressions = written(createTable);
-      String head = "CREATE TABLE " + Words.name(expressions.table().name()) + " (";
-      String typed =
-          new TypedTable(TableModel.parse(head + declaration + ")", Dialect.EXTENDED), expressions)
-              .sql();
+      String typed = new TypedTable(TableModel.parse(alone, Dialect.EXTENDED), expressions).sql();
       return typed.substring(head.length(), typed.length() - 1);
     } catch (StatementException e) {
-      throw invalid(e);
+      throw e.tracedBack(alone, column.in(sql)).within(column);
     }
   }
 
   @Override
   public String columnDefault(String createTable, String column, String sql, Expression value)
-      throws InvalidStatementException, SQLException {
-    try {
-      return written(createTable).columnDefault(sql, value, column);
-    } catch (StatementException e) {
-      throw invalid(e);
-    }
+      throws StatementException, SQLException {
+    return written(createTable).columnDefault(sql, value, column);
   }
 
   private TableExpressions written(String createTable) throws StatementException {

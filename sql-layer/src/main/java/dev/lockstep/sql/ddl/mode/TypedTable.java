@@ -127,7 +127,7 @@ final class TypedTable {
 
   private void translateCheck(Span condition, boolean isValid)
       throws StatementException, SQLException {
-    String rewritten = expressions.condition(edited.original(condition));
+    String rewritten = expressions.condition(text.sql(), condition);
     if (isValid && !isSameExpression(rewritten, edited.original(condition))) {
       changedChecks.add(rewritten);
     }
@@ -137,8 +137,8 @@ final class TypedTable {
   private void rewriteGenerated(Span expression, boolean stored, String column)
       throws StatementException, SQLException {
     String original = edited.original(expression);
-    TranslatedExpression unconverted = expressions.value(original, null);
-    TranslatedExpression value = expressions.value(original, column);
+    TranslatedExpression unconverted = expressions.value(text.sql(), expression, null);
+    TranslatedExpression value = expressions.value(text.sql(), expression, column);
     if (!stored && value.callsNodeFunctions()) {
       if (unconverted.callsNodeFunctions()) {
         throw Refusal.unsupported(

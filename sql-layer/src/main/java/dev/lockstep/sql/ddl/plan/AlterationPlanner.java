@@ -46,7 +46,8 @@ public final class AlterationPlanner {
     this.standard = catalog.convertsValues();
   }
 
-  public Plan plan(ExpressionTranslator expressions) throws UntranslatableException, SQLException {
+  public Plan plan(ExpressionTranslator expressions)
+      throws UntranslatableException, StatementException, SQLException {
     Alteration action = alter.action();
     Plan unchanged = Plan.Alter.of(text.sql());
     return switch (action.tag()) {
@@ -82,7 +83,7 @@ public final class AlterationPlanner {
   }
 
   private Plan own(Plan.Completion completion) {
-    return new Plan.Alter(standard ? Skeleton.of(text.sql(), alter) : text.sql(), completion);
+    return new Plan.Alter(text.sql(), Skeleton.of(text.sql(), alter), completion);
   }
 
   private Plan.Completed addColumn(Definition.Column written)
@@ -95,10 +96,11 @@ public final class AlterationPlanner {
     }
     // The conversions can turn a constant default into a computed one, so the typed column decides.
     String scope = definition().edit().withColumn(Skeleton.of(text.sql(), written));
-    String declaration = typing.column(scope, text.of(written.span()));
+    String declaration = typing.column(scope, text.sql(), written.span());
     Definition.Column column =
         TableModel.parse("CREATE TABLE t (" + declaration + ")", Dialect.SQLITE).columns().get(0);
     String lowered = text.replace(written.span(), declaration);
+    catalog.check(lowered);
     return new Plan.Completed(
         lowered, AddedColumn.translate(lowered, table, declaration, column, catalog, typing));
   }
@@ -114,9 +116,11 @@ public final class AlterationPlanner {
   }
 
   private Plan.Completed addCheck(Constraint added, Span condition)
-      throws InvalidStatementException, SQLException {
+      throws InvalidStatementException, StatementException, SQLException {
     TableDefinition present = definition();
-    String lowered = text.replace(condition, typing.condition(present.sql(), text.of(condition)));
+    String lowered =
+        text.replace(condition, typing.condition(present.sql(), text.sql(), condition));
+    catalog.check(lowered);
     int end = added.span().end() + lowered.length() - text.sql().length();
     String constraint = lowered.substring(added.span().start(), end);
     return new Plan.Completed(
@@ -159,11 +163,13 @@ public final class AlterationPlanner {
             .translate(text, set, expressions));
   }
 
-  private Plan setDefault(Alteration.SetDefault set) throws UntranslatableException, SQLException {
+  private Plan setDefault(Alteration.SetDefault set)
+      throws UntranslatableException, StatementException, SQLException {
     return new Plan.Script(ChangedDefault.translate(text, definition(), set, catalog, typing));
   }
 
-  private Plan redefine(Alteration.Redefine redefine) throws UntranslatableException, SQLException {
+  private Plan redefine(Alteration.Redefine redefine)
+      throws UntranslatableException, StatementException, SQLException {
     return new Plan.Script(
         new RedefinedColumn(text, definition(), redefine.definition(), catalog, typing)
             .translate(typing));

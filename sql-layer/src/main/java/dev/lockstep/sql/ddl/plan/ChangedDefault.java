@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
@@ -32,7 +33,7 @@ final class ChangedDefault {
       Alteration.SetDefault set,
       Catalog catalog,
       ColumnTyping typing)
-      throws InvalidStatementException, SQLException {
+      throws InvalidStatementException, StatementException, SQLException {
     TableModel table = TableModel.of(present.sql());
     String column = table.column(set.column()).name();
     String untyped =
@@ -87,7 +88,7 @@ final class ChangedDefault {
       String column,
       Catalog catalog,
       ColumnTyping typing)
-      throws InvalidStatementException, SQLException {
+      throws StatementException, SQLException {
     String name = SqlNames.upper(text.of(value.span()));
     boolean isBareName =
         value.detail() instanceof Detail.Column detail

@@ -2,7 +2,9 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.text.Span;
 import java.sql.SQLException;
 
 /**
@@ -26,20 +28,20 @@ public interface ColumnTyping {
   }
 
   /** Rewrites the condition of a new CHECK constraint of the table with this definition. */
-  default String condition(String createTable, String condition)
-      throws InvalidStatementException, SQLException {
-    return condition;
+  default String condition(String createTable, String sql, Span condition)
+      throws StatementException, SQLException {
+    return condition.in(sql);
   }
 
   /** Returns the stored form of a user's column, whose {@link Skeleton} is a part of the table. */
-  default String column(String createTable, String declaration)
-      throws InvalidStatementException, SQLException {
-    return declaration;
+  default String column(String createTable, String sql, Span column)
+      throws StatementException, SQLException {
+    return column.in(sql);
   }
 
   /** Returns what stands after DEFAULT for a value of the statement {@code sql}. */
   default String columnDefault(String createTable, String column, String sql, Expression value)
-      throws InvalidStatementException, SQLException {
+      throws StatementException, SQLException {
     String written = value.span().in(sql);
     return ColumnDefaults.needsParentheses(value) ? "(" + written + ")" : written;
   }

@@ -54,7 +54,11 @@ public final class DefinitionPlanner {
     SourceText text = new SourceText(sql);
     String simpler = simplified(text, tree);
     if (!simpler.equals(sql)) {
-      return plan(statement.withText(simpler, Dialect.EXTENDED));
+      try {
+        return plan(statement.withText(simpler, Dialect.EXTENDED));
+      } catch (StatementException e) {
+        throw e.tracedBack(simpler, sql);
+      }
     }
     UnsupportedDefinitions.check(tree, standard);
     new UnsupportedClauses(text, standard).statement(tree);

@@ -114,7 +114,7 @@ final class DroppedConstraint {
   private Plan leftToSqlite(String name) {
     String sql =
         "ALTER TABLE " + Words.name(present.name()) + " DROP CONSTRAINT " + Words.name(name);
-    return new Plan.Alter(sql, () -> new Plan.Completed(sql, List.of(sql)));
+    return new Plan.Alter(sql, sql, () -> new Plan.Completed(sql, List.of(sql)));
   }
 
   /**

@@ -18,15 +18,14 @@ public sealed interface Plan {
   record Script(List<String> statements) implements Plan {}
 
   /**
-   * An ALTER TABLE that SQLite has itself. SQLite compiles it, in the standard mode as a {@link
-   * Skeleton}, and so words its errors. Only then does the completion run, which presumes a valid
-   * statement.
+   * An ALTER TABLE that SQLite has itself. SQLite compiles its {@link Skeleton}, and so words its
+   * errors. Only then does the completion run, which presumes a valid statement.
    */
-  record Alter(String sql, Completion completion) implements Plan {
+  record Alter(String sql, String skeleton, Completion completion) implements Plan {
 
     /** Plans a statement that runs as it is. */
     static Alter of(String sql) {
-      return new Alter(sql, () -> new Completed(sql, null));
+      return new Alter(sql, sql, () -> new Completed(sql, null));
     }
 
     @Override

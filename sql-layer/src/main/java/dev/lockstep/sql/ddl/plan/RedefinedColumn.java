@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
@@ -33,7 +34,7 @@ final class RedefinedColumn {
       Definition.Column definition,
       Catalog catalog,
       ColumnTyping typing)
-      throws InvalidStatementException, SQLException {
+      throws InvalidStatementException, StatementException, SQLException {
     this.present = present;
     this.column = definition.name();
     this.catalog = catalog;
@@ -42,7 +43,7 @@ final class RedefinedColumn {
     if (catalog.convertsValues()) {
       String scope = withDeclaration(Skeleton.of(text.sql(), definition));
       present.checkSyntax(scope, catalog);
-      declaration = typing.column(scope, declaration);
+      declaration = typing.column(scope, text.sql(), definition.span());
     }
     String changed = withDeclaration(declaration);
     present.checkSyntax(changed, catalog);
