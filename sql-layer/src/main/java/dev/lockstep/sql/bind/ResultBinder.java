@@ -1,6 +1,7 @@
 package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
@@ -46,7 +47,9 @@ record ResultBinder(QueryBinder queries, Scope scope) {
       String name = kind == Kind.VALUES ? "column" + (columns.size() + 1) : label;
       items.add(new Results.Item(output, List.of(value), label));
       columns.add(
-          new Relation.Column(name, value.type().withoutOverflow()).withNotNull(isNotNull(value)));
+          new Relation.Column(name, value.type().withoutOverflow())
+              .withNotNull(isNotNull(value))
+              .withLineage(Lineage.of(List.of(value))));
     }
     return new Results(items, new Relation(columns, complete));
   }
@@ -79,7 +82,8 @@ record ResultBinder(QueryBinder queries, Scope scope) {
                 List.of(),
                 List.of(),
                 new Reference(slot.source(), column, notNull, false)));
-        columns.add(column.withNotNull(notNull));
+        Lineage lineage = Lineage.of(List.of(references.get(references.size() - 1)));
+        columns.add(column.withNotNull(notNull).withLineage(lineage));
       }
     }
     return references;

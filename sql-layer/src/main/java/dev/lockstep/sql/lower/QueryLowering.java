@@ -11,15 +11,15 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.Words;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.syntax.QueryTree.Output;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lowers queries. Each call edits its own copy of the text, so a query can be lowered twice. */
@@ -31,10 +31,12 @@ final class QueryLowering {
 
   private final Context context;
   private final NumberedLabels labels;
+  private final DigitColumns digits;
   private final ExpressionLowering expressions;
   private final Set<BoundSelect> beforeUpserts = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  QueryLowering(Context context, NumberedLabels labels) {
+  QueryLowering(Context context, NumberedLabels labels, DigitColumns digits) {
+    this.digits = digits;
     this.context = context;
     this.labels = labels;
     this.expressions = new ExpressionLowering(context, this);
@@ -48,12 +50,20 @@ final class QueryLowering {
     return labels;
   }
 
+  DigitColumns digits() {
+    return digits;
+  }
+
   ExpressionLowering expressions() {
     return expressions;
   }
 
   /** Returns the SQL for the span of the query's tree. */
   String query(BoundQuery query) throws StatementException {
+    return query(query, false);
+  }
+
+  private String query(BoundQuery query, boolean handsOnDigits) throws StatementException {
     EditedText text = new EditedText(query.source());
     with(query.with(), text);
     List<SelectLowering> selects = new ArrayList<>();
@@ -70,6 +80,9 @@ final class QueryLowering {
       text.replace(key.node().place(), order.lower(key));
     }
     limit(query.tree().limit(), query.limits(), text);
+    if (handsOnDigits) {
+      digits.produce(query, selects.get(0).results().values());
+    }
     boolean mergesByValue = compound.mergesByValue();
     for (int i = 0; i < selects.size(); i++) {
       selects.get(i).mergeDuplicates(query.result(), mergesByValue);
@@ -94,7 +107,7 @@ final class QueryLowering {
 
   /** Lowers a query from which another one selects. */
   String source(BoundQuery query) throws StatementException {
-    return fenced(query, query(query));
+    return fenced(query, query(query, true));
   }
 
   /**
@@ -102,9 +115,13 @@ final class QueryLowering {
    * row.
    */
   String subquery(Subquery subquery) throws StatementException {
+    return subquery(subquery, false);
+  }
+
+  String subquery(Subquery subquery, boolean handsOnDigits) throws StatementException {
     boolean computesResults = context.computesResults();
     context.setComputesResults(false);
-    String sql = query(subquery.query());
+    String sql = query(subquery.query(), handsOnDigits);
     context.setComputesResults(computesResults);
     return subquery.role() == Subquery.Role.ROW
         ? ScalarSubquery.checked(subquery.query(), sql, context.site())
