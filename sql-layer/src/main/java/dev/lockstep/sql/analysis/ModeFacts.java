@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.standard.TranslatedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -34,7 +35,10 @@ record ModeFacts(String sql, TranslatedStatement translated) {
             translated.checks(),
             translated.warnings(),
             List.of(),
-            types),
+            types,
+            isTyped
+                ? translated.description()
+                : new StatementTypes(List.of(), translated.description().parameters())),
         columns);
   }
 

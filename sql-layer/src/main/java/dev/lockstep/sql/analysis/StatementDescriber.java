@@ -6,14 +6,16 @@ import dev.lockstep.sql.metadata.TypeInference;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
+import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.text.StatementKind;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Infers the types of analysed statements, reading and copying the schema lazily. Valid for one
- * schema version; not thread-safe.
+ * Describes analysed statements. In the standard mode, the binder has done that already. In
+ * SQLite's mode, the types are inferred from a lazy copy of the schema. Valid for one schema
+ * version; not thread-safe.
  */
 final class StatementDescriber implements AutoCloseable {
   private final Connection source;
@@ -51,21 +53,25 @@ final class StatementDescriber implements AutoCloseable {
     }
     AnalyzedStatement statement = statements.get(number);
     int columns = statement.columns().size();
-    boolean typed =
-        statement.systemRead() == null
-            && (statement.program() == null
-                || (statement.program().code().hasAnswer() && statement.mode().isRewritten()))
-            && (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML);
-    boolean afterDefinition =
-        statements.subList(0, number).stream().anyMatch(s -> s.kind() == StatementKind.DDL);
-    StatementTypes types =
-        typed && !afterDefinition
-            ? inference.of(
-                statement.mode().isRewritten() ? statement.mode().originalSql() : statement.sql(),
-                columns,
-                statement.parameterCount())
-            : StatementTypes.unknown(columns, statement.parameterCount());
-    return new DescribedStatement(statement, BoundTypes.of(statement, types));
+    boolean isInferred =
+        hasSqlitesMeaning(statement)
+            && statement.systemRead() == null
+            && statement.program() == null
+            && (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML)
+            && statements.subList(0, number).stream().noneMatch(s -> s.kind() == StatementKind.DDL);
+    return new DescribedStatement(
+        statement,
+        isInferred
+            ? inference.of(statement.sql(), columns, statement.parameterCount())
+            : statement.mode().description().padded(columns, statement.parameterCount()));
+  }
+
+  /** The standard mode too leaves a query unbound if it reads only SQLite's catalog. */
+  private static boolean hasSqlitesMeaning(AnalyzedStatement statement) {
+    ModeEffects mode = statement.mode();
+    return !mode.isRewritten()
+        || (mode.description().equals(StatementTypes.NONE)
+            && statement.sql().equals(mode.originalSql()));
   }
 
   @Override

@@ -54,7 +54,12 @@ final class CommonTable {
     return isPassed || tree.recursive();
   }
 
-  boolean isBeingBound() {
+  /** Returns null while the table is being bound. */
+  @Nullable BoundQuery query() {
+    return query;
+  }
+
+  private boolean isBeingBound() {
     return isBegun && query == null;
   }
 

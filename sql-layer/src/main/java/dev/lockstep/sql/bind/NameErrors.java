@@ -1,31 +1,32 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
+import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.catalog.CatalogTable;
-import java.util.stream.Collectors;
 import dev.lockstep.sql.error.ErrorLocation;
-import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.text.NearestNames;
+import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.sql.text.NearestNames;
-import org.jspecify.annotations.Nullable;
 import java.util.function.Predicate;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.bind.tree.Relation;
-import java.sql.SQLException;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.lockstep.sql.text.Words;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Words the errors about names, and suggests the nearest that exist.
  *
  * <p>Such an error tells the client something about the schema. So it comes with a {@linkplain
- * StatementException#probe probe}, by which a transaction checks at its commit that this still holds.
+ * StatementException#probe probe}, by which a transaction checks at its commit that this still
+ * holds.
  */
 final class NameErrors {
   private final ExpressionBinder expressions;
@@ -51,7 +52,8 @@ final class NameErrors {
     for (Scope each = scope; each != null; each = each.outer()) {
       each.sources().forEach(source -> known.addAll(namesOf(source.relation())));
     }
-    return noColumn("no such column: " + name, node.name(), known, lastPart(node.span(), node.name()));
+    return noColumn(
+        "no such column: " + name, node.name(), known, lastPart(node.span(), node.name()));
   }
 
   /** Returns the error for a column that is listed somewhere in a part of the text. */
@@ -105,7 +107,8 @@ final class NameErrors {
   /** Points the catalog's refusal of a call at the function's name. */
   StatementException inCall(StatementException refusal, Expression call) {
     List<String> meant = List.of();
-    if (FunctionTable.find(call.name()) == null) {
+    if (FunctionTable.find(call.name()) == null
+        && refusal.error().sqlState().equals(SqlState.UNDEFINED_FUNCTION.code())) {
       meant =
           NearestNames.nearest(
               call.name(),
@@ -125,11 +128,16 @@ final class NameErrors {
             .map(table -> SqlNames.quoted(table.name()))
             .collect(Collectors.joining(", "));
     // SQLite would take an unknown "name" for a string.
-    return tables.isEmpty() ? null : "EXPLAIN SELECT `" + column.replace("`", "``") + "` FROM " + tables;
+    return tables.isEmpty()
+        ? null
+        : "EXPLAIN SELECT `" + column.replace("`", "``") + "` FROM " + tables;
   }
 
   private StatementException error(
-      StatementException refusal, @Nullable Span place, List<String> meant, @Nullable String probe) {
+      StatementException refusal,
+      @Nullable Span place,
+      List<String> meant,
+      @Nullable String probe) {
     StatementException error =
         new StatementException(refusal.error(), probe, new ErrorLocation(-1, -1, meant));
     return place == null ? error : expressions.located(error, place);
@@ -138,7 +146,8 @@ final class NameErrors {
   /** Returns the place of a name without its qualifiers. */
   private Span lastPart(Span whole, String name) {
     boolean isQuoted = "\"`]'".indexOf(expressions.source().charAt(whole.end() - 1)) >= 0;
-    return new Span(Math.max(whole.start(), whole.end() - name.length() - (isQuoted ? 2 : 0)), whole.end());
+    return new Span(
+        Math.max(whole.start(), whole.end() - name.length() - (isQuoted ? 2 : 0)), whole.end());
   }
 
   private static String qualified(@Nullable String qualifier, String name) {

@@ -2,15 +2,16 @@ package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Rows;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
+import java.util.List;
+
 /** Refuses rows that have the wrong number of columns for their place. */
 final class Widths {
   private Widths() {}
@@ -36,7 +37,8 @@ final class Widths {
   /** Refuses a row, or a subquery of several columns, in the place of one value. */
   static void requireSingle(Bound value) throws StatementException {
     Bound inner = value.ungrouped();
-    int width = inner.form() == Form.SUBQUERY || inner.form() == Form.ROW ? Rows.valuesOf(inner).size() : 1;
+    int width =
+        inner.form() == Form.SUBQUERY || inner.form() == Form.ROW ? Rows.valuesOf(inner).size() : 1;
     if (width > 1) {
       throw Refusal.of(
           SqlState.SYNTAX_ERROR,

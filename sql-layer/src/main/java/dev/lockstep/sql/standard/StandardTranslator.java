@@ -9,6 +9,7 @@ import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.describe.Descriptions;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.StatementLowering;
@@ -16,6 +17,7 @@ import dev.lockstep.sql.lower.value.Clocks;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.lower.value.Parameters;
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
@@ -60,7 +62,8 @@ public final class StandardTranslator {
       throws StatementException, SQLException {
     try {
       if (CatalogQueries.staysAsWritten(statement, catalog)) {
-        return new TranslatedStatement(statement.sql(), List.of(), List.of(), List.of(), List.of());
+        return new TranslatedStatement(
+            statement.sql(), List.of(), List.of(), List.of(), StatementTypes.NONE, List.of());
       }
       BoundStatement bound = binder.bind(statement);
       StatementLowering.Result lowered =
@@ -77,6 +80,7 @@ public final class StandardTranslator {
           result.complete()
               ? result.columns().stream().map(column -> Padding.resultType(column.type())).toList()
               : List.of(),
+          Descriptions.of(bound, lowered.parameters().coercions()),
           warnings(bound.tree(), sql));
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();

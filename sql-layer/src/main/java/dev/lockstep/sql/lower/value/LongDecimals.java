@@ -1,6 +1,7 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.Site;
@@ -22,8 +23,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LongDecimals {
   private static final Set<String> BY_SIGN = Set.of("=", "==", "<>", "!=", "<", "<=", ">", ">=");
+  private static final BigDecimal HUGE = BigDecimal.TEN.pow(Decimals.DIGITS_MAX);
   private static final Calculation FLOAT_ONE = Calculation.of(Operand.of("1", SqlType.REAL));
   private static final Calculation DECIMAL_ONE = Calculation.constant(BigDecimal.ONE);
+
+  /**
+   * A total of few decimal places as one sum of units, which is faster than the exact one. It
+   * overflows only if its digits before the point leave no room for a fraction.
+   */
+  public record PlainSum(Calculation calculation) implements Operand.OtherForms {}
 
   private final Context context;
 
@@ -32,7 +40,7 @@ public final class LongDecimals {
   }
 
   public static boolean areKeptAt(Site site) {
-    return Boolean.getBoolean("long") && site.destination() == Destination.STATEMENT;
+    return site.destination() == Destination.STATEMENT;
   }
 
   /** Whether a value may be too long, and other SQL may take its place. */
@@ -40,7 +48,7 @@ public final class LongDecimals {
     Calculation calculation = value.calculation();
     return calculation != null
         && areKeptAt(context.site())
-        && calculation.mayBeLong()
+        && Calculation.mayBeLong(calculation.type())
         && !value.isQuotient()
         && !mayBeIndexed(value, calculation);
   }
@@ -80,13 +88,37 @@ public final class LongDecimals {
     return value.with(exact.ifLong(exact.unrounded("digits")), value.type());
   }
 
+  /** Returns a long value of a fixed scale as the result of a subquery. */
+  public Operand digitsOfColumn(Operand value) {
+    Calculation exact = faster(value);
+    return value.with(exact.ifLong(exact.unrounded("digits")), value.type());
+  }
+
+  /** Returns the value of a column that holds {@link #digitsOfColumn}. */
+  public static Operand ofColumn(Operand column) {
+    String sql =
+        "CASE WHEN typeof(%1$s) = 'text' THEN lockstep_number('d', %1$s) ELSE %1$s END"
+            .formatted(column.sql());
+    return column
+        .at(column.node(), TypeMarker.around(sql, column.type()))
+        .with(Calculation.ofDigitColumn(column.sql(), column.type()));
+  }
+
+  private static Calculation faster(Operand value) {
+    return value.otherForms() instanceof PlainSum sum ? sum.calculation() : Calculation.of(value);
+  }
+
   /** Returns a long value as the nearest floating-point number. */
   public Operand nearestReal(Operand value) {
     return isLong(value) ? value.marked(nearestReal(Calculation.of(value)), SqlType.REAL) : value;
   }
 
   private static String nearestReal(Calculation exact) {
-    return exact.ifLong(exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call());
+    return exact.ifLong(asReal(exact));
+  }
+
+  private static String asReal(Calculation exact) {
+    return exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call();
   }
 
   /** Returns two keys that sort by the first 30 digits, or none if the value will do. */
@@ -95,8 +127,8 @@ public final class LongDecimals {
     if (!isLong(value) || value.type().scale() == 0 || value.isVolatile()) {
       return List.of();
     }
-    Calculation exact = Calculation.of(value);
-    Calculation head = Calculation.ofDigits(exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call());
+    Calculation exact = faster(value);
+    Calculation head = Calculation.ofDigits(asReal(exact));
     String rest = "CAST(" + exact.apply("-", head).unrounded("digits") + " AS REAL)";
     return List.of(nearestReal(exact), exact.ifLong(rest, "0"));
   }
@@ -153,7 +185,7 @@ public final class LongDecimals {
             .filter(other -> mayBeRounded || other.column() == null)
             .toList();
     if (!rivals.isEmpty()
-        && (value.isVolatile() || !rivals.stream().allMatch(LongDecimals::isCheap))) {
+        && (value.isVolatile() || !rivals.stream().allMatch(LongDecimals::canRepeat))) {
       return value;
     }
     String between = exact.unrounded("comparand");
@@ -170,11 +202,37 @@ public final class LongDecimals {
               + (mayBeRounded ? " OR " + exact.apply("/", DECIMAL_ONE).call() + list : "");
       between = "CASE WHEN %s THEN %s ELSE %s END".formatted(tie, exact.call(), between);
     }
-    return value.marked(exact.ifLong(between), value.type());
+    return value.marked(exact.ifLong(unlessHuge(value, others, between)), value.type());
   }
 
-  /** Whether a side can be repeated in the other one, without the loss of an index. */
-  private static boolean isCheap(Operand side) {
-    return side.node() != null && side.column() == null && !side.isVolatile();
+  /**
+   * No number lies between two huge integers. But a huge value that is far from the others may as
+   * well be a floating-point number.
+   */
+  private String unlessHuge(Operand value, List<Operand> others, String between) {
+    Calculation exact = Calculation.of(value);
+    List<Operand> huge = others.stream().filter(other -> mayBeHuge(other.type())).toList();
+    if (!mayBeHuge(exact.type())
+        || value.isVolatile()
+        || !huge.stream().allMatch(LongDecimals::canRepeat)) {
+      return between;
+    }
+    String real = asReal(exact);
+    StringBuilder test = new StringBuilder("abs(" + real + ") >= " + HUGE);
+    for (Operand other : huge) {
+      test.append(
+          " AND coalesce(abs((%s) / %s - 1) > 1e-13, 1)".formatted(nearestReal(other).sql(), real));
+    }
+    return "CASE WHEN %s THEN %s ELSE %s END".formatted(test, real, between);
+  }
+
+  private static boolean mayBeHuge(SqlType type) {
+    return type.magnitude().compareTo(HUGE) >= 0;
+  }
+
+  /** Whether a side can be tested in the other one, exactly and without the loss of an index. */
+  private static boolean canRepeat(Operand side) {
+    boolean isRoundedBySqlite = side.literal() instanceof BigDecimal && side.type().scale() < 0;
+    return side.node() != null && side.column() == null && !side.isVolatile() && !isRoundedBySqlite;
   }
 }
