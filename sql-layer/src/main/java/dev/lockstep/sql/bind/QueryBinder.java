@@ -11,6 +11,7 @@ import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.DomainCasts;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Labels;
@@ -278,7 +279,12 @@ final class QueryBinder {
   /** Returns the name of a result. */
   String label(Output output) {
     String implied = expressions.inliner().isInlining() ? null : impliedNames.get(output.span());
-    return implied == null ? Labels.of(output, expressions.source()) : implied;
+    return implied == null
+        ? Labels.of(
+            output,
+            expressions.source(),
+            node -> DomainCasts.isCastToDomain(node, expressions.site()))
+        : implied;
   }
 
   /** Returns the table or view that a place of the text names. */

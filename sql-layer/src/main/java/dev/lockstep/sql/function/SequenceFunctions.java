@@ -55,6 +55,7 @@ final class SequenceFunctions {
   static Overload nextValueOfCast() {
     return Overload.takes(TextParameters.STRING)
         .when(call -> castName(call.operand(0)) != null)
+        .returns(SqlType.BIGINT)
         .definedBy(call -> nextValue(Objects.requireNonNull(castName(call.operand(0)))));
   }
 

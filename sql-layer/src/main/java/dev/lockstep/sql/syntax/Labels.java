@@ -46,10 +46,6 @@ public final class Labels extends TreeWalker<RuntimeException> {
     this.text = new EditedText(sql);
   }
 
-  public static String of(QueryTree.Output output, String sql) {
-    return of(output, sql, node -> false);
-  }
-
   /** Returns the label of a result other than {@code *}. */
   public static String of(
       QueryTree.Output output, String sql, Predicate<Expression> isCastToDomain) {
