@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
@@ -8,6 +9,7 @@ import dev.lockstep.sql.text.Words;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,18 +34,29 @@ public final class Labels extends TreeWalker<RuntimeException> {
 
   private static final Pattern LOOKUP = Pattern.compile("(?i)reg(class|type|namespace)");
 
-  private final EditedText text;
+  private static final Set<String> BY_NAME = Set.of("currval", "lastval", "pg_get_serial_sequence");
+  private static final Set<String> OF_ENUMS = Set.of("enum_range", "enum_first", "enum_last");
 
-  private Labels(String sql) {
+  private final EditedText text;
+  private final Predicate<Expression> isCastToDomain;
+
+  /** A result that depends on the definition of a domain or an enum is not respelled at all. */
+  private boolean staysAsWritten;
+
+  private Labels(String sql, Predicate<Expression> isCastToDomain) {
+    this.isCastToDomain = isCastToDomain;
     this.text = new EditedText(sql);
   }
 
   /** Returns the label of a result other than {@code *}. */
-  public static String of(QueryTree.Output output, String sql) {
+  public static String of(
+      QueryTree.Output output, String sql, Predicate<Expression> isCastToDomain) {
     Expression inner = output.expression().bare();
     if (output.alias() != null) {
       return output.alias();
     } else if (inner.form() == Form.COLUMN && !inner.isWord("LOCALTIMESTAMP")) {
+      return inner.name();
+    } else if (BY_NAME.stream().anyMatch(output.expression()::isCallOf)) {
       return inner.name();
     }
     Expression node = output.expression();
@@ -51,9 +64,11 @@ public final class Labels extends TreeWalker<RuntimeException> {
       boolean castsColumn = node.form() != Form.CALL && node.operand(0).form() == Form.COLUMN;
       return castsColumn ? node.operand(0).name() : SqlNames.lower(node.name());
     }
-    Labels labels = new Labels(sql);
+    Labels labels = new Labels(sql, isCastToDomain);
     labels.expression(output.expression());
-    return labels.textOf(output.expression());
+    return labels.staysAsWritten
+        ? output.expression().span().in(sql)
+        : labels.textOf(output.expression());
   }
 
   /**
@@ -73,6 +88,8 @@ public final class Labels extends TreeWalker<RuntimeException> {
   @Override
   public void expression(Expression node) {
     super.expression(node);
+    staysAsWritten |=
+        isCastToDomain.test(node) || (node.form() == Form.CALL && OF_ENUMS.contains(node.name()));
     String spelling = respelled(node);
     if (spelling != null) {
       text.replace(node.span(), spelling);
@@ -96,6 +113,7 @@ public final class Labels extends TreeWalker<RuntimeException> {
               ? ilike(node)
               : null;
       case COLUMN -> node.isWord("LOCALTIMESTAMP") ? "CAST(CURRENT_TIMESTAMP AS TIMESTAMP)" : null;
+      case NEXT_VALUE -> nextValue(node.name());
       case CALL -> call(node);
       default -> null;
     };
@@ -148,9 +166,22 @@ public final class Labels extends TreeWalker<RuntimeException> {
     }
     return switch (node.name()) {
       case "now", "current_timestamp" -> clock(node, "TIMESTAMPTZ");
+      case "nextval" -> nextValueOfCast(node);
       case "localtimestamp" -> clock(node, "TIMESTAMP");
       default -> null;
     };
+  }
+
+  private static @Nullable String nextValueOfCast(Expression call) {
+    boolean isCast =
+        call.operands().size() == 1
+            && call.operand(0).form() == Form.POSTFIX_CAST
+            && call.operand(0).operand(0).form() == Form.STRING;
+    return isCast ? nextValue(NextValueFunction.sequence(call.operand(0).operand(0).name())) : null;
+  }
+
+  private static String nextValue(String sequence) {
+    return "nextval(" + Words.string(sequence) + ")";
   }
 
   private @Nullable String clock(Expression call, String type) {
