@@ -31,8 +31,8 @@ final class FunctionResults implements AutoCloseable {
   private static final Set<String> AS_GIVEN =
       Set.of(
           ("any_value array_agg array_append array_cat array_prepend array_remove array_replace"
-               + " coalesce first_value greatest ifnull iif lag last_value lead least likelihood"
-               + " likely max min nth_value nullif percentile_disc")
+                  + " coalesce first_value greatest ifnull iif lag last_value lead least likelihood"
+                  + " likely max min nth_value nullif percentile_disc")
               .split(" "));
 
   private static final Set<String> NUMBERS =
@@ -72,14 +72,17 @@ final class FunctionResults implements AutoCloseable {
       Expression whole = new SqlParser(example, Dialect.EXTENDED).parseExpression();
       Expression call = callsIn(whole, function).findFirst().orElse(whole);
       String query = "SELECT " + call.span().in(example) + " FROM item";
-      return SqlType.of(analyze(query).mode().resultTypes().get(0));
+      SqlType type = SqlType.of(analyze(query).mode().resultTypes().get(0));
+      // A result column does not tell that SQLite's functions give unchecked JSON.
+      return type.with(Trait.JSON, function.name().startsWith("json"));
     } catch (StatementException | SQLException e) {
       throw new IllegalStateException(example, e);
     }
   }
 
   private static Stream<Expression> callsIn(Expression node, SqlFunction function) {
-    return function.names().stream().anyMatch(node::isCallOf)
+    boolean isCall = node.form() == Expression.Form.CALL || node.form() == Expression.Form.NOW;
+    return isCall && function.names().contains(SqlNames.lower(node.name()))
         ? Stream.of(node)
         : node.operands().stream().flatMap(operand -> callsIn(operand, function));
   }
@@ -98,6 +101,8 @@ final class FunctionResults implements AutoCloseable {
       case INTEGER -> SqlNames.lower(type.toColumnType().sql());
       case DECIMAL -> "numeric";
       case TIMESTAMP -> type.hasZone() ? "timestamptz" : "timestamp";
+      // Most entries have a name for JSON and one for JSONB.
+      case CUSTOM -> type.description().replace("jsonb", "json");
       default -> type.description();
     };
   }
