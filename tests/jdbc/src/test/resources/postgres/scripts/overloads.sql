@@ -50,6 +50,40 @@ UPDATE keyed SET note = kind(id) RETURNING kind(note), note
 > text | int
 fails 42883: SELECT kind(1::float8)
 fails 42883: SELECT kind(1, 2) FROM item
+-- Other places of a call
+SELECT kind(price), count(*) AS n FROM item GROUP BY kind(price) HAVING kind(sum(price)) > 'a'
+  ORDER BY kind(price) LIMIT length(kind(1))
+SELECT rank() OVER w AS a, rank() OVER (ORDER BY kind(id)) AS b FROM item
+  WINDOW w AS (PARTITION BY kind(price))
+SELECT string_agg(kind(i.id), kind(due) ORDER BY kind(m)) FILTER (WHERE kind(big) > 'a') AS a
+  FROM item i JOIN keyed k ON kind(k.id) IN (kind(i.id), kind(name))
+WITH RECURSIVE r (n, t) AS (SELECT 1, kind(1.5) UNION ALL SELECT n + 1, kind(n) FROM r WHERE n < 2)
+  SELECT t FROM r ORDER BY n
+SELECT kind(t) AS a, kind(n) AS b FROM item, unnest(tags) t, generate_series(1, length(kind(1))) n
+SELECT k FROM kind(1.5) k
+SELECT greatest(kind(1), kind(true)) AS a, kind(1) = ANY (ARRAY[kind(2)]) AS b,
+  kind(ARRAY['a']) AS c, kind(due + 1) AS d, kind(coalesce(NULL, id)) AS e FROM item
+SELECT kind(id) FROM item FOR UPDATE
+INSERT INTO keyed VALUES (1, kind(1.5)) ON CONFLICT (id) DO UPDATE SET note = kind(excluded.id)
+MERGE INTO keyed k USING item i ON k.id = i.id WHEN MATCHED THEN UPDATE SET note = kind(i.price)
+CREATE TABLE kinds AS SELECT note, kind(id) AS k FROM keyed
+SELECT * FROM kinds
+refused 0AL01: CREATE INDEX ON item (kind(id))
+CREATE SEQUENCE counter
+INSERT INTO kinds VALUES ('next', kind(nextval('counter'))) RETURNING k
+DO $$ BEGIN IF kind(1) = 'int' THEN UPDATE kinds SET k = kind(1.5); END IF; END $$
+SELECT DISTINCT k FROM kinds
+CREATE FUNCTION form(x jsonb) RETURNS text RETURN 'jsonb'
+CREATE FUNCTION form(x interval) RETURNS text RETURN 'interval'
+CREATE FUNCTION form(x timestamp) RETURNS text RETURN 'timestamp'
+CREATE FUNCTION form(x timestamptz) RETURNS text RETURN 'timestamptz'
+CREATE FUNCTION form(x uuid) RETURNS text RETURN 'uuid'
+CREATE FUNCTION form(x bytea) RETURNS text RETURN 'bytea'
+CREATE FUNCTION form(x int[]) RETURNS text RETURN 'ints'
+CREATE FUNCTION form(x bigint[]) RETURNS text RETURN 'bigints'
+SELECT form('{}'::jsonb -> 'a') AS a, form(INTERVAL '1 day') AS b, form(now()) AS c, form(due) AS d,
+  form(due + INTERVAL '1 day') AS e, form(gen_random_uuid()) AS f, form('a'::bytea) AS g,
+  form(ARRAY[id]) AS h, form(ARRAY[big]) AS i, form(CURRENT_TIMESTAMP) AS j FROM item
 -- Parameters
 SELECT kind(?)
 ? integer 1
@@ -88,10 +122,10 @@ CREATE FUNCTION area(width int, height int DEFAULT 2, depth int DEFAULT 1) RETUR
 fails 42725: SELECT area(3)
 SELECT area(side => 3)::text AS a, area(width => 3)::text AS b, area(3, 4)::text AS c,
   area(3, depth => 5)::text AS d
-> a int4 | b int4 | c int4 | d int4
+> a text | b text | c text | d text
 > 9 | 6 | 12 | 30
-SELECT area(depth => id + 1, width := area(side => 2))::text FROM item
-> area int4
+SELECT area(depth => id + 1, width := area(side => 2))::text AS a FROM item
+> area text
 > 16
 SELECT area(height => ?, width => ?)
 ? integer 2
@@ -113,6 +147,9 @@ SELECT kind(cost) FROM found('pen')
 SELECT kind(f.due) AS a, kind(g.cost) AS b FROM keyed k, found(k.id) f, found(f.name) g
 > a text | b text
 > timestamp | numeric
+CREATE FUNCTION cost_of(cost numeric) RETURNS numeric LANGUAGE sql
+  AS $$ SELECT cost FROM (SELECT * FROM found('pen')) f $$
+SELECT cost_of(7) = price AS a FROM item
 CREATE PROCEDURE put(n int, OUT said text) LANGUAGE plpgsql AS $$ BEGIN
   UPDATE keyed SET note = kind(n); said := kind(n * 1.5); END $$
 CREATE PROCEDURE put(t text, OUT said text) LANGUAGE plpgsql AS $$ DECLARE r record; BEGIN
@@ -155,6 +192,7 @@ refused 2BP01: CREATE FUNCTION tag(x int) RETURNS text RETURN 'int'
 CREATE FUNCTION tag(x text) RETURNS text RETURN 'text'
 CREATE OR REPLACE FUNCTION tag(x numeric) RETURNS text RETURN 'number'
 CREATE OR REPLACE FUNCTION tag(x text) RETURNS text RETURN 'string'
+ALTER TABLE item RENAME COLUMN id TO number
 SELECT t, tag(t) FROM tagged
 > t text | tag text
 > number | string

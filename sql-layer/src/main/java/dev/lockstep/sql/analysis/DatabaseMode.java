@@ -1,18 +1,24 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.bind.SchemaViews;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.ddl.mode.TypedDefinitions;
 import dev.lockstep.sql.ddl.plan.ColumnTyping;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.StoredCall;
+import dev.lockstep.sql.information.InformationSchema;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
 import dev.lockstep.sql.standard.StandardTranslator;
+import dev.lockstep.sql.standard.TranslatedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.type.SqlType;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -99,8 +105,25 @@ final class DatabaseMode {
     return catalogDigest;
   }
 
-  void countCatalogRead() {
-    catalogReads++;
+  /** Binds and lowers a statement of the standard mode. */
+  TranslatedStatement translate(ParsedStatement statement) throws StatementException, SQLException {
+    InformationSchema views = InformationSchema.of(statement, connection);
+    if (views == null) {
+      return translator.translate(statement);
+    }
+    try {
+      return translator.translate(statement, views);
+    } finally {
+      catalogReads += views.wasRead() ? 1 : 0;
+    }
+  }
+
+  /** See {@link StandardTranslator#chooseOverloads}. */
+  List<StoredCall> chooseOverloads(ParsedStatement statement, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
+    InformationSchema views = InformationSchema.of(statement, connection);
+    return translator.chooseOverloads(
+        statement, views == null ? SchemaViews.NONE : views, variables);
   }
 
   int catalogReads() {

@@ -5,7 +5,6 @@ import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.StoredCall;
-import dev.lockstep.sql.information.InformationSchema;
 import dev.lockstep.sql.routine.fold.Translator;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -25,10 +24,6 @@ record Expansion(StatementCompiler compiler) implements Translator {
   ParsedStatement of(ParsedStatement written) throws StatementException, SQLException {
     ParsedStatement statement = written;
     try {
-      statement = next(statement, InformationSchema.expand(statement, compiler.connection()));
-      if (!statement.sql().equals(written.sql())) {
-        compiler.mode().countCatalogRead();
-      }
 
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
 
@@ -41,7 +36,7 @@ record Expansion(StatementCompiler compiler) implements Translator {
 
   @Override
   public String lower(String sql) throws StatementException, SQLException {
-    return compiler.mode().translator().translate(of(parse(sql))).sql();
+    return compiler.mode().translate(of(parse(sql))).sql();
   }
 
   @Override
@@ -49,7 +44,7 @@ record Expansion(StatementCompiler compiler) implements Translator {
       throws StatementException, SQLException {
     ParsedStatement expanded = of(statement);
     try {
-      return compiler.mode().translator().chooseOverloads(expanded, variables);
+      return compiler.mode().chooseOverloads(expanded, variables);
     } catch (StatementException e) {
       throw e.tracedBack(expanded.sql(), statement.sql());
     }

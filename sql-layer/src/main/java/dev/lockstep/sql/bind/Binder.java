@@ -52,8 +52,9 @@ public final class Binder {
   }
 
   /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */
-  public BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
-    QueryBinder queries = queriesOf(statement);
+  public BoundStatement bind(ParsedStatement statement, SchemaViews views)
+      throws StatementException, SQLException {
+    QueryBinder queries = queriesOf(statement, views);
     BoundStatement bound = statement(statement.tree().explained(), queries, new Scope(null));
     for (Relation.Column column : bound.result().columns()) {
       TypeErrors.refuseInterval(column.type());
@@ -67,9 +68,10 @@ public final class Binder {
    *
    * @param variables the types of the names that a routine's body provides
    */
-  public List<StoredCall> chooseOverloads(ParsedStatement statement, Map<String, SqlType> variables)
+  public List<StoredCall> chooseOverloads(
+      ParsedStatement statement, SchemaViews views, Map<String, SqlType> variables)
       throws StatementException, SQLException {
-    QueryBinder queries = queriesOf(statement);
+    QueryBinder queries = queriesOf(statement, views);
     StoredCallBinder calls = queries.expressions().admitStoredCalls();
     List<Relation.Column> columns = new ArrayList<>();
     variables.forEach(
@@ -80,9 +82,11 @@ public final class Binder {
     return calls.choices();
   }
 
-  private QueryBinder queriesOf(ParsedStatement statement) throws StatementException, SQLException {
+  private QueryBinder queriesOf(ParsedStatement statement, SchemaViews views)
+      throws StatementException, SQLException {
     QueryBinder queries =
         new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), tables);
+    queries.expressions().setViews(views);
     if (!isStored) {
       queries.setImpliedNames(ImpliedNames.in(statement));
     }

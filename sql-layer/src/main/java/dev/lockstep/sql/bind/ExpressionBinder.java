@@ -42,6 +42,7 @@ final class ExpressionBinder {
   private final StoredExpressions stored = new StoredExpressions(this);
   private Site site;
   private @Nullable StoredCallBinder storedCalls;
+  private SchemaViews views = SchemaViews.NONE;
   private int height;
 
   /** The outermost expressions of the query that is being bound. */
@@ -74,6 +75,14 @@ final class ExpressionBinder {
 
   @Nullable StoredCallBinder storedCalls() {
     return storedCalls;
+  }
+
+  SchemaViews views() {
+    return views;
+  }
+
+  void setViews(SchemaViews ofStatement) {
+    views = ofStatement;
   }
 
   Inliner inliner() {
@@ -130,6 +139,12 @@ final class ExpressionBinder {
     Bound lowered = stored.read(node, scope);
     if (lowered != null) {
       return lowered;
+    }
+    String lookup = views.definitionOf(node);
+    if (lookup != null) {
+      List<Bound> name = values(node.operands(), scope);
+      Application call = new Application(node.name(), node, name, List.of(), name, site);
+      return inliner.inline(Template.of(lookup), call, scope).inlinedFor(node);
     }
     return switch (node.form()) {
       case NULL -> leaf(node, SqlType.NULL);

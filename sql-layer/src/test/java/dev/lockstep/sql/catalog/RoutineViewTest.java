@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RoutineViewTest {
@@ -30,5 +31,18 @@ final class RoutineViewTest {
   @Test
   void usersViewWithSuchANameIsNoRoutine() {
     assertThat(RoutineView.parse("CREATE VIEW \"lockstep_routine_f\" AS SELECT 1")).isNull();
+  }
+
+  @Test
+  void onlyAFurtherRoutineOfANameNeedsFormatFive() {
+    String definition = "CREATE FUNCTION f(a text) RETURNS int RETURN 1";
+    RoutineView first = new RoutineView(RoutineView.nameOf("f"), definition, null, true);
+    RoutineView further =
+        new RoutineView(RoutineView.nameOfOverload("f", List.of("text")), definition, null, true);
+
+    assertThat(FormatGate.newFeatureIn(first.sql(), 4)).isNull();
+    assertThat(FormatGate.newFeatureIn(further.sql(), 4)).isEqualTo("an overloaded routine");
+    assertThat(FormatGate.newFeatureIn(further.sql(), 5)).isNull();
+    assertThat(RoutineView.parse(further.sql())).isEqualTo(further);
   }
 }

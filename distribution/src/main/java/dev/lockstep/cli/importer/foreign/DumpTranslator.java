@@ -7,7 +7,7 @@ import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpSplitter;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
-import dev.lockstep.sql.translate.expand.DefaultSchema;
+import dev.lockstep.sql.syntax.DefaultSchema;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

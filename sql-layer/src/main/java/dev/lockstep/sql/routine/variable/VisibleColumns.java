@@ -12,7 +12,7 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 public final class VisibleColumns {
 
   private record Source(String alias, List<String> columns) {}
+
+  /** Follows the columns of a source that may have only some of them. No name is like it. */
+  private static final String UNCERTAIN = "\0";
 
   final VisibleColumns outer;
   private final Catalog catalog;
@@ -77,7 +80,7 @@ public final class VisibleColumns {
       }
     }
     if (catalog.routines().has(name)) {
-      Set<List<String>> results = new HashSet<>();
+      Set<List<String>> results = new LinkedHashSet<>();
       for (Routine function : catalog.routines().named(name)) {
         List<String> columns =
             function.outputs().isEmpty()
@@ -85,8 +88,12 @@ public final class VisibleColumns {
                 : function.outputs().stream().map(Routine.Parameter::name).toList();
         results.add(columns.isEmpty() ? List.of(alias) : columns);
       }
-      // Only the binder knows which overload is meant.
-      return results.size() == 1 ? results.iterator().next() : List.of();
+      if (results.size() == 1) {
+        return results.iterator().next();
+      }
+      // Only the binder knows which overload is meant. A column too many ends in an error.
+      return Stream.concat(results.stream().flatMap(List::stream).distinct(), Stream.of(UNCERTAIN))
+          .toList();
     } else if (name.matches("jsonb?_each(_text)?")) {
       return List.of("key", "value");
     } else if (name.matches("jsonb?_array_elements(_text)?")) {
@@ -108,7 +115,7 @@ public final class VisibleColumns {
 
   /** Returns the names of a query's columns, with null for each that has no usable one. */
   public static List<String> labelsOf(QueryTree query, Catalog catalog) throws SQLException {
-    return new VisibleColumns(catalog, null).labels(query);
+    return ifCertain(new VisibleColumns(catalog, null).labels(query));
   }
 
   /** Like {@link #labelsOf}, for a source in FROM. */
@@ -119,7 +126,11 @@ public final class VisibleColumns {
       scope.add(table);
     }
     scope.add(source);
-    return scope.columns(null);
+    return ifCertain(scope.columns(null));
+  }
+
+  private static List<String> ifCertain(List<String> columns) {
+    return columns.contains(UNCERTAIN) ? List.of() : columns;
   }
 
   private List<String> labels(QueryTree query) throws SQLException {
