@@ -143,6 +143,16 @@ final class DefinitionStepsTest {
     }
   }
 
+  @Test
+  void functionWithoutParenthesesIsNoTextInADefault() throws Exception {
+    db.run("CREATE TABLE t (a TIME DEFAULT localtime, b TEXT)");
+    db.run("ALTER TABLE t ALTER b SET DEFAULT current_schema; INSERT INTO t DEFAULT VALUES");
+
+    assertThat(db.query("SELECT a IS NOT NULL, b FROM t")).containsExactly("1 public");
+    assertThatThrownBy(() -> db.run("ALTER TABLE t ADD c TEXT DEFAULT current_user"))
+        .hasMessageContaining("current_user is not supported");
+  }
+
   private List<String> warningsOf(String sql) throws Exception {
     return db.analyze(sql).statements().get(0).mode().warnings();
   }

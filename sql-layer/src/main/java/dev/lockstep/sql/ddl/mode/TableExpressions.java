@@ -97,14 +97,14 @@ final class TableExpressions {
   /** Returns what stands after DEFAULT in place of a node of this statement. */
   String columnDefault(String sql, Expression given, String column)
       throws StatementException, SQLException {
-    boolean isClock =
-        dialect == Dialect.EXTENDED && SqlNames.same("LOCALTIMESTAMP", given.span().in(sql));
-    String original = isClock ? "CURRENT_TIMESTAMP" : defaultText(sql, given);
+    String written = given.span().in(sql);
+    boolean isFunction = dialect == Dialect.EXTENDED && ColumnDefaults.isBareFunction(written);
+    String original = isFunction ? asCall(written) : defaultText(sql, given);
     String value;
     try {
       value = lowerDefault(original, column);
     } catch (StatementException e) {
-      throw e.tracedBack(original, given.span().in(sql)).within(given.span());
+      throw e.tracedBack(original, written).within(given.span());
     }
     if (given.form() == Form.GROUP) {
       EditedText edited = new EditedText(sql);
@@ -113,8 +113,9 @@ final class TableExpressions {
     }
     // A call such as now() may become a keyword.
     boolean isComputed =
-        ColumnDefaults.needsParentheses(given)
-            && !(given.form() == Form.CALL && given.operands().isEmpty());
+        (ColumnDefaults.needsParentheses(given)
+                && !(given.form() == Form.CALL && given.operands().isEmpty()))
+            || (isFunction && original.endsWith(")"));
     boolean isLiteral = value.equals(original) && !ColumnDefaults.needsParentheses(given);
     return isLiteral || (!isComputed && Words.of(value).size() == 1) ? value : "(" + value + ")";
   }
@@ -133,6 +134,16 @@ final class TableExpressions {
       }
       throw e;
     }
+  }
+
+  /** The column's type converts the clock, so LOCALTIMESTAMP needs no cast. */
+  private static String asCall(String function) {
+    return switch (SqlNames.lower(function)) {
+      case "localtimestamp" -> "CURRENT_TIMESTAMP";
+      case "localtime" -> "CURRENT_TIME";
+      case "current_schema" -> "current_schema()";
+      default -> function;
+    };
   }
 
   /** Returns a default as an expression. SQLite treats a name after DEFAULT as a string. */

@@ -94,7 +94,7 @@ final class ChangedDefault {
         value.detail() instanceof Detail.Column detail
             && detail.quote().isEmpty()
             && !Set.of("TRUE", "FALSE").contains(name)
-            && !(catalog.convertsValues() && name.equals("LOCALTIMESTAMP"));
+            && !(catalog.convertsValues() && ColumnDefaults.isBareFunction(name));
     return isBareName
         ? "(" + text.of(value.span()) + ")"
         : typing.columnDefault(present.sql(), column, text.sql(), value);

@@ -24,6 +24,16 @@ public final class ColumnDefaults extends DefaultsWalker {
   private static final Set<String> TEXT_TYPES =
       Set.of("text", "varchar", "character", "character varying", "bpchar", "json", "jsonb");
 
+  private static final Set<String> BARE_FUNCTIONS =
+      Set.of(
+          "current_catalog",
+          "current_role",
+          "current_schema",
+          "current_user",
+          "localtime",
+          "localtimestamp",
+          "session_user");
+
   private ColumnDefaults(String sql) {
     super(sql);
   }
@@ -41,6 +51,11 @@ public final class ColumnDefaults extends DefaultsWalker {
       case SIGN -> !LITERALS.contains(value.operand(0).form()) || isNegative(value.operand(0));
       default -> true;
     };
+  }
+
+  /** Whether a default is a function of the standard mode without parentheses, and not a text. */
+  public static boolean isBareFunction(String value) {
+    return BARE_FUNCTIONS.contains(SqlNames.lower(value));
   }
 
   private static boolean isNegative(Expression literal) {
