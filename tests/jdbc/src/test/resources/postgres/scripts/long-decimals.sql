@@ -100,9 +100,9 @@ SELECT id, floor(qty * price * (1 + tax)) AS low, ceil(qty * price * (1 + tax)) 
   sign(qty * price * rate) AS sign, (qty * price * rate)::text AS text,
   (qty * price * (1 + tax))::bigint AS whole, (qty * price * rate)::double precision::bigint AS approximate,
   round(sqrt(abs(qty * price * rate)), 3) AS root FROM line WHERE kind = 2 ORDER BY id
-> id int4 | low numeric | high numeric | sign numeric | text text | whole int8 | approximate float8 | root numeric
+> id int4 | low numeric | high numeric | sign numeric | text text | whole int8 | approximate int8 | root numeric
 > 1001 | 1314067965 | 1314067966 | 1 | 1505340176482428.0023729062517382 | 1314067966 | 1505340176482428 | 38798713.593
-> 1002 | -24469509 | -24469508 | 1 | 0.2056088399054949 | -24469508 | 0.2056088399054949 | 0.453
+> 1002 | -24469509 | -24469508 | 1 | 0.2056088399054949 | -24469508 | 0 | 0.453
 > 1003 | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 
 -- Choices and windows hand on all digits.
