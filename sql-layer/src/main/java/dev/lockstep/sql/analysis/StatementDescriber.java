@@ -11,6 +11,7 @@ import dev.lockstep.sql.text.StatementKind;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Describes analysed statements. In the standard mode, the binder has done that already. In
@@ -62,7 +63,10 @@ final class StatementDescriber implements AutoCloseable {
     return new DescribedStatement(
         statement,
         isInferred
-            ? inference.of(statement.sql(), columns, statement.parameterCount())
+            ? inference.of(
+                Objects.requireNonNullElse(statement.mode().originalSql(), statement.sql()),
+                columns,
+                statement.parameterCount())
             : statement.mode().description().padded(columns, statement.parameterCount()));
   }
 
@@ -70,8 +74,7 @@ final class StatementDescriber implements AutoCloseable {
   private static boolean hasSqlitesMeaning(AnalyzedStatement statement) {
     ModeEffects mode = statement.mode();
     return !mode.isRewritten()
-        || (mode.description().equals(StatementTypes.NONE)
-            && statement.sql().equals(mode.originalSql()));
+        || (statement.returnsRows() && mode.description().equals(StatementTypes.NONE));
   }
 
   @Override

@@ -1,24 +1,31 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.bind.tree.BoundQuery;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.syntax.Expression;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.error.Refusal;
-import java.sql.SQLException;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.Template;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** Binds the definition of a function in the place of its call. */
 final class Inliner {
   /** Bounds the time of later stages. Each nested call may multiply the size of its arguments. */
   private static final long NODES_MAX = 1 << 20;
 
   /** A definition that is being bound, and how often it has used each argument. */
-  private record Frame(Template template, List<Bound> arguments, @Nullable Application call, int[] uses, @Nullable QueryTree rows, @Nullable Frame outer) {}
+  private record Frame(
+      Template template,
+      List<Bound> arguments,
+      @Nullable Application call,
+      int[] uses,
+      @Nullable QueryTree rows,
+      @Nullable Frame outer) {}
 
   /** The table by which a definition reads the query that it takes. */
   static final String ROWS = "lockstep_argument_rows";
@@ -42,7 +49,9 @@ final class Inliner {
 
   Bound inline(Template template, Application call, Scope scope)
       throws StatementException, SQLException {
-    Frame inner = new Frame(template, call.operands(), call, new int[call.size()], call.syntax().query(), frame);
+    Frame inner =
+        new Frame(
+            template, call.operands(), call, new int[call.size()], call.syntax().query(), frame);
     Bound body = in(inner, () -> expressions.bind(template.body(), scope));
     if (body.size() > NODES_MAX) {
       throw Refusal.tooDeep();
@@ -56,7 +65,10 @@ final class Inliner {
     return in(new Frame(template, arguments, null, new int[arguments.size()], null, frame), step);
   }
 
-  /** Binds the query that the present definition reads as {@link #ROWS}. Returns null if it takes none. */
+  /**
+   * Binds the query that the present definition reads as {@link #ROWS}. Returns null if it takes
+   * none.
+   */
   @Nullable BoundQuery rows(Scope scope) throws StatementException, SQLException {
     QueryTree rows = frame == null ? null : frame.rows();
     return frame == null || rows == null
@@ -100,6 +112,7 @@ final class Inliner {
   private static boolean isSelfContained(Expression node) {
     return switch (node.form()) {
       case NULL, STRING, BLOB, PARAMETER, NOW, COLUMN, GROUP, CAST, CALL, SUBQUERY -> true;
+      case POSTFIX_CAST, TYPED_LITERAL, ARRAY, SUBSCRIPT -> true;
       case NUMBER -> !node.name().startsWith("-");
       default -> false;
     };

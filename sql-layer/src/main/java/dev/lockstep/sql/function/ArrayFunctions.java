@@ -1,13 +1,5 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.type.ArrayTypes;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.type.CommonTypes;
-import java.util.List;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import java.util.stream.Stream;
 import static dev.lockstep.sql.function.ArraySignature.ARRAY;
 import static dev.lockstep.sql.function.ArraySignature.ELEMENT;
 import static dev.lockstep.sql.function.ArraySignature.INDEX;
@@ -16,13 +8,23 @@ import static dev.lockstep.sql.function.SqlFunction.aggregate;
 import static dev.lockstep.sql.function.SqlFunction.internal;
 import static dev.lockstep.sql.function.SqlFunction.scalar;
 
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.type.ArrayTypes;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.SqlType;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The section of the function table for arrays. */
 final class ArrayFunctions {
   private static final ParameterType ANY_TEXT = ParameterType.TEXT.unchecked();
 
   static final List<SqlFunction> ALL =
       Stream.of(
-              aggregate("array_agg(value)", "The values as an array, including NULL", "array_agg(7)")
+              aggregate(
+                      "array_agg(value)", "The values as an array, including NULL", "array_agg(7)")
                   .prefixed()
                   .with(ArraySignature.of(ELEMENT).givesArray(ArrayFunctions::collect)),
               scalar(
@@ -38,7 +40,8 @@ final class ArrayFunctions {
                       "array_length(ARRAY[id, qty], 1)",
                       "array_upper(ARRAY[id, qty], 1)")
                   .with(
-                      ArraySignature.of(ARRAY, INDEX).gives(SqlType.INTEGER, ArrayFunctions::length)),
+                      ArraySignature.of(ARRAY, INDEX)
+                          .gives(SqlType.INTEGER, ArrayFunctions::length)),
               scalar(
                       "array_lower(a, dimension)",
                       "1, or NULL if there are no elements",
@@ -74,7 +77,8 @@ final class ArrayFunctions {
                       "array_remove(a, value)",
                       "Removes the value everywhere",
                       "array_remove(ARRAY[id, qty], NULL)")
-                  .with(ArraySignature.of(ARRAY, ELEMENT).givesArray(call -> replace(call, "'{}'"))),
+                  .with(
+                      ArraySignature.of(ARRAY, ELEMENT).givesArray(call -> replace(call, "'{}'"))),
               scalar(
                       "array_replace(a, old, new)",
                       "Replaces a value everywhere",
@@ -112,15 +116,17 @@ final class ArrayFunctions {
   /** The parts of {@code unnest}: the JSON for {@code json_each}, and the type of its values. */
   static final List<SqlFunction> UNLISTED =
       List.of(
-          internal("lockstep_elements(a)")
+          internal("lockstep_unnest(a)")
               .with(
                   ArraySignature.of(ARRAY).givesArray(call -> call.typed("json", call.array(0))),
                   Overload.refusal(
                       "unnest() needs the type of its array; cast it, as in ?::bigint[]",
-                      call -> !ArrayTypes.isArray(call.argument(0)) && call.has(CommonTypes::isOpen))),
+                      call ->
+                          !ArrayTypes.isArray(call.argument(0)) && call.has(CommonTypes::isOpen))),
           internal("lockstep_element(elements, value)")
               .with(
-                  ArraySignature.of(ARRAY, ParameterType.ANY).givesElement(ArrayFunctions::element)));
+                  ArraySignature.of(ARRAY, ParameterType.ANY)
+                      .givesElement(ArrayFunctions::element)));
 
   private ArrayFunctions() {}
 

@@ -2,13 +2,13 @@ package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The set-returning functions. To add one, add an entry. */
 public final class SetFunctions {
@@ -38,12 +38,12 @@ public final class SetFunctions {
                       SetFunction.column("regexp_matches", "CAST(value AS TEXT[])")),
                   SetFunction.each(
                       "regexp_split_to_table",
-                      "lockstep_elements(regexp_split_to_array($*))",
+                      "lockstep_unnest(regexp_split_to_array($*))",
                       SetFunction.column(
                           "regexp_split_to_table", "lockstep_element(lockstep_set, value)")),
                   SetFunction.each(
                       "unnest",
-                      "lockstep_elements($1)",
+                      "lockstep_unnest($1)",
                       SetFunction.column("unnest", "lockstep_element(lockstep_set, value)"))))
           .collect(Collectors.toMap(SetFunction::name, function -> function));
 

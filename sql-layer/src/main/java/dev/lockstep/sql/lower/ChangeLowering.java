@@ -263,8 +263,13 @@ final class ChangeLowering {
     context.setComputesResults(true);
     for (BoundChange.Assignment assignment : assignments) {
       String increment = decimalIncrement(assignment);
-      text.replace(
-          assignment.value().place(), increment == null ? assigned(assignment) : increment);
+      Bound value = assignment.value();
+      // The new array of SET a[i] = x has the place of the whole assignment.
+      String column =
+          value.form() == Form.OPERATOR && value.name().equals("[]=")
+              ? value.operand(0).place().in(value.source()) + " = "
+              : "";
+      text.replace(value.place(), column + (increment == null ? assigned(assignment) : increment));
     }
     context.setComputesResults(false);
   }
