@@ -56,7 +56,7 @@ INSERT INTO staff (id, boss) VALUES (4, 2)
 > earlier int8 | chief text
 > 3 | bob
 DELETE FROM staff WHERE id = 4 RETURNING (SELECT count(*) FROM staff o) AS earlier
-> last int4
+> earlier int8
 > 4
 UPDATE staff SET pay = pay + 1 WHERE id = 2 RETURNING pay, (SELECT name FROM staff b WHERE b.id = staff.boss) AS chief
 > pay int4 | chief text

@@ -7,11 +7,13 @@ import dev.lockstep.sql.bind.tree.BoundSelect;
 import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.DomainCasts;
+import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Labels;
@@ -277,14 +279,20 @@ final class QueryBinder {
   }
 
   /** Returns the name of a result. */
-  String label(Output output) {
+  String label(Output output, Scope scope) {
     String implied = expressions.inliner().isInlining() ? null : impliedNames.get(output.span());
     return implied == null
         ? Labels.of(
             output,
             expressions.source(),
-            node -> DomainCasts.isCastToDomain(node, expressions.site()))
+            node -> DomainCasts.isCastToDomain(node, expressions.site()),
+            node -> SetFunctions.isCall(node) || isOfReturnedAlias(node, scope))
         : implied;
+  }
+
+  private static boolean isOfReturnedAlias(Expression node, Scope scope) {
+    Source source = node.qualifier() == null ? null : scope.source(node.qualifier());
+    return source != null && source.role() == Source.Role.RETURNED_ALIAS;
   }
 
   /** Returns the table or view that a place of the text names. */

@@ -43,7 +43,7 @@ record ResultBinder(QueryBinder queries, Scope scope) {
       }
       Widths.requireSingle(value);
       refuseSubscriptAsAlias(output, value);
-      String label = kind == Kind.VALUES ? "" : queries.label(output);
+      String label = kind == Kind.VALUES ? "" : queries.label(output, scope);
       String name = kind == Kind.VALUES ? "column" + (columns.size() + 1) : label;
       items.add(new Results.Item(output, List.of(value), label));
       columns.add(

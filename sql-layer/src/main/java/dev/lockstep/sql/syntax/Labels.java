@@ -35,20 +35,37 @@ public final class Labels extends TreeWalker<RuntimeException> {
   private static final Set<String> BY_NAME = Set.of("currval", "lastval", "pg_get_serial_sequence");
   private static final Set<String> OF_ENUMS = Set.of("enum_range", "enum_first", "enum_last");
 
+  private static final Set<String> OF_ROWS =
+      Set.of("row_to_json", "to_json", "to_jsonb", "json_agg", "jsonb_agg");
+
   private final EditedText text;
+  private final Predicate<Expression> shortensLabel;
   private final Predicate<Expression> isCastToDomain;
 
   /** A result that depends on the definition of a domain or an enum is not respelled at all. */
   private boolean staysAsWritten;
 
-  private Labels(String sql, Predicate<Expression> isCastToDomain) {
+  /** With some forms in it, a call is named after its function, and other results as written. */
+  private boolean isShort;
+
+  private Labels(
+      String sql, Predicate<Expression> isCastToDomain, Predicate<Expression> shortensLabel) {
+    this.shortensLabel = shortensLabel;
     this.isCastToDomain = isCastToDomain;
     this.text = new EditedText(sql);
   }
 
-  /** Returns the label of a result other than {@code *}. */
+  /**
+   * Returns the label of a result other than {@code *}.
+   *
+   * @param shortensLabel finds the calls that return sets, and the changed table's alias in
+   *     RETURNING
+   */
   public static String of(
-      QueryTree.Output output, String sql, Predicate<Expression> isCastToDomain) {
+      QueryTree.Output output,
+      String sql,
+      Predicate<Expression> isCastToDomain,
+      Predicate<Expression> shortensLabel) {
     Expression inner = output.expression().bare();
     if (output.alias() != null) {
       return output.alias();
@@ -57,11 +74,13 @@ public final class Labels extends TreeWalker<RuntimeException> {
     } else if (BY_NAME.stream().anyMatch(output.expression()::isCallOf)) {
       return inner.name();
     }
-    Labels labels = new Labels(sql, isCastToDomain);
-    labels.expression(output.expression());
-    return labels.staysAsWritten
-        ? output.expression().span().in(sql)
-        : labels.textOf(output.expression());
+    Expression value = output.expression();
+    Labels labels = new Labels(sql, isCastToDomain, shortensLabel);
+    labels.expression(value);
+    if (labels.isShort && (value.form() == Form.CALL || value.form() == Form.ARRAY)) {
+      return value.form() == Form.CALL ? value.name() : "array";
+    }
+    return labels.isShort || labels.staysAsWritten ? value.span().in(sql) : labels.textOf(value);
   }
 
   @Override
@@ -69,10 +88,42 @@ public final class Labels extends TreeWalker<RuntimeException> {
     super.expression(node);
     staysAsWritten |=
         isCastToDomain.test(node) || (node.form() == Form.CALL && OF_ENUMS.contains(node.name()));
+    isShort |=
+        shortensLabel.test(node)
+            || (node.form() == Form.ARRAY && node.query() != null)
+            || joinsDistinctTexts(node)
+            || convertsRowOfSubquery(node);
     String spelling = respelled(node);
     if (spelling != null) {
       text.replace(node.span(), spelling);
     }
+  }
+
+  @Override
+  protected void select(QueryTree.Select select) {
+    isShort |= !select.distinctOn().isEmpty();
+    super.select(select);
+  }
+
+  private static boolean joinsDistinctTexts(Expression node) {
+    return node.isCallOf("string_agg")
+        && node.detail() instanceof Detail.Call call
+        && call.distinct()
+        && !call.withinGroup()
+        && node.operands().size() == 2
+        && !node.operand(1).name().equals(",");
+  }
+
+  private static boolean convertsRowOfSubquery(Expression node) {
+    if (node.form() != Form.CALL
+        || !OF_ROWS.contains(node.name())
+        || node.operands().size() != 1
+        || node.operand(0).form() != Form.SUBQUERY) {
+      return false;
+    }
+    QueryTree.Select select = node.operand(0).query().selects().get(0);
+    Expression result = select.outputs().get(0).expression();
+    return select.from().stream().anyMatch(join -> result.isWord(join.name()));
   }
 
   private @Nullable String respelled(Expression node) {
