@@ -32,6 +32,8 @@ public final class Labels extends TreeWalker<RuntimeException> {
   private static final Pattern ZONED_TYPE =
       Pattern.compile("(\\w+)\\s*+(\\([^)]*\\))?\\s*+WITH(OUT)?\\s+TIME\\s+ZONE");
 
+  private static final Pattern LOOKUP = Pattern.compile("(?i)reg(class|type|namespace)");
+
   private static final Set<String> BY_NAME = Set.of("currval", "lastval", "pg_get_serial_sequence");
   private static final Set<String> OF_ENUMS = Set.of("enum_range", "enum_first", "enum_last");
 
@@ -75,12 +77,30 @@ public final class Labels extends TreeWalker<RuntimeException> {
       return inner.name();
     }
     Expression value = output.expression();
+    if (isLookup(value)) {
+      boolean castsColumn = value.form() != Form.CALL && value.operand(0).form() == Form.COLUMN;
+      return castsColumn ? value.operand(0).name() : SqlNames.lower(value.name());
+    }
     Labels labels = new Labels(sql, isCastToDomain, shortensLabel);
     labels.expression(value);
     if (labels.isShort && (value.form() == Form.CALL || value.form() == Form.ARRAY)) {
       return value.form() == Form.CALL ? value.name() : "array";
     }
     return labels.isShort || labels.staysAsWritten ? value.span().in(sql) : labels.textOf(value);
+  }
+
+  /**
+   * Whether this is a cast such as {@code 't'::regclass}, or a call such as {@code
+   * to_regclass('t')}.
+   */
+  private static boolean isLookup(Expression node) {
+    return switch (node.form()) {
+      case CAST, POSTFIX_CAST -> LOOKUP.matcher(node.name()).matches();
+      case CALL ->
+          node.name().startsWith("to_")
+              && LOOKUP.matcher(node.name().substring("to_".length())).matches();
+      default -> false;
+    };
   }
 
   @Override
