@@ -84,6 +84,9 @@ final class ChangeBinder {
       Widths.checkInsert(insert, targets.size(), rows.result());
       check(targets, Rows.valuesOf(rows.result()));
     }
+    if (tree != null && tree.with().isEmpty()) {
+      commonTableTestedBy(tree.selects().get(0).where()).ifPresent(CommonTable::noteComputedFirst);
+    }
     List<BoundChange.Upsert> upserts = new ArrayList<>();
     for (StatementTree.Upsert upsert : insert.upserts()) {
       upserts.add(upsert(upsert));
