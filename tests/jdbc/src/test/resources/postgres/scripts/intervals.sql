@@ -14,9 +14,9 @@ fails 22007: INSERT INTO job (id, allowed) VALUES (9, 'soon')
 fails 42804: INSERT INTO job (id, allowed) VALUES (9, 5)
 fails 42804: INSERT INTO job (id) VALUES (INTERVAL '1 day')
 fails 23514: INSERT INTO job (id, allowed) VALUES (9, '-400 days')
-SELECT data_type::text AS name, datetime_precision::int AS digits FROM information_schema.columns
+SELECT data_type::text AS name, datetime_precision::text AS digits FROM information_schema.columns
   WHERE table_name = 'job' AND column_name = 'allowed'
-> name text | digits int4
+> name text | digits text
 > interval | 6
 -- Input and output.
 SELECT t, t::interval AS value FROM (VALUES (1, '1 year 2 months 3 days 04:05:06.789'), (2, '0'), (3, '90'),

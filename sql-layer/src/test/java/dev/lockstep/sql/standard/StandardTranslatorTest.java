@@ -88,8 +88,8 @@ final class StandardTranslatorTest {
           seen - (qty || ' hours')::interval                  => 2026-01-30 21:00:00
           seen = TIMESTAMP WITH TIME ZONE '2026-01-31 02:00+02' => 1
           EXTRACT(EPOCH FROM avg(seen - DATE '2026-01-30'))   => 86400
-          EXTRACT(HOUR FROM sum(seen - due))                  => 0AL01
-          seen - due                                          => 0AL01
+          EXTRACT(HOUR FROM sum(seen - due))                  => 0
+          seen - due                                          => 00:00:00
           seen + INTERVAL 'soon'                              => 22007
           INTERVAL '1 month' > INTERVAL '2 months'            => 0
           count(*) OVER (ORDER BY due RANGE 1 PRECEDING)      => 0AL01

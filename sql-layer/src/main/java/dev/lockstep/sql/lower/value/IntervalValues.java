@@ -117,6 +117,9 @@ public final class IntervalValues extends Representation {
       return durations;
     }
     boolean testsForNull = operands.stream().filter(each -> !each.is(Kind.NULL)).count() == 1;
+    // To be bound again, all keys or none must be DURATIONs. An indexed side must stay as it is.
+    boolean asDurations =
+        operands.stream().allMatch(each -> !each.is(Kind.CUSTOM) || duration(each) != null);
     List<Operand> keys = new ArrayList<>();
     for (Operand operand : operands) {
       if (operand.is(Kind.NULL) || (testsForNull && operator.startsWith("IS"))) {
@@ -127,8 +130,10 @@ public final class IntervalValues extends Representation {
                 ? operand
                 : convert(operand, type.toColumnType(), Use.COMPARE, null);
         Operand key = key(interval);
-        // When this SQL is bound again, a DURATION could not be compared with the other keys.
-        keys.add(key.is(Kind.DURATION) ? key.marked(key.sql(), SqlType.BIGINT) : key);
+        keys.add(
+            key.is(Kind.DURATION) == asDurations
+                ? key
+                : key.marked(key.sql(), asDurations ? SqlType.DURATION : SqlType.BIGINT));
       }
     }
     return keys;
