@@ -98,6 +98,7 @@
     <metrics.version>4.2.40</metrics.version>
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.2.18.Final</netty.version>
+    <nullaway.version>0.13.8</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus-metrics.version>1.7.0</prometheus-metrics.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -857,6 +858,8 @@
                   <arg>-Xep:WaitNotInLoop:ERROR</arg>
                   <arg>-Xep:SynchronizeOnNonFinalField:ERROR</arg>
                   <arg>-Xep:ReferenceEquality:ERROR</arg>
+                  <arg>-Xep:NullAway:ERROR</arg>
+                  <arg>-XepOpt:NullAway:AnnotatedPackages=dev.lockstep.sql.(type|legacy|function|bind|describe|lower|standard)</arg>
                 </compilerArgs>
               </configuration>
               <dependencies>
@@ -869,6 +872,11 @@
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
                   <version>${error-prone.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
                 </dependency>
               </dependencies>
             </plugin>

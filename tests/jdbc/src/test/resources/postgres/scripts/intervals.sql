@@ -14,9 +14,9 @@ fails 22007: INSERT INTO job (id, allowed) VALUES (9, 'soon')
 fails 42804: INSERT INTO job (id, allowed) VALUES (9, 5)
 fails 42804: INSERT INTO job (id) VALUES (INTERVAL '1 day')
 fails 23514: INSERT INTO job (id, allowed) VALUES (9, '-400 days')
-SELECT data_type::text AS name, datetime_precision::int AS digits FROM information_schema.columns
+SELECT data_type::text AS name, datetime_precision::text AS digits FROM information_schema.columns
   WHERE table_name = 'job' AND column_name = 'allowed'
-> name text | digits int4
+> name text | digits text
 > interval | 6
 -- Input and output.
 SELECT t, t::interval AS value FROM (VALUES (1, '1 year 2 months 3 days 04:05:06.789'), (2, '0'), (3, '90'),
@@ -218,6 +218,7 @@ SELECT justify_interval(allowed) AS a FROM job INTERSECT SELECT justify_interval
 > 9 days
 refused 0AL01: SELECT allowed FROM job INTERSECT SELECT INTERVAL '216 hours'
 refused 0AL01: SELECT sum(DISTINCT allowed) FROM job
+refused 0AL01: SELECT id FROM job WHERE allowed = ANY ('{30 days}'::interval[])
 refused 0AL01: SELECT count(*) FROM job a JOIN job b USING (allowed)
 SELECT team, sum(allowed) AS a, avg(allowed) AS b, sum(done - started) AS c, avg(done - started) AS d,
   min(done - started) AS e, max(done - started) AS f FROM job GROUP BY team ORDER BY team
