@@ -4,6 +4,7 @@ import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.EqualityKeys;
@@ -71,6 +72,9 @@ public final class StatementLowering {
   public static String lower(
       Bound value, String sql, Context context, BoundChange.@Nullable Target target)
       throws StatementException {
+    if (value.contains(part -> part.form() == Form.KEYWORD && part.name().equals("DEFAULT"))) {
+      throw Refusal.of(Refusal.SYNTAX, "DEFAULT is not allowed in an expression of a table");
+    }
     StatementLowering lowering =
         new StatementLowering(sql, context, new NumberedLabels(null, sql), false);
     Operand lowered = lowering.queries.expressions().lower(value);
