@@ -1,6 +1,7 @@
 package dev.lockstep.sql.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
@@ -360,8 +361,11 @@ final class StandardTranslatorTest {
   }
 
   @Test
-  void intersectIsRefusedWhereItsPrecedenceMatters() {
-    assertThat(answer("SELECT 1 UNION SELECT 2 INTERSECT SELECT 2")).isEqualTo("0AL01");
+  void intersectInStoredTextIsRefusedWhereItsPrecedenceMatters() throws SQLException {
+    StandardTranslator translator = new StandardTranslator(new Catalog(connection));
+
+    assertThatThrownBy(() -> translator.translate("SELECT 1 UNION SELECT 2 INTERSECT SELECT 2"))
+        .hasMessageContaining("0AL01");
     assertThat(answer("SELECT 1 INTERSECT SELECT 2 UNION SELECT 3")).isEqualTo("3");
   }
 
