@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,9 @@ final class ChangeBinder {
       rows = queries.query(tree, outer);
       Widths.checkInsert(insert, targets.size(), rows.result());
       check(targets, Rows.valuesOf(rows.result()));
+    }
+    if (tree != null && tree.with().isEmpty()) {
+      commonTableTestedBy(tree.selects().get(0).where()).ifPresent(CommonTable::noteComputedFirst);
     }
     List<BoundChange.Upsert> upserts = new ArrayList<>();
     for (StatementTree.Upsert upsert : insert.upserts()) {
@@ -238,6 +242,7 @@ final class ChangeBinder {
     List<Bound> conditions = queries.values(clauses, scope);
     new Placement(scope)
         .checkSingleRow(conditions.subList(0, conditions.size() - change.orderBy().size()));
+    commonTableTestedBy(change.where()).ifPresent(CommonTable::noteComputedFirst);
     boolean findsOneRow =
         change.where() != null
             && changed.hasKeyFixedBy(conditions.get(0))
@@ -262,6 +267,20 @@ final class ChangeBinder {
                 change instanceof StatementTree.Delete
                     ? earlier.beforeDelete(findsOneRow, value)
                     : earlier.beforeUpdate(change, value)));
+  }
+
+  /** Finds the table of {@code WHERE EXISTS (SELECT 1 FROM t)}, which precedes the first change. */
+  private Optional<CommonTable> commonTableTestedBy(@Nullable Expression where) {
+    Expression test = where == null ? null : where.ungrouped();
+    if (test == null || test.form() != Form.EXISTS || !test.query().with().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Join> from = test.query().selects().get(0).from();
+    return from.size() == 1
+            && from.get(0).source() instanceof QueryTree.Named named
+            && named.schema() == null
+        ? Optional.ofNullable(outer.commonTable(named.name()))
+        : Optional.empty();
   }
 
   /** Any view may read the table, now or after it is replaced. */

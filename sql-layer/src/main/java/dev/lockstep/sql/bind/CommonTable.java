@@ -59,6 +59,13 @@ final class CommonTable {
     return query;
   }
 
+  /** Notes that the rows are needed first. If they are materialized, later uses read no table. */
+  void noteComputedFirst() {
+    if (tree.materialized()) {
+      tablesRead.clear();
+    }
+  }
+
   private boolean isBeingBound() {
     return isBegun && query == null;
   }

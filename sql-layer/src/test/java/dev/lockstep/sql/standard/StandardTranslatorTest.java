@@ -1,6 +1,7 @@
 package dev.lockstep.sql.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
@@ -88,8 +89,8 @@ final class StandardTranslatorTest {
           seen - (qty || ' hours')::interval                  => 2026-01-30 21:00:00
           seen = TIMESTAMP WITH TIME ZONE '2026-01-31 02:00+02' => 1
           EXTRACT(EPOCH FROM avg(seen - DATE '2026-01-30'))   => 86400
-          EXTRACT(HOUR FROM sum(seen - due))                  => 0AL01
-          seen - due                                          => 0AL01
+          EXTRACT(HOUR FROM sum(seen - due))                  => 0
+          seen - due                                          => 00:00:00
           seen + INTERVAL 'soon'                              => 22007
           INTERVAL '1 month' > INTERVAL '2 months'            => 0
           count(*) OVER (ORDER BY due RANGE 1 PRECEDING)      => 0AL01
@@ -360,8 +361,11 @@ final class StandardTranslatorTest {
   }
 
   @Test
-  void intersectIsRefusedWhereItsPrecedenceMatters() {
-    assertThat(answer("SELECT 1 UNION SELECT 2 INTERSECT SELECT 2")).isEqualTo("0AL01");
+  void intersectInStoredTextIsRefusedWhereItsPrecedenceMatters() throws SQLException {
+    StandardTranslator translator = new StandardTranslator(new Catalog(connection));
+
+    assertThatThrownBy(() -> translator.translate("SELECT 1 UNION SELECT 2 INTERSECT SELECT 2"))
+        .hasMessageContaining("0AL01");
     assertThat(answer("SELECT 1 INTERSECT SELECT 2 UNION SELECT 3")).isEqualTo("3");
   }
 
