@@ -53,26 +53,53 @@ fails 42883: SELECT kind(1, 2) FROM item
 -- Other places of a call
 SELECT kind(price), count(*) AS n FROM item GROUP BY kind(price) HAVING kind(sum(price)) > 'a'
   ORDER BY kind(price) LIMIT length(kind(1))
+> kind text | n int8
+> numeric | 1
 SELECT rank() OVER w AS a, rank() OVER (ORDER BY kind(id)) AS b FROM item
   WINDOW w AS (PARTITION BY kind(price))
+> a int8 | b int8
+> 1 | 1
 SELECT string_agg(kind(i.id), kind(due) ORDER BY kind(m)) FILTER (WHERE kind(big) > 'a') AS a
   FROM item i JOIN keyed k ON kind(k.id) IN (kind(i.id), kind(name))
+> a text
+> int
 WITH RECURSIVE r (n, t) AS (SELECT 1, kind(1.5) UNION ALL SELECT n + 1, kind(n) FROM r WHERE n < 2)
   SELECT t FROM r ORDER BY n
+> t text
+> numeric
+> int
 SELECT kind(t) AS a, kind(n) AS b FROM item, unnest(tags) t, generate_series(1, length(kind(1))) n
+> a text | b text
+> text | int
+> text | int
+> text | int
 SELECT k FROM kind(1.5) k
+> k text
+> numeric
 SELECT greatest(kind(1), kind(true)) AS a, kind(1) = ANY (ARRAY[kind(2)]) AS b,
   kind(ARRAY['a']) AS c, kind(due + 1) AS d, kind(coalesce(NULL, id)) AS e FROM item
+> a text | b bool | c text | d text | e text
+> int | true | texts | timestamp | int
 SELECT kind(id) FROM item FOR UPDATE
+> kind text
+> int
 INSERT INTO keyed VALUES (1, kind(1.5)) ON CONFLICT (id) DO UPDATE SET note = kind(excluded.id)
+> 1 changed
 MERGE INTO keyed k USING item i ON k.id = i.id WHEN MATCHED THEN UPDATE SET note = kind(i.price)
+> 1 changed
 CREATE TABLE kinds AS SELECT note, kind(id) AS k FROM keyed
 SELECT * FROM kinds
+> note text | k text
+> numeric | int
 refused 0AL01: CREATE INDEX ON item (kind(id))
 CREATE SEQUENCE counter
 INSERT INTO kinds VALUES ('next', kind(nextval('counter'))) RETURNING k
+> k text
+> numeric
 DO $$ BEGIN IF kind(1) = 'int' THEN UPDATE kinds SET k = kind(1.5); END IF; END $$
 SELECT DISTINCT k FROM kinds
+> k text
+> numeric
 CREATE FUNCTION form(x jsonb) RETURNS text RETURN 'jsonb'
 CREATE FUNCTION form(x interval) RETURNS text RETURN 'interval'
 CREATE FUNCTION form(x timestamp) RETURNS text RETURN 'timestamp'
@@ -84,6 +111,8 @@ CREATE FUNCTION form(x bigint[]) RETURNS text RETURN 'bigints'
 SELECT form('{}'::jsonb -> 'a') AS a, form(INTERVAL '1 day') AS b, form(now()) AS c, form(due) AS d,
   form(due + INTERVAL '1 day') AS e, form(gen_random_uuid()) AS f, form('a'::bytea) AS g,
   form(ARRAY[id]) AS h, form(ARRAY[big]) AS i, form(CURRENT_TIMESTAMP) AS j FROM item
+> a text | b text | c text | d text | e text | f text | g text | h text | i text | j text
+> jsonb | interval | timestamptz | timestamptz | timestamp | uuid | bytea | ints | bigints | timestamptz
 -- Parameters
 SELECT kind(?)
 ? integer 1
@@ -125,7 +154,7 @@ SELECT area(side => 3)::text AS a, area(width => 3)::text AS b, area(3, 4)::text
 > a text | b text | c text | d text
 > 9 | 6 | 12 | 30
 SELECT area(depth => id + 1, width := area(side => 2))::text AS a FROM item
-> area text
+> a text
 > 16
 SELECT area(height => ?, width => ?)
 ? integer 2
@@ -150,6 +179,8 @@ SELECT kind(f.due) AS a, kind(g.cost) AS b FROM keyed k, found(k.id) f, found(f.
 CREATE FUNCTION cost_of(cost numeric) RETURNS numeric LANGUAGE sql
   AS $$ SELECT cost FROM (SELECT * FROM found('pen')) f $$
 SELECT cost_of(7) = price AS a FROM item
+> a bool
+> true
 CREATE PROCEDURE put(n int, OUT said text) LANGUAGE plpgsql AS $$ BEGIN
   UPDATE keyed SET note = kind(n); said := kind(n * 1.5); END $$
 CREATE PROCEDURE put(t text, OUT said text) LANGUAGE plpgsql AS $$ DECLARE r record; BEGIN

@@ -8,6 +8,7 @@ import static dev.lockstep.sql.function.SqlFunction.scalar;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -73,7 +74,9 @@ final class ConditionFunctions {
           scalar("num_nulls(value, ...)", "How many values are NULL", "num_nulls(name, qty)")
               .with(countWhere("IS NULL")),
           scalar("typeof(value)", "SQLite's storage class", "typeof(qty)")
-              .with(takes(TEXT.unchecked()).returns(SqlType.TEXT)));
+              .with(
+                  takes(TEXT.unchecked().or(value -> value.is(Kind.CUSTOM)))
+                      .returns(SqlType.TEXT)));
 
   private ConditionFunctions() {}
 
