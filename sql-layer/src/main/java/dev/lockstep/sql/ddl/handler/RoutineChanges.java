@@ -114,7 +114,8 @@ final class RoutineChanges {
   /** Stores a new routine, unless that would change what a view calls. */
   private void add(RoutineView view) throws StatementException, SQLException {
     FunctionCallers callers = new FunctionCallers(patch, view.routine());
-    Map<StoredDefinition, List<String>> before = callers.choices();
+    Map<StoredDefinition, List<String>> before =
+        store.routines().has(view.routineName()) ? callers.choices() : Map.of();
     store.put(view);
     callers.requireSame(before);
   }

@@ -46,6 +46,16 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
       changes.add(of(update.target(), Event.UPDATE, update.assignments()));
     } else if (tree instanceof StatementTree.Delete delete) {
       changes.add(of(delete.target(), Event.DELETE, List.of()));
+    } else if (tree instanceof StatementTree.Merge merge) {
+      if (merge.values() != null) {
+        changes.add(of(merge.target(), Event.INSERT, List.of()));
+      }
+      if (!merge.assignments().isEmpty()) {
+        changes.add(of(merge.target(), Event.UPDATE, merge.assignments()));
+      }
+      if (merge.deletion() != null) {
+        changes.add(of(merge.target(), Event.DELETE, List.of()));
+      }
     }
     return changes;
   }
