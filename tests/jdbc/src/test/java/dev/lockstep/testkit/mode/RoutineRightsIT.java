@@ -76,6 +76,7 @@ final class RoutineRightsIT {
             clerk.assertRefused("42501", statement);
           }
           assertDefinitionsAreTransactional(boss, clerk);
+          assertOverloadsHaveTheirOwnRights(boss, clerk);
           assertGrantsTakeEffect(boss, clerk);
         }
       }
@@ -93,6 +94,17 @@ final class RoutineRightsIT {
       boss.run(end);
     }
     assertThat(clerk.run("SELECT one()")).containsExactly("2");
+  }
+
+  private static void assertOverloadsHaveTheirOwnRights(TypedSession boss, TypedSession clerk)
+      throws SQLException {
+    boss.run("CREATE FUNCTION echo(a text) RETURNS int SECURITY DEFINER RETURN peek()");
+    assertThat(clerk.run("SELECT echo(1)")).containsExactly("1");
+    clerk.assertRefused("42501", "SELECT echo('a')");
+    clerk.assertRefused("42501", "SELECT echo('a') FROM item");
+    boss.run("GRANT EXECUTE ON FUNCTION echo(text) TO clerk");
+    assertThat(clerk.run("SELECT echo('a')")).containsExactly("7");
+    boss.run("DROP FUNCTION echo(text)");
   }
 
   private static void assertGrantsTakeEffect(TypedSession boss, TypedSession clerk)
