@@ -51,9 +51,10 @@ final class Nemesis {
   }
 
   /** Draws each fault except the last round's once before it repeats any. */
-  Fault nextFault() {
+  Fault nextFault(List<Fault> without) {
     if (upcoming.isEmpty()) {
       upcoming.addAll(EnumSet.complementOf(EnumSet.of(Fault.KILL_ALL)));
+      upcoming.removeAll(without);
       Collections.shuffle(upcoming, random);
     }
     return upcoming.remove(0);

@@ -110,7 +110,7 @@ public final class Soak {
       step(() -> runRound(fault, Victim.LEADER_OF_MOVING_DATABASE));
     }
     while (options.faults.isEmpty() && report.passed() && elapsed().toMinutes() < options.minutes) {
-      step(() -> runRound(nemesis.nextFault(), nemesis.nextVictim()));
+      step(() -> runRound(nemesis.nextFault(options.without), nemesis.nextVictim()));
       step(this::sampleResources);
     }
     step(() -> resources.judge(report));

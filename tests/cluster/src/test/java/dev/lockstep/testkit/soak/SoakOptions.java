@@ -27,6 +27,12 @@ final class SoakOptions {
               + " database. Any of ${COMPLETION-CANDIDATES}.")
   List<Fault> faults = new ArrayList<>();
 
+  @Option(
+      names = "--without",
+      split = ",",
+      description = "Faults that a run by duration leaves out.")
+  List<Fault> without = new ArrayList<>();
+
   @Option(names = "--seed", description = "Chooses faults and operations, but not their timing.")
   long seed = System.currentTimeMillis();
 
@@ -56,7 +62,7 @@ final class SoakOptions {
   boolean help;
 
   boolean includes(Fault fault) {
-    return faults.isEmpty() || faults.contains(fault);
+    return faults.isEmpty() ? !without.contains(fault) : faults.contains(fault);
   }
 
   static SoakOptions parse(String... arguments) {
