@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class InstalledClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final String DATABASE =
+      "/shop?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
 
   @TempDir private Path directory;
   private final List<Process> nodes = new ArrayList<>();
@@ -40,6 +42,7 @@ final class InstalledClusterIT {
               .collect(Collectors.joining(","));
       await()
           .atMost(PATIENCE)
+          .pollInterval(Duration.ofSeconds(3))
           .until(() -> installation.lockstep("status", addresses).exitCode() == 0);
 
       assertThat(directory.resolve("n1.log"))
@@ -48,7 +51,7 @@ final class InstalledClusterIT {
 
       Run sql =
           installation.lockstep(
-              Map.of("LOCKSTEP_URL", addresses + "/shop"),
+              Map.of("LOCKSTEP_URL", addresses + DATABASE),
               "sql",
               "--format",
               "json",
@@ -58,13 +61,19 @@ final class InstalledClusterIT {
       assertThat(sql.err().lines()).allMatch(line -> line.contains("connection yet; waiting"));
       assertThat(sql.out()).isEqualToIgnoringNewLines("[{\"a\":7}]");
 
-      storesTextAsItIsWithoutALocale(installation, addresses + "/shop");
-      appliesADeeplyNestedWrite(installation, addresses + "/shop");
+      storesTextAsItIsWithoutALocale(installation, addresses + DATABASE);
+      appliesADeeplyNestedWrite(installation, addresses + DATABASE);
 
       Process last = nodes.get(2);
       last.destroy();
       assertThat(last.waitFor(5, TimeUnit.MINUTES)).isTrue();
-      Run status = installation.lockstep("status", addresses);
+      // The others may be electing a leader.
+      Run status =
+          await()
+              .atMost(PATIENCE)
+              .until(
+                  () -> installation.lockstep("status", addresses),
+                  run -> run.out().contains("no node may fail"));
       assertThat(status.out()).contains("n3 does not answer", "no node may fail");
       assertThat(status.exitCode()).isEqualTo(1);
     } finally {
@@ -138,6 +147,8 @@ final class InstalledClusterIT {
     builder
         .environment()
         .put("JAVA_OPTS", Installation.QUICK_START + " -Xmx256m -Djava.io.tmpdir=" + settings);
+    // On a busy machine, the default causes one election after another.
+    builder.environment().put("LOCKSTEP_ELECTION_TIMEOUT_MILLIS", "3000");
     nodes.add(builder.start());
   }
 }

@@ -67,6 +67,9 @@ final class SimulatedMachines implements AutoCloseable {
         directory.toString(),
         "PATH",
         directory.resolve("bin") + ":" + System.getenv("PATH"),
+        // On a busy machine, the default causes one election after another.
+        "LOCKSTEP_ELECTION_TIMEOUT_MILLIS",
+        "3000",
         "JAVA_HOME",
         System.getProperty("java.home"),
         "JAVA_OPTS",

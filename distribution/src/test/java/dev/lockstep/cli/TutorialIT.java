@@ -107,6 +107,7 @@ final class TutorialIT {
     String page =
         Files.readString(PAGE)
             .replace("7490", "0")
+            .replace("do sleep 1;", "do sleep 5;")
             .replace("/shop'", "/shop?connectTimeout=300s&loginTimeout=300s&failoverTimeout=300s'");
     return NODE_PORT
         .matcher(page)
@@ -118,6 +119,7 @@ final class TutorialIT {
     String script =
         """
         #!/bin/sh
+        export LOCKSTEP_ELECTION_TIMEOUT_MILLIS=3000
         exec '%s/bin/java' %s -XX:+UseSerialGC -Djava.io.tmpdir="$TMPDIR" -cp '%s' %s "$@"
         """
             .formatted(

@@ -14,7 +14,8 @@ import java.util.Map;
 
 /** Fetches a node's status over a new connection. */
 final class NodeStatusClient {
-  private static final int TIMEOUT_MILLIS = 1_000;
+  /** Long enough for a node on an overloaded machine. Only a paused node makes a caller wait. */
+  private static final int TIMEOUT_MILLIS = 10_000;
 
   private NodeStatusClient() {}
 

@@ -7,6 +7,9 @@ import java.sql.Statement;
 
 /** Creates and addresses the further databases of a test's cluster. */
 final class TestDatabases {
+  /** On an overloaded machine, an election can outlast the driver's default timeouts. */
+  private static final String PATIENT = "?loginTimeout=5m&failoverTimeout=5m";
+
   private TestDatabases() {}
 
   static String urlOf(String firstUrl, String database) {
@@ -15,7 +18,7 @@ final class TestDatabases {
 
   static String create(String firstUrl, String database, String... nodes) throws SQLException {
     String placement = nodes.length == 0 ? "" : " ON NODES (" + String.join(", ", nodes) + ")";
-    try (Connection connection = DriverManager.getConnection(firstUrl);
+    try (Connection connection = DriverManager.getConnection(firstUrl + PATIENT);
         Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE DATABASE " + statement.enquoteIdentifier(database, true) + placement);

@@ -135,12 +135,19 @@ public final class Coordinator {
       return List.of(entry.in(State.READY));
     }
     DatabaseEntry.Origin origin = entry.origin();
+    boolean overdue = hasLasted(entry, "creation", CREATION_MILLIS_MAX);
     for (String node :
         Stream.concat(Stream.of(origin.founder()), entry.nodes().stream()).toList()) {
       NodeReport report = choice.survey().of(node).orElse(null);
       if (report == null) {
         if (hasLasted(entry, "silence of " + node, SILENCE_MILLIS_MAX)) {
-          return startOver(entry, "node " + node + " does not answer", choice);
+          List<DatabaseEntry> changes =
+              startOver(entry, "node " + node + " does not answer", choice);
+          // If no other node can take its place, a node that is only slow deserves more time.
+          boolean startsOver = changes.size() > 1;
+          if (startsOver || overdue) {
+            return changes;
+          }
         }
       } else if (report.problems().containsKey(entry.id())) {
         return List.of(entry.abandoned(node + ": " + report.problems().get(entry.id())));
@@ -151,7 +158,7 @@ public final class Coordinator {
       }
     }
     // An uploaded file may take any time to reach the nodes.
-    return origin.upload().isEmpty() && hasLasted(entry, "creation", CREATION_MILLIS_MAX)
+    return origin.upload().isEmpty() && overdue
         ? List.of(entry.abandoned("its nodes have not found each other; see their logs"))
         : List.of();
   }

@@ -61,9 +61,33 @@ final class CatalogChangesTest {
     catalog =
         catalog.with(coordinator.next(rules().choice(), Coordinator.SILENCE_MILLIS_MAX).changes());
 
+    assertThat(catalog.isDropped(free.id())).isTrue();
+    assertThat(catalog.isDropped(pinned.id())).isFalse();
+    catalog =
+        catalog.with(coordinator.next(rules().choice(), Coordinator.CREATION_MILLIS_MAX).changes());
+
     assertThat(List.of(free.id(), pinned.id())).allMatch(catalog::isDropped);
     assertThat(catalog.live()).extracting(DatabaseEntry::name).containsExactly("free");
     assertThat(catalog.live().get(0).nodes()).hasSize(3).doesNotContain(free.origin().founder());
+  }
+
+  @Test
+  void creationWaitsForSilentNodesThatNoOthersCanReplace() throws Exception {
+    world = new SimulatedGroups(3);
+    DatabaseEntry entry = create("billing");
+    world.nodes.get("n2").up = false;
+    world.nodes.get("n3").up = false;
+    Coordinator coordinator = new Coordinator(world::newId);
+
+    assertThat(coordinator.next(rules().choice(), 0).changes()).isEmpty();
+    assertThat(coordinator.next(rules().choice(), Coordinator.SILENCE_MILLIS_MAX).changes())
+        .isEmpty();
+    catalog =
+        catalog.with(coordinator.next(rules().choice(), Coordinator.CREATION_MILLIS_MAX).changes());
+
+    assertThat(catalog.isDropped(entry.id())).isTrue();
+    assertThat(catalog.lastTombstone("billing").orElseThrow().problem())
+        .contains("does not answer", "too few nodes");
   }
 
   @Test

@@ -53,6 +53,8 @@ final class KilledRebuildIT {
         ProcessCluster.start(
             directory,
             3,
+            "--election-timeout-millis",
+            "3000",
             "--snapshot-entries",
             "500",
             "--snapshot-mib-per-second",
@@ -62,14 +64,15 @@ final class KilledRebuildIT {
             "--checkpoint-millis",
             "500");
     cluster.awaitLeader(PATIENCE);
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE large (id INTEGER PRIMARY KEY, content BLOB)");
       for (int i = 0; i < ROWS; i++) {
         statement.execute("INSERT INTO large (content) VALUES (randomblob(" + ROW_BYTES + "))");
       }
     }
-    writers = SteadyWriters.start(cluster.jdbcUrl(), 2);
+    writers = SteadyWriters.startSlow(cluster.jdbcUrl(), 2);
     awaitMoreWritten();
     CatchUp.await(cluster, PATIENCE);
   }
@@ -173,6 +176,7 @@ final class KilledRebuildIT {
   /** Waits for what shows in files for a moment only. */
   private static void awaitFiles(Callable<Boolean> condition) {
     await()
+        .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
         .atMost(PATIENCE)
@@ -233,15 +237,14 @@ final class KilledRebuildIT {
   }
 
   private void assertThatAllAreAlike() throws Exception {
+    for (String id : cluster.nodes()) {
+      awaitSnapshot(id);
+    }
     writers.endAndCheck();
     SameState.await(cluster, PATIENCE);
     for (String id : cluster.nodes()) {
       assertThat(cluster.status(id).orElseThrow()).containsEntry("fault", "");
-      // A node that was just restarted may still be writing its first snapshot.
-      Path snapshots = database(id).resolve("log/snapshots");
-      await()
-          .atMost(PATIENCE)
-          .until(() -> namesIn(snapshots).stream().anyMatch(name -> name.startsWith("snapshot_")));
+      awaitSnapshot(id);
     }
     SameState.stopAndCompare(cluster);
     for (String id : cluster.nodes()) {
@@ -265,6 +268,14 @@ final class KilledRebuildIT {
           .allMatch(name -> name.matches("\\d+"));
       assertThat(namesIn(database(id).resolve("log/snapshots"))).hasSize(1);
     }
+  }
+
+  /** A node that was just restarted may still be writing its first snapshot. */
+  private void awaitSnapshot(String node) {
+    Path snapshots = database(node).resolve("log/snapshots");
+    await()
+        .atMost(PATIENCE)
+        .until(() -> namesIn(snapshots).stream().anyMatch(name -> name.startsWith("snapshot_")));
   }
 
   private static List<String> namesIn(Path directory) throws IOException {

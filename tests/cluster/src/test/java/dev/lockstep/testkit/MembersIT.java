@@ -37,7 +37,7 @@ final class MembersIT {
   void oneNodeBecomesThreeAndTheFirstOneLeavesUnderLoad() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
       cluster.awaitLeader(PATIENCE);
-      try (SteadyWriters writers = SteadyWriters.start(cluster.jdbcUrl("n1"), 4)) {
+      try (SteadyWriters writers = SteadyWriters.startSlow(cluster.jdbcUrl("n1"), 4)) {
         cluster.awaitMembers(PATIENCE, "n1");
         cluster.addNode();
         cluster.addNode();
@@ -64,7 +64,7 @@ final class MembersIT {
   void changesGoOnWhenTheLeaderIsKilledInTheMiddleOfThem() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       cluster.awaitLeader(PATIENCE);
-      try (SteadyWriters writers = SteadyWriters.start(cluster.jdbcUrl("n1", "n2"), 4)) {
+      try (SteadyWriters writers = SteadyWriters.startSlow(cluster.jdbcUrl("n1", "n2"), 4)) {
         cluster.awaitMembers(PATIENCE, "n1", "n2", "n3");
         long founded = version(cluster);
         cluster.addNode();
@@ -113,7 +113,8 @@ final class MembersIT {
     try (LocalCluster cluster =
         LocalCluster.start(directory, 1, config -> config.withSnapshots(slow))) {
       cluster.awaitLeader(PATIENCE);
-      try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl("n1"));
+      try (Connection connection =
+              DriverManager.getConnection(cluster.jdbcUrl("n1") + SteadyWriters.PATIENT);
           Statement statement = connection.createStatement()) {
         statement.execute("CREATE TABLE filling (a BLOB)");
         for (int i = 0; i < 450; i++) {
@@ -138,7 +139,8 @@ final class MembersIT {
     try (LocalCluster cluster =
         LocalCluster.start(directory, 1, config -> config.withSnapshots(slow))) {
       cluster.awaitLeader(PATIENCE);
-      try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl("n1"));
+      try (Connection connection =
+              DriverManager.getConnection(cluster.jdbcUrl("n1") + SteadyWriters.PATIENT);
           Statement statement = connection.createStatement()) {
         statement.execute("CREATE TABLE filling (a BLOB)");
         for (int i = 0; i < 450; i++) {
@@ -163,7 +165,7 @@ final class MembersIT {
     try (ProcessCluster cluster = ProcessCluster.start(directory, 1)) {
       String url = cluster.jdbcUrl();
       cluster.awaitLeader(PROCESS_PATIENCE);
-      try (SteadyWriters writers = SteadyWriters.start(url, 4)) {
+      try (SteadyWriters writers = SteadyWriters.startSlow(url, 4)) {
         cluster.awaitMembers(PROCESS_PATIENCE, "n1");
         cluster.addNode("n1");
         cluster.addNode("n1");
@@ -197,7 +199,7 @@ final class MembersIT {
   void allNodesMoveOneAfterTheOtherUnderLoad() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       cluster.awaitLeader(PATIENCE);
-      try (SteadyWriters writers = SteadyWriters.start(cluster.jdbcUrl(), 4)) {
+      try (SteadyWriters writers = SteadyWriters.startSlow(cluster.jdbcUrl(), 4)) {
         for (String id : List.of("n1", "n2", "n3")) {
           cluster.awaitMembers(PATIENCE, "n1", "n2", "n3");
           cluster.stop(id);
@@ -237,7 +239,7 @@ final class MembersIT {
   void leaderIsRemovedUnderLoad() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       cluster.awaitLeader(PATIENCE);
-      try (SteadyWriters writers = SteadyWriters.start(cluster.jdbcUrl(), 4)) {
+      try (SteadyWriters writers = SteadyWriters.startSlow(cluster.jdbcUrl(), 4)) {
         cluster.awaitMembers(PATIENCE, "n1", "n2", "n3");
         String gone = cluster.awaitLeader(PATIENCE);
         String[] left =

@@ -58,6 +58,8 @@ final class PointInTimeIT {
         ProcessCluster.start(
             directory,
             3,
+            "--election-timeout-millis",
+            "3000",
             "--archive",
             archive.toString(),
             "--backup-every",
@@ -110,7 +112,7 @@ final class PointInTimeIT {
     }
   }
 
-  private Void write() throws SQLException {
+  private Void write() throws SQLException, InterruptedException {
     try (Connection connection =
             DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement()) {
@@ -119,6 +121,8 @@ final class PointInTimeIT {
         statement.executeUpdate(
             "INSERT INTO t(at, r) VALUES (1000 * unixepoch('subsec'), randomblob(200))");
         acknowledged.incrementAndGet();
+        // Each restore replays these rows, so their number should not grow with a node's start.
+        Thread.sleep(20);
       }
     }
     return null;

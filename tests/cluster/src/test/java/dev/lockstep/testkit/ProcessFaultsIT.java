@@ -3,6 +3,7 @@ package dev.lockstep.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -17,8 +18,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class ProcessFaultsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int WRITERS = 4;
+  private static final Pattern INSTALLED =
+      Pattern.compile("the state is now that of the snapshot at index (\\d+)");
 
   @TempDir Path directory;
   private ProcessCluster cluster;
@@ -39,9 +44,14 @@ final class ProcessFaultsIT {
   private final AtomicBoolean enough = new AtomicBoolean();
   private final AtomicLong acknowledged = new AtomicLong();
 
+  /** Between two writes. It leaves the processor to a node that starts. */
+  private volatile long pauseMillis;
+
   @BeforeEach
   void start() throws Exception {
-    cluster = ProcessCluster.start(directory, 3, "--snapshot-entries", "500");
+    cluster =
+        ProcessCluster.start(
+            directory, 3, "--snapshot-entries", "500", "--election-timeout-millis", "3000");
     leader();
     try (Connection connection =
             DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
@@ -67,8 +77,10 @@ final class ProcessFaultsIT {
       String killed = leader();
       cluster.kill(killed);
       awaitProgress();
+      pauseMillis = 200;
       cluster.start(killed);
       await().atMost(PATIENCE).until(() -> cluster.status(killed).isPresent());
+      pauseMillis = 0;
     }
     awaitProgress();
 
@@ -99,6 +111,7 @@ final class ProcessFaultsIT {
     String away =
         cluster.nodes().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
     cluster.kill(away);
+    long known = appliedIndex();
     List<Future<Long>> writers = startWriters();
     await().atMost(PATIENCE).until(() -> acknowledged.get() > 3_000);
     List<Long> counts = finish(writers);
@@ -106,7 +119,21 @@ final class ProcessFaultsIT {
 
     assertEachIsThereOnce(counts);
     assertFilesAreEqual();
-    assertThat(cluster.stateFile(away).getParent().getFileName()).hasToString("2");
+    // A new leader, or one that has shortened its log again meanwhile, sends another snapshot.
+    List<Long> installed =
+        INSTALLED
+            .matcher(Files.readString(directory.resolve(away + ".log")))
+            .results()
+            .map(found -> Long.parseLong(found.group(1)))
+            .toList();
+    assertThat(installed).as("indexes of installed snapshots").anyMatch(index -> index > known);
+    assertThat(cluster.stateFile(away).getParent().getFileName())
+        .hasToString(String.valueOf(1 + installed.size()));
+  }
+
+  private long appliedIndex() {
+    return Long.parseLong(
+        Waiting.until("status", PATIENCE, () -> cluster.status(leader())).get("applied.index"));
   }
 
   private List<Future<Long>> startWriters() {
@@ -119,7 +146,7 @@ final class ProcessFaultsIT {
   }
 
   /** Inserts the numbers from 1 on; every exception fails the test. */
-  private long write(int writer) throws SQLException {
+  private long write(int writer) throws SQLException, InterruptedException {
     long number = 0;
     try (Connection connection =
             DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
@@ -131,6 +158,7 @@ final class ProcessFaultsIT {
         insert.setLong(2, number);
         assertThat(insert.executeUpdate()).isEqualTo(1);
         acknowledged.incrementAndGet();
+        TimeUnit.MILLISECONDS.sleep(pauseMillis);
       }
     }
     return number;

@@ -51,7 +51,8 @@ final class SnapshotInstallIT {
     System.out.println("-Dlockstep.seed=" + seed);
     cluster = LocalCluster.start(directory, 3, config -> config.withSnapshots(RULES));
     String leader = leader();
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl())) {
+    try (Connection connection =
+        DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT)) {
       connection
           .createStatement()
           .execute("CREATE TABLE large(id INTEGER PRIMARY KEY, content BLOB)");
@@ -262,7 +263,8 @@ final class SnapshotInstallIT {
   }
 
   private void write(int count, int bytes) {
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         PreparedStatement insert =
             connection.prepareStatement("INSERT INTO large(content) VALUES (randomblob(?))")) {
       for (int i = 0; i < count; i++) {

@@ -29,21 +29,34 @@ final class SteadyWriters implements AutoCloseable {
   private static final String TABLE = "steady";
 
   /** Leaves the processor to the nodes that start or copy meanwhile. */
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final Duration PAUSE = Duration.ofMillis(5);
+
+  /** For tests that spend most of their time waiting for nodes. */
+  private static final Duration LONG_PAUSE = Duration.ofMillis(25);
 
   private final String url;
+  private final Duration pause;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<Long>> writers = new ArrayList<>();
   private final AtomicLong written = new AtomicLong();
   private volatile boolean ending;
 
-  private SteadyWriters(String url) {
+  private SteadyWriters(String url, Duration pause) {
     this.url = url;
+    this.pause = pause;
   }
 
   static SteadyWriters start(String url, int count) throws SQLException {
-    SteadyWriters steady = new SteadyWriters(url + PATIENT);
-    try (Connection connection = DriverManager.getConnection(url);
+    return start(url, count, PAUSE);
+  }
+
+  static SteadyWriters startSlow(String url, int count) throws SQLException {
+    return start(url, count, LONG_PAUSE);
+  }
+
+  private static SteadyWriters start(String url, int count, Duration pause) throws SQLException {
+    SteadyWriters steady = new SteadyWriters(url + PATIENT, pause);
+    try (Connection connection = DriverManager.getConnection(steady.url);
         Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE TABLE " + TABLE + " (id INTEGER PRIMARY KEY, writer INTEGER, note TEXT)");
@@ -66,7 +79,7 @@ final class SteadyWriters implements AutoCloseable {
         assertThat(insert.executeUpdate()).isEqualTo(1);
         rows++;
         written.incrementAndGet();
-        LockSupport.parkNanos(PAUSE_NANOS);
+        LockSupport.parkNanos(pause.toNanos());
       }
     }
     return rows;
@@ -84,11 +97,15 @@ final class SteadyWriters implements AutoCloseable {
 
   /** Ends the writers; each acknowledged row must be there, once. */
   void endAndCheck() throws Exception {
-    endAndCheck(url);
+    endAndCheckAt(url);
   }
 
   /** As {@link #endAndCheck()}, by way of other nodes than the writers began with. */
   void endAndCheck(String presentUrl) throws Exception {
+    endAndCheckAt(presentUrl + PATIENT);
+  }
+
+  private void endAndCheckAt(String presentUrl) throws Exception {
     ending = true;
     long total = 0;
     for (Future<Long> writer : writers) {

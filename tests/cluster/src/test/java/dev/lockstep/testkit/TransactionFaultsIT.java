@@ -21,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -50,9 +51,12 @@ final class TransactionFaultsIT {
   private final AtomicLong lastCommitNanos = new AtomicLong();
   private final LongAccumulator pauseNanos = new LongAccumulator(Math::max, 0);
 
+  /** Between two transfers. It leaves the processor to a node that starts. */
+  private volatile long pauseMillis;
+
   @BeforeEach
   void start() throws Exception {
-    cluster = ProcessCluster.start(directory, 3);
+    cluster = ProcessCluster.start(directory, 3, "--election-timeout-millis", "3000");
     leader();
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
@@ -87,8 +91,10 @@ final class TransactionFaultsIT {
   }
 
   private void bringBack(String id) throws Exception {
+    pauseMillis = 2_000;
     cluster.start(id);
     await().atMost(PATIENCE).until(() -> cluster.status(id).isPresent());
+    pauseMillis = 0;
   }
 
   // ---- one transaction
@@ -250,12 +256,13 @@ final class TransactionFaultsIT {
   }
 
   /** Transfers until it is enough; every exception but 40001 fails the test. */
-  private long transfers(int client) throws SQLException {
+  private long transfers(int client) throws SQLException, InterruptedException {
     Random random = new Random(client);
     long number = 0;
     try (Connection connection = connect()) {
       connection.setAutoCommit(false);
       while (!enough.get()) {
+        TimeUnit.MILLISECONDS.sleep(pauseMillis);
         int from = 1 + random.nextInt(ACCOUNTS);
         int to = 1 + (from + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
         try {

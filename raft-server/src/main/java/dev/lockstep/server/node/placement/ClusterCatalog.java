@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -35,6 +36,9 @@ import java.util.stream.Stream;
 final class ClusterCatalog {
   /** An administrator's request should not fail because a node is busy for a moment. */
   private static final int PATIENT_MILLIS = 5_000;
+
+  /** How long a statement waits for overloaded nodes before it is refused for their silence. */
+  private static final int LAST_CHANCE_MILLIS = 20_000;
 
   private final HostedDatabase first;
   private final PeerStatuses peers;
@@ -82,10 +86,15 @@ final class ClusterCatalog {
   }
 
   /**
-   * Returns the statuses of the other nodes that answer within a second, whatever their history.
+   * Returns the statuses of the other nodes that answer within a second, whatever their history. If
+   * one of the needed nodes does not, all get more time.
    */
-  Map<String, PeerStatus> ask() {
-    return ask(peers);
+  Map<String, PeerStatus> ask(Set<String> needed) {
+    Map<String, PeerStatus> answers = ask(peers);
+    boolean enough =
+        first.members().others().stream()
+            .allMatch(member -> answers.containsKey(member.id()) || !needed.contains(member.id()));
+    return enough ? answers : ask(patientPeers);
   }
 
   private static Map<String, PeerStatus> ask(PeerStatuses asked) {
@@ -120,7 +129,16 @@ final class ClusterCatalog {
 
   /** Reads the catalog, and then surveys the nodes. */
   NodeChoice patientChoice() {
-    return new NodeChoice(local(), first.members().list().members(), survey(ask(patientPeers)));
+    return choice(patientPeers);
+  }
+
+  /** As {@link #patientChoice}, but waits much longer. A node that is stopped causes no wait. */
+  NodeChoice lastChoice() {
+    return choice(peers.withTimeout(LAST_CHANCE_MILLIS));
+  }
+
+  private NodeChoice choice(PeerStatuses asked) {
+    return new NodeChoice(local(), first.members().list().members(), survey(ask(asked)));
   }
 
   void lock() {

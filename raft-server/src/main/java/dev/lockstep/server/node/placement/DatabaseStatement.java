@@ -18,6 +18,7 @@ import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import dev.lockstep.sql.syntax.DatabaseCommand;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,10 @@ final class DatabaseStatement {
 
   /** How long a statement waits for nodes that answer, but lag. */
   private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The refusals that nodes which do not answer can cause. */
+  private static final Set<String> STATES_OF_SILENCE =
+      Set.of(SqlState.INSUFFICIENT_RESOURCES.code(), SqlState.NOT_IN_PREREQUISITE_STATE.code());
 
   private final ClusterCatalog catalog;
   private final ServedDatabase first;
@@ -82,7 +87,10 @@ final class DatabaseStatement {
         return true;
       }
       NodeChoice choice = catalog.patientChoice();
-      List<DatabaseEntry> changes = changes(new CatalogChanges(first.name(), choice));
+      if (isRefusedForSilence(choice)) {
+        choice = catalog.lastChoice();
+      }
+      List<DatabaseEntry> changes = changes(choice);
       request.check();
       if (!changes.isEmpty()) {
         catalog.write(execute.session(), execute.sequence(), choice.catalog().change(changes));
@@ -95,7 +103,20 @@ final class DatabaseStatement {
     }
   }
 
-  private List<DatabaseEntry> changes(CatalogChanges rules) throws StatementException {
+  private boolean isRefusedForSilence(NodeChoice choice) {
+    if (choice.members().stream().allMatch(member -> choice.survey().answers(member.id()))) {
+      return false;
+    }
+    try {
+      changes(choice);
+      return false;
+    } catch (StatementException e) {
+      return STATES_OF_SILENCE.contains(e.error().sqlState());
+    }
+  }
+
+  private List<DatabaseEntry> changes(NodeChoice choice) throws StatementException {
+    CatalogChanges rules = new CatalogChanges(first.name(), choice);
     if (command instanceof DatabaseCommand.Create create) {
       return rules.create(
           create, UUID.randomUUID().toString(), first.replica().settings().standardMode());

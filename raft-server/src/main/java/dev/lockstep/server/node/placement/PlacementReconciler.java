@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,7 +110,7 @@ final class PlacementReconciler implements AutoCloseable {
       coordinator = new Coordinator(() -> UUID.randomUUID().toString());
     }
     DatabaseCatalog known = catalog.local();
-    Map<String, PeerStatus> answers = catalog.ask();
+    Map<String, PeerStatus> answers = catalog.ask(nodesOfNewDatabases(live));
     if (backoff.isClosed()) {
       return IDLE_MILLIS;
     }
@@ -131,6 +132,14 @@ final class PlacementReconciler implements AutoCloseable {
     return live.stream().allMatch(entry -> entry.state() == DatabaseEntry.State.READY)
         ? IDLE_MILLIS
         : BUSY_MILLIS;
+  }
+
+  /** A creation makes no progress while one of its nodes is missing from the survey. */
+  private static Set<String> nodesOfNewDatabases(List<DatabaseEntry> live) {
+    return live.stream()
+        .filter(entry -> entry.state() == DatabaseEntry.State.CREATING)
+        .flatMap(entry -> entry.nodes().stream())
+        .collect(Collectors.toSet());
   }
 
   private boolean follows() {
