@@ -413,4 +413,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>slow-only</id>
+      <properties>
+        <!-- The slow tests keep several processes busy each. -->
+        <test.jvms.perCore>1</test.jvms.perCore>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <!-- Child JVMs start from an archive of the classes that this program loads. -->
+                <lockstep.testkit.rehearsal>dev.lockstep.cli.ProgramRehearsal</lockstep.testkit.rehearsal>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -107,6 +107,8 @@ final class ContainersPageIT {
     await()
         .atMost(PATIENCE)
         .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(3))
         .untilAsserted(
             () -> {
               run(command);

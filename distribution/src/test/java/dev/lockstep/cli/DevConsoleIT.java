@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DevConsoleIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String TIMEOUTS = "&loginTimeout=300s&failoverTimeout=300s";
+  private static final Duration POLL = Duration.ofMillis(500);
   private static final int PORTS = 13;
   private static final List<String> ACTIONS =
       List.of("start-traffic", "stop-traffic", "start-node", "stop-node");
@@ -55,7 +56,7 @@ final class DevConsoleIT {
 
   @BeforeAll
   static void unpack(@TempDir Path home) throws Exception {
-    installation = Installation.unpack(home);
+    installation = Installation.unpack(home).withQuickJava();
   }
 
   @AfterEach
@@ -145,15 +146,13 @@ final class DevConsoleIT {
   private void start(int nodes, String sqlMode) throws IOException {
     Path output = directory.resolve("output.txt");
     ProcessBuilder builder =
-        new ProcessBuilder(
-            installation.program().toString(),
+        installation.process(
             "dev",
             "--nodes=" + nodes,
             "--sql-mode=" + sqlMode,
             "--data=" + directory.resolve("data"),
             "--port=" + FreePorts.find(PORTS).get(0),
             "--web-port=0");
-    builder.environment().put("JAVA_OPTS", Installation.QUICK_START);
     dev = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     await()
         .atMost(PATIENCE)
@@ -202,7 +201,7 @@ final class DevConsoleIT {
 
   private void awaitMoreCheckedOrders() {
     long before = trafficCount("acknowledged");
-    await().atMost(PATIENCE).until(() -> trafficCount("checked") > before + 1);
+    await().atMost(PATIENCE).pollInterval(POLL).until(() -> trafficCount("checked") > before + 1);
   }
 
   private long trafficCount(String name) {
@@ -214,6 +213,8 @@ final class DevConsoleIT {
     return find(
         await()
             .atMost(PATIENCE)
+            .pollDelay(Duration.ZERO)
+            .pollInterval(POLL)
             .until(() -> send(get(path)).body(), Pattern.compile(pattern).asPredicate()),
         pattern);
   }

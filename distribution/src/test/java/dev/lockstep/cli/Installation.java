@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -14,11 +15,9 @@ import java.util.stream.Stream;
  * The archive, unpacked as an operator does it.
  *
  * @param home the directory that was in it
+ * @param environment what the program is started with
  */
-record Installation(Path home) {
-  /** For Java: what runs for seconds needs half the processor time with the quick compiler. */
-  static final String QUICK_START = "-XX:TieredStopAtLevel=1";
-
+record Installation(Path home, Map<String, String> environment) {
   /** What a process said and ended with. */
   record Run(int exitCode, String out, String err) {}
 
@@ -29,8 +28,23 @@ record Installation(Path home) {
     }
     try (Stream<Path> unpacked = Files.list(directory)) {
       return new Installation(
-          unpacked.filter(Files::isDirectory).findFirst().orElseThrow().toRealPath());
+          unpacked.filter(Files::isDirectory).findFirst().orElseThrow().toRealPath(),
+          Map.of("JAVA_OPTS", QuickJava.OPTIONS));
     }
+  }
+
+  /** For tests that are neither about the choice of Java nor about the installation's files. */
+  Installation withQuickJava() {
+    return new Installation(
+        home, Map.of("JAVA_OPTS", QuickJava.OPTIONS, "JAVA_HOME", QuickJava.home()));
+  }
+
+  /** Prepares a command that goes on running. */
+  ProcessBuilder process(String... args) {
+    ProcessBuilder builder = new ProcessBuilder(program().toString());
+    builder.command().addAll(List.of(args));
+    builder.environment().putAll(environment);
+    return builder;
   }
 
   static Path archive() throws IOException {
@@ -52,13 +66,15 @@ record Installation(Path home) {
   }
 
   /**
-   * @param environment set beside what the test has; an empty value removes the variable
+   * @param variables set beside what the test has; an empty value removes the variable
    */
-  Run lockstep(Map<String, String> environment, String... args)
+  Run lockstep(Map<String, String> variables, String... args)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(program().toString()));
     command.addAll(List.of(args));
-    return run(home, environment, command.toArray(String[]::new));
+    Map<String, String> all = new HashMap<>(environment);
+    all.putAll(variables);
+    return run(home, all, command.toArray(String[]::new));
   }
 
   static Run run(Path directory, Map<String, String> environment, String... command)
@@ -71,7 +87,7 @@ record Installation(Path home) {
               .directory(directory.toFile())
               .redirectOutput(out.toFile())
               .redirectError(err.toFile());
-      builder.environment().put("JAVA_OPTS", QUICK_START);
+      builder.environment().put("JAVA_OPTS", QuickJava.OPTIONS);
       environment.forEach(
           (name, value) -> {
             if (value.isEmpty()) {

@@ -30,7 +30,7 @@ final class InstalledClusterIT {
 
   @Test
   void threeNodesRunFromTheirFiles() throws Exception {
-    Installation installation = Installation.unpack(directory);
+    Installation installation = Installation.unpack(directory).withQuickJava();
     List<Integer> ports = FreePorts.find(6);
     try {
       for (int node = 0; node < 3; node++) {
@@ -139,14 +139,14 @@ final class InstalledClusterIT {
                 .replaceFirst("#members = .*", "members = " + members)
                 .replace("#data = DIR", "data = " + directory.resolve(id)));
     ProcessBuilder builder =
-        new ProcessBuilder(
-                installation.program().toString(), "start", "--config", settings.toString())
+        installation
+            .process("start", "--config", settings.toString())
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve(id + ".log").toFile());
     // As on hardened machines, where nothing can be unpacked in /tmp: a file is no directory.
     builder
         .environment()
-        .put("JAVA_OPTS", Installation.QUICK_START + " -Xmx256m -Djava.io.tmpdir=" + settings);
+        .put("JAVA_OPTS", QuickJava.OPTIONS + " -Xmx256m -Djava.io.tmpdir=" + settings);
     // On a busy machine, the default causes one election after another.
     builder.environment().put("LOCKSTEP_ELECTION_TIMEOUT_MILLIS", "3000");
     nodes.add(builder.start());

@@ -71,7 +71,7 @@ final class OldDataIT {
   @Tag("slow")
   void theLogOfFormat2IsReplayed() throws Exception {
     Installation installation =
-        Installation.unpack(Files.createDirectory(directory.resolve("home")));
+        Installation.unpack(Files.createDirectory(directory.resolve("home"))).withQuickJava();
     Path data = unpack("data-of-format-2");
     // As after a power failure: the rows are only in the snapshot and the log.
     Files.delete(data.resolve("shop/state/1/data.db-wal"));
@@ -87,7 +87,7 @@ final class OldDataIT {
   @Test
   void theLogOfFormat3KeepsItsResults() throws Exception {
     Installation installation =
-        Installation.unpack(Files.createDirectory(directory.resolve("home")));
+        Installation.unpack(Files.createDirectory(directory.resolve("home"))).withQuickJava();
     String query =
         "SELECT concat_ws(' ', made, seen, shown, (SELECT count(*) FROM book), tx)"
             + " FROM shelf, joined, feed_sum";
@@ -101,7 +101,7 @@ final class OldDataIT {
   @Tag("slow")
   void anArchiveOfFormat2IsRestoredIfAnotherSqliteIsAllowed() throws Exception {
     Installation installation =
-        Installation.unpack(Files.createDirectory(directory.resolve("home")));
+        Installation.unpack(Files.createDirectory(directory.resolve("home"))).withQuickJava();
     Path archive = unpack("archive-of-format-2");
     try (Stream<Path> files = Files.walk(archive)) {
       Path manifest =
@@ -130,13 +130,8 @@ final class OldDataIT {
     String address = "127.0.0.1:%d:%d".formatted(ports.get(0), ports.get(1));
     Path output = directory.resolve("output");
     Process node =
-        new ProcessBuilder(
-                installation.program().toString(),
-                "start",
-                "--data",
-                data.toString(),
-                "--address",
-                address)
+        installation
+            .process("start", "--data", data.toString(), "--address", address)
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

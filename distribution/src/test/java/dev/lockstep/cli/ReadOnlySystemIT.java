@@ -36,7 +36,7 @@ final class ReadOnlySystemIT {
         done
         cd /tmp
         unset TMPDIR SQLITE_TMPDIR
-        JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -Duser.home=/tmp" exec "$@"' "$0" "$@"
+        JAVA_OPTS="$JAVA_OPTS -Xmx256m -Duser.home=/tmp" exec "$@"' "$0" "$@"
       """;
 
   /** Runs its arguments with 1 MiB for SQLite's temporary files, in $0. */
@@ -44,7 +44,7 @@ final class ReadOnlySystemIT {
       """
       exec unshare --map-root-user --mount sh -ec '
         mount -t tmpfs -o size=1m tmpfs "$0"
-        SQLITE_TMPDIR="$0" JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1" exec "$@"' "$0" "$@"
+        SQLITE_TMPDIR="$0" JAVA_OPTS="$JAVA_OPTS -Xmx256m" exec "$@"' "$0" "$@"
       """;
 
   /** Needs more than a reader's cache, and so a temporary file. */
@@ -64,7 +64,7 @@ final class ReadOnlySystemIT {
   @BeforeEach
   void install() throws Exception {
     assumeTrue(run("true").exitCode() == 0, "mount namespaces cannot be made here");
-    installation = Installation.unpack(directory);
+    installation = Installation.unpack(directory).withQuickJava();
     lockstep = installation.program().toString();
     ports = FreePorts.find(2);
     address = "127.0.0.1:" + ports.get(1);
@@ -83,6 +83,7 @@ final class ReadOnlySystemIT {
                 directory + "/data")
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("node.log").toFile());
+    start.environment().putAll(installation.environment());
     start.environment().put("LOCKSTEP_CLUSTER", "demo");
     start.environment().put("LOCKSTEP_NODE", "n1");
     start
@@ -135,7 +136,7 @@ final class ReadOnlySystemIT {
   }
 
   private Run run(String... command) throws Exception {
-    return Installation.run(directory, Map.of(), confined(command));
+    return Installation.run(directory, Map.of("JAVA_HOME", QuickJava.home()), confined(command));
   }
 
   private String[] confined(String... command) {

@@ -9,8 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Runs containers as plain processes. Each has a loopback address in place of 0.0.0.0, and the
@@ -29,16 +27,8 @@ final class SimulatedContainers implements AutoCloseable {
     this.directory = directory;
     Files.writeString(Files.createDirectories(directory).resolve("hosts"), "");
     String java =
-        words(
-            Stream.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                Installation.QUICK_START,
-                "-XX:+UseSerialGC",
-                "-Xmx256m",
-                "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
+        QuickJava.quoted(
+            QuickJava.command("-Xmx256m", "-Djdk.net.hosts.file=" + directory.resolve("hosts")));
     writeScript(directory.resolve("bin/lockstep"), List.of("exec " + java + " \"$@\""));
   }
 
@@ -96,7 +86,7 @@ final class SimulatedContainers implements AutoCloseable {
     writeScript(exec, script);
     writeScript(
         exec.resolveSibling("ready"),
-        List.of(words(Stream.concat(Stream.of(exec.toString()), container.readiness().stream()))));
+        List.of(quoted(exec.toString()) + " " + QuickJava.quoted(container.readiness())));
   }
 
   /** Translates a path in the container. A bucket becomes a volume, and other text stays. */
@@ -139,12 +129,8 @@ final class SimulatedContainers implements AutoCloseable {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
-  private static String words(Stream<String> words) {
-    return words.map(SimulatedContainers::quoted).collect(Collectors.joining(" "));
-  }
-
   private static String quoted(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
+    return QuickJava.quoted(List.of(word));
   }
 
   @Override

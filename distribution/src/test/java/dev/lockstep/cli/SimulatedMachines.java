@@ -71,11 +71,9 @@ final class SimulatedMachines implements AutoCloseable {
         "LOCKSTEP_ELECTION_TIMEOUT_MILLIS",
         "3000",
         "JAVA_HOME",
-        System.getProperty("java.home"),
+        QuickJava.home(),
         "JAVA_OPTS",
-        Installation.QUICK_START
-            + " -XX:+UseSerialGC -Xmx256m -Djdk.net.hosts.file="
-            + directory.resolve("hosts"));
+        QuickJava.OPTIONS + " -Xmx256m -Djdk.net.hosts.file=" + directory.resolve("hosts"));
   }
 
   /** Kills the services that were started. */

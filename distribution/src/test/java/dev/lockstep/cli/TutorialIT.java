@@ -120,13 +120,9 @@ final class TutorialIT {
         """
         #!/bin/sh
         export LOCKSTEP_ELECTION_TIMEOUT_MILLIS=3000
-        exec '%s/bin/java' %s -XX:+UseSerialGC -Djava.io.tmpdir="$TMPDIR" -cp '%s' %s "$@"
+        exec %s "$@"
         """
-            .formatted(
-                System.getProperty("java.home"),
-                Installation.QUICK_START,
-                System.getProperty("java.class.path"),
-                Main.class.getName());
+            .formatted(QuickJava.quoted(QuickJava.command("-Djava.io.tmpdir=" + directory)));
     Path launcher = Files.writeString(directory.resolve("lockstep"), script);
     assertThat(launcher.toFile().setExecutable(true)).isTrue();
   }

@@ -36,8 +36,8 @@ public final class ProcessNode {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmOptions);
-    command.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), "dev.lockstep.server.cli.Main"));
+    command.addAll(ClassArchive.options());
+    command.add("dev.lockstep.server.cli.Main");
     command.addAll(arguments);
     return List.copyOf(command);
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.cli.Main;
+import dev.lockstep.cli.QuickJava;
 import dev.lockstep.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +20,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -142,18 +141,8 @@ final class DevCommandIT {
   /** Returns the output when the command has greeted or ended. */
   private String start(String... options) throws IOException {
     Path output = directory.resolve("output.txt");
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + directory,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "dev",
-                "--port=" + port,
-                "--web-port=0"));
+    List<String> command = QuickJava.command("-Djava.io.tmpdir=" + directory);
+    command.addAll(List.of("dev", "--port=" + port, "--web-port=0"));
     command.addAll(List.of(options));
     process =
         new ProcessBuilder(command)

@@ -3,8 +3,8 @@ package dev.lockstep.cli.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.cli.Main;
 import dev.lockstep.cli.ProgramRun;
+import dev.lockstep.cli.QuickJava;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.StoreLocation;
 import dev.lockstep.testkit.FreePorts;
@@ -103,20 +103,11 @@ final class AllMachinesLostIT {
 
   private void start(Path node) throws IOException {
     Path settings = node.resolve("lockstep.properties");
+    List<String> command = QuickJava.command("-Xss16m", "-Xmx384m");
+    command.addAll(
+        List.of("start", "--config", settings.toString(), "--election-timeout-millis", "3000"));
     ProcessBuilder builder =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Xss16m",
-                "-Xmx384m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "start",
-                "--config",
-                settings.toString(),
-                "--election-timeout-millis",
-                "3000")
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(
                 ProcessBuilder.Redirect.appendTo(

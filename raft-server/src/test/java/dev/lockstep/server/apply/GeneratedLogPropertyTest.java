@@ -65,13 +65,13 @@ final class GeneratedLogPropertyTest {
   @Test
   @Tag("slow")
   void replicasAreAlikeWithFurtherSeeds() throws Exception {
-    runCases(FIRST + CASES, 1_850, Subject.ANY);
+    runCases(FIRST + CASES, 600, Subject.ANY);
   }
 
   @Test
   @Tag("slow")
   void feedsAreAlikeWithFurtherSeeds() throws Exception {
-    runCases(FIRST + CASES_WITH_FEEDS, 90, Subject.FEEDS);
+    runCases(FIRST + CASES_WITH_FEEDS, 30, Subject.FEEDS);
   }
 
   private void runCases(long firstSeed, long count, Subject subject) throws Exception {

@@ -29,7 +29,8 @@ record Program(String classPath) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-    command.addAll(List.of("-cp", classPath, "dev.lockstep.server.cli.Main"));
+    command.addAll(equals(CURRENT) ? ClassArchive.options() : List.of("-cp", classPath));
+    command.add("dev.lockstep.server.cli.Main");
     command.addAll(arguments);
     return command;
   }

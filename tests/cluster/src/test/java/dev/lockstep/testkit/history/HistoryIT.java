@@ -95,7 +95,14 @@ final class HistoryIT {
   void pausedAndKilledProcessesDoNotShow() throws Exception {
     try (ProcessCluster cluster =
         ProcessCluster.start(
-            directory, 3, "--snapshot-entries", "1000", "--archive", archive().toString())) {
+            directory,
+            3,
+            "--election-timeout-millis",
+            "3000",
+            "--snapshot-entries",
+            "1000",
+            "--archive",
+            archive().toString())) {
       cluster.awaitLeader(PATIENCE);
       check(
           cluster.jdbcUrl(),

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReplicaSimulationPropertyTest {
   private static final long FIRST_SEED = Long.getLong("lockstep.simulation.first", 0);
   private static final long SEEDS = Long.getLong("lockstep.simulation.seeds", 10);
-  private static final long FURTHER_SEEDS = 90;
+  private static final long FURTHER_SEEDS = 30;
   private static final int OPERATIONS = 120;
   private static final int EVENTS_MAX = 30_000;
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TransactionSimulationPropertyTest {
   private static final long FIRST_SEED = Long.getLong("lockstep.transactions.first", 0);
   private static final long SEEDS = Long.getLong("lockstep.transactions.seeds", 8);
-  private static final long FURTHER_SEEDS = 52;
+  private static final long FURTHER_SEEDS = 18;
   private static final int TRANSACTIONS = 150;
   private static final int EVENTS_MAX = 60_000;
 

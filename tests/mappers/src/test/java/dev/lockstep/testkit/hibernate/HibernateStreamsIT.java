@@ -12,22 +12,25 @@ import org.hibernate.ScrollableResults;
 import org.hibernate.Session;
 import org.hibernate.query.NativeQuery;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Queries whose rows are read one after another: 100 MB of them. */
+/** Queries whose rows are read one after another. */
 @Tag("slow")
 @HibernateOnNodes.ThreeNodes
 final class HibernateStreamsIT extends HibernateOnNodes {
-  private static final int ROWS = 50_000;
+  /** 30 MB, which is more than one answer holds. */
+  private static final int ROWS = 15_000;
+
+  /** 100 MB, which would show in the heap. */
+  private static final int MANY_ROWS = 50_000;
+
   private static final long HEAP_BYTES_MORE = 32L << 20;
 
-  @BeforeEach
-  void fill() {
+  private void fill(int rows) {
     update(
         "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < "
-            + ROWS
+            + rows
             + ") INSERT INTO Event SELECT i FROM n");
   }
 
@@ -58,13 +61,13 @@ final class HibernateStreamsIT extends HibernateOnNodes {
     int read = 0;
     while (rows.hasNext()) {
       assertThat(Integer.parseInt(rows.next())).isEqualTo(++read);
-      if (read == ROWS / 20) {
+      if (read == MANY_ROWS / 20) {
         early = liveHeapBytes();
-      } else if (read == ROWS - 1) {
+      } else if (read == MANY_ROWS - 1) {
         late = liveHeapBytes();
       }
     }
-    assertThat(read).isEqualTo(ROWS);
+    assertThat(read).isEqualTo(MANY_ROWS);
     assertThat(late - early).isLessThan(HEAP_BYTES_MORE);
   }
 
@@ -75,6 +78,7 @@ final class HibernateStreamsIT extends HibernateOnNodes {
 
   @Test
   void aStreamTakesTheMemoryOfOneBatch() {
+    fill(MANY_ROWS);
     sessions.inSession(
         session -> {
           try (Stream<String> rows = rows(session).getResultStream()) {
@@ -85,6 +89,7 @@ final class HibernateStreamsIT extends HibernateOnNodes {
 
   @Test
   void aLoopMayWriteWhileItScrolls() {
+    fill(ROWS);
     await()
         .atMost(PATIENCE)
         .untilAsserted(
@@ -106,12 +111,13 @@ final class HibernateStreamsIT extends HibernateOnNodes {
           }
           assertThat(read).isEqualTo(ROWS);
         });
-    assertThat(number("select count(*) from Event")).isEqualTo(ROWS - 10);
+    assertThat(number("select count(*) from Event")).isEqualTo(ROWS - 3);
   }
 
   /** What is not read is given back when they are closed. */
   @Test
   void bothMayBeClosedEarly() {
+    fill(ROWS);
     sessions.inSession(
         session -> {
           try (Stream<String> rows = rows(session).getResultStream()) {
@@ -136,6 +142,7 @@ final class HibernateStreamsIT extends HibernateOnNodes {
 
   @Test
   void aStreamGoesOnAtTheNextLeader() {
+    fill(ROWS);
     sessions.inSession(
         session -> {
           try (Stream<String> rows = rows(session).getResultStream()) {

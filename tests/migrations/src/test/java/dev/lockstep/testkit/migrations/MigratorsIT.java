@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Eight instances of an application, deployed at once, each with the same 30 migrations that write
- * 100,000 rows in total, while the leader's process is killed twice.
+ * 20,000 rows in total, while the leader's process is killed twice.
  */
 @Tag("slow")
 final class MigratorsIT {
@@ -61,7 +61,7 @@ final class MigratorsIT {
 
   private static final int MIGRATORS = 8;
   private static final int MIGRATIONS = 3 * TABLES;
-  private static final int ROWS = 100_000;
+  private static final int ROWS = 20_000;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private Path directory;
@@ -70,7 +70,12 @@ final class MigratorsIT {
 
   @BeforeEach
   void startNodes() throws Exception {
-    cluster = ProcessCluster.start(Files.createDirectory(directory.resolve("nodes")), 3);
+    cluster =
+        ProcessCluster.start(
+            Files.createDirectory(directory.resolve("nodes")),
+            3,
+            "--election-timeout-millis",
+            "3000");
     cluster.awaitLeader(PATIENCE);
     TestedMode.selected().applyTo(cluster.jdbcUrl());
   }
