@@ -67,12 +67,13 @@ final class SimulatedMachines implements AutoCloseable {
         directory.toString(),
         "PATH",
         directory.resolve("bin") + ":" + System.getenv("PATH"),
+        // On a busy machine, the default causes one election after another.
+        "LOCKSTEP_ELECTION_TIMEOUT_MILLIS",
+        "3000",
         "JAVA_HOME",
-        System.getProperty("java.home"),
+        QuickJava.home(),
         "JAVA_OPTS",
-        Installation.QUICK_START
-            + " -XX:+UseSerialGC -Xmx256m -Djdk.net.hosts.file="
-            + directory.resolve("hosts"));
+        QuickJava.OPTIONS + " -Xmx256m -Djdk.net.hosts.file=" + directory.resolve("hosts"));
   }
 
   /** Kills the services that were started. */

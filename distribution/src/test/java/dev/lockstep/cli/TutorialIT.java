@@ -107,6 +107,7 @@ final class TutorialIT {
     String page =
         Files.readString(PAGE)
             .replace("7490", "0")
+            .replace("do sleep 1;", "do sleep 5;")
             .replace("/shop'", "/shop?connectTimeout=300s&loginTimeout=300s&failoverTimeout=300s'");
     return NODE_PORT
         .matcher(page)
@@ -118,13 +119,10 @@ final class TutorialIT {
     String script =
         """
         #!/bin/sh
-        exec '%s/bin/java' %s -XX:+UseSerialGC -Djava.io.tmpdir="$TMPDIR" -cp '%s' %s "$@"
+        export LOCKSTEP_ELECTION_TIMEOUT_MILLIS=3000
+        exec %s "$@"
         """
-            .formatted(
-                System.getProperty("java.home"),
-                Installation.QUICK_START,
-                System.getProperty("java.class.path"),
-                Main.class.getName());
+            .formatted(QuickJava.quoted(QuickJava.command("-Djava.io.tmpdir=" + directory)));
     Path launcher = Files.writeString(directory.resolve("lockstep"), script);
     assertThat(launcher.toFile().setExecutable(true)).isTrue();
   }
