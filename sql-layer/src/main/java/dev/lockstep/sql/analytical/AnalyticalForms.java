@@ -17,25 +17,26 @@ import java.util.function.Consumer;
 public final class AnalyticalForms {
   private AnalyticalForms() {}
 
+  /** Whether a statement of the standard mode has a form that its lowering leaves in place. */
   public static boolean areIn(StatementTree statement) {
-    return firstIn(statement) != null;
+    return first(true, search -> search.statement(statement)) != null;
   }
 
-  /** Whether a form stands anywhere in an expression. */
+  /** Like {@link #areIn(StatementTree)}, for an expression. */
   public static boolean areIn(Expression expression) {
-    return first(search -> search.expression(expression)) != null;
+    return first(true, search -> search.expression(expression)) != null;
   }
 
   static String firstIn(StatementTree statement) {
-    return first(search -> search.statement(statement));
+    return first(false, search -> search.statement(statement));
   }
 
   public static String firstIn(QueryTree query) {
-    return first(search -> search.query(query));
+    return first(false, search -> search.query(query));
   }
 
   public static String firstIn(Join join) {
-    return first(search -> search.join(join));
+    return first(false, search -> search.join(join));
   }
 
   /** Looks at the expression's own operator only. */
@@ -51,14 +52,19 @@ public final class AnalyticalForms {
     return isSymmetric || node.form() == Form.GROUPING ? node.name() : null;
   }
 
-  private static String first(Consumer<Search> start) {
-    Search search = new Search();
+  private static String first(boolean knowsArrays, Consumer<Search> start) {
+    Search search = new Search(knowsArrays);
     start.accept(search);
     return search.found;
   }
 
   private static final class Search extends TreeWalker<RuntimeException> {
+    private final boolean knowsArrays;
     private String found;
+
+    Search(boolean knowsArrays) {
+      this.knowsArrays = knowsArrays;
+    }
 
     private void note(boolean isPresent, String form) {
       if (isPresent && found == null) {
@@ -114,7 +120,7 @@ public final class AnalyticalForms {
 
     @Override
     public void expression(Expression node) {
-      note(true, of(node));
+      note(!(knowsArrays && node.testsArray()), of(node));
       super.expression(node);
     }
   }

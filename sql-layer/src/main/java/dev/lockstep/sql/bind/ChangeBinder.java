@@ -359,7 +359,7 @@ final class ChangeBinder {
             read, () -> new ResultBinder(queries, scope).bind(outputs, ResultBinder.Kind.LABELLED));
     new Placement(scope).checkSingleRow(results.values());
     return read.contains(SqlNames.lower(table.name()))
-        ? new EarlierRows(expressions, target, table, scope).shownTo(results, remedy)
+        ? new EarlierRows(queries, target, table, scope).shownTo(results, remedy)
         : results;
   }
 

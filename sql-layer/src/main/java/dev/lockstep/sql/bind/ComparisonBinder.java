@@ -32,7 +32,7 @@ record ComparisonBinder(ExpressionBinder expressions) {
   }
 
   Bound bind(Expression node, Scope scope) throws StatementException, SQLException {
-    if (isQuantified(node) && takesArray(node)) {
+    if (node.testsArray()) {
       return withArray(node, scope);
     } else if (node.form() != Form.COMPARISON) {
       String test = Operators.symbolOf(node) + " " + Operators.nameOf(node);
@@ -107,19 +107,6 @@ record ComparisonBinder(ExpressionBinder expressions) {
     }
     Bound inner = set(member.operand(0), scope);
     return new Bound(member, expressions.source(), inner.type(), List.of(inner));
-  }
-
-  private static boolean takesArray(Expression node) {
-    List<Expression> members = node.operand(1).operands();
-    if (members.size() != 1 || node.operands().size() > 2) {
-      return false;
-    }
-    Expression member = members.get(0).ungrouped();
-    return switch (member.form()) {
-      case SUBQUERY, NUMBER, NULL, BLOB, TYPED_LITERAL -> false;
-      case STRING -> member.name().strip().startsWith("{");
-      default -> !member.isWord("TRUE") && !member.isWord("FALSE");
-    };
   }
 
   /** Binds {@code value = ANY (array)}. If the elements are listed, it is a test with IN. */

@@ -7,6 +7,7 @@ import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.Application;
@@ -18,6 +19,8 @@ import dev.lockstep.sql.syntax.Resolution;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
@@ -40,6 +43,7 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
   }
 
   private final ExpressionBinder expressions;
+  private final Tables tables;
   private final StatementTree.Target target;
   private final CatalogTable table;
 
@@ -57,9 +61,9 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
   /** Whether a subquery uses columns that it does not name. */
   private boolean hidesColumns;
 
-  EarlierRows(
-      ExpressionBinder expressions, StatementTree.Target target, CatalogTable table, Scope scope) {
-    this.expressions = expressions;
+  EarlierRows(QueryBinder queries, StatementTree.Target target, CatalogTable table, Scope scope) {
+    this.expressions = queries.expressions();
+    this.tables = queries.tables();
     this.target = target;
     this.table = table;
     this.scope = scope;
@@ -115,13 +119,20 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
     update
         .assignments()
         .forEach(each -> each.columns().forEach(name -> changing.add(SqlNames.lower(name))));
-    // A new key may cascade, and a BEFORE trigger may assign any column.
+    Routines routines = catalog().routines();
+    for (FunctionTrigger trigger : routines.triggersOf(table.name())) {
+      if (trigger.isBefore() && trigger.events().contains(Event.UPDATE)) {
+        Routine function = routines.withoutInputs(trigger.function());
+        table.columns().stream()
+            .filter(column -> function == null || function.mayAssignToRow(column.name()))
+            .forEach(column -> changing.add(SqlNames.lower(column.name())));
+      }
+    }
+    // A new key may cascade.
     require(
         table.columns().stream()
-                .noneMatch(
-                    each -> each.primaryKey() > 0 && changing.contains(SqlNames.lower(each.name())))
-            && catalog().routines().triggersOf(table.name()).stream()
-                .noneMatch(each -> each.isBefore() && each.events().contains(Event.UPDATE)));
+            .noneMatch(
+                each -> each.primaryKey() > 0 && changing.contains(SqlNames.lower(each.name()))));
     table.columns().stream()
         .filter(CatalogTable.Column::generated)
         .forEach(column -> changing.add(SqlNames.lower(column.name())));
@@ -144,7 +155,7 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
     for (QueryTree.Named source : sources) {
       CatalogTable read = catalog().table(source.name());
       if ((source.schema() != null && SqlNames.same(source.name(), table.name()))
-          || (read != null && read.view() != null)
+          || (read != null && tables.readBy(read).contains(SqlNames.lower(table.name())))
           || target.with().stream()
               .anyMatch(common -> SqlNames.same(common.name(), source.name()))) {
         return false;

@@ -112,7 +112,7 @@ final class Inliner {
   private static boolean isSelfContained(Expression node) {
     return switch (node.form()) {
       case NULL, STRING, BLOB, PARAMETER, NOW, COLUMN, GROUP, CAST, CALL, SUBQUERY -> true;
-      case POSTFIX_CAST, TYPED_LITERAL, ARRAY, SUBSCRIPT -> true;
+      case TYPED_LITERAL, ARRAY, SUBSCRIPT -> true;
       case NUMBER -> !node.name().startsWith("-");
       default -> false;
     };

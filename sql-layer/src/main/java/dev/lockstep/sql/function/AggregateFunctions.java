@@ -237,7 +237,7 @@ final class AggregateFunctions {
 
   /** Returns {@code lag} or {@code lead}, which miss rows in SQLite if the offset is negative. */
   private static Overload offsetRow() {
-    return takes(ANY, ANY, ANY)
+    return takes(ANY, ANY.describedAs(SqlType.BIGINT), ANY)
         .optional(2)
         .returns(
             call ->

@@ -51,7 +51,9 @@ final class BytesFunctions {
               .prefixed()
               .nodesOnly()
               .with(
-                  takes(BYTES, STRING).returns(BytesTypes.BYTEA).loweredBy(BytesFunctions::inJava)),
+                  takes(BYTES.describedAs(SqlType.DYNAMIC), STRING)
+                      .returns(BytesTypes.BYTEA)
+                      .loweredBy(BytesFunctions::inJava)),
           scalar(
                   "encode(bytes, format)",
                   "Writes `hex`, `base64` or `escape`",

@@ -77,7 +77,7 @@ final class FormatFunctions {
   private FormatFunctions() {}
 
   private static Overload toChar(String function, ParameterType value) {
-    return takes(value, TEXT)
+    return takes(value.describedAs(SqlType.DYNAMIC), TEXT)
         .returns(SqlType.TEXT)
         .loweredBy(
             call -> {

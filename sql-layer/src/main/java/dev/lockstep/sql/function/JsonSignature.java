@@ -4,6 +4,8 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.JsonValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.type.Casts;
 import dev.lockstep.sql.type.Casts.Fit;
 import dev.lockstep.sql.type.JsonTypes;
@@ -107,7 +109,7 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
       if (parameter.equals(DOCUMENT)) {
         values.add(JsonValues.as(call.context(), documentType(call.name()), argument).sql());
       } else if (parameter.equals(VALUE)) {
-        values.add(JsonValues.of(call.context(), argument));
+        values.add(JsonValues.of(call.context(), asStored(call, argument)));
       } else if (parameter.equals(FLAG)) {
         values.add(call.conversions().toCondition(argument).sql());
       } else {
@@ -115,6 +117,16 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
       }
     }
     return values;
+  }
+
+  /** Released indexes have a bare column in quotes here. */
+  private static Operand asStored(Call call, Operand argument) {
+    return call.site().isTable()
+            && argument.is(Form.COLUMN)
+            && argument.column() != null
+            && argument.sql().equals(argument.bound().name())
+        ? argument.at(argument.node(), Words.name(argument.sql()))
+        : argument;
   }
 
   private SqlType documentType(String name) {

@@ -136,7 +136,8 @@ final class TextFunctions {
               .inJava(
                   takes(
                           ParameterType.of(BytesTypes.BYTEA)
-                              .or(value -> value.is(Kind.TEXT) || CitextTypes.isCitext(value)))
+                              .or(value -> value.is(Kind.TEXT) || CitextTypes.isCitext(value))
+                              .describedAs(SqlType.DYNAMIC))
                       .returns(SqlType.TEXT)),
           scalar("octet_length(s)", "The number of bytes in UTF-8", "octet_length(name)")
               .with(

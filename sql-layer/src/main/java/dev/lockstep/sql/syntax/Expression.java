@@ -178,6 +178,21 @@ public record Expression(
     return form == Form.CALL && name.equals(function);
   }
 
+  /** Whether the standard mode reads this as {@code x = ANY (array)}, not as a test of a list. */
+  public boolean testsArray() {
+    if (operands.size() != 2
+        || operand(1).form != Form.QUANTIFIED
+        || operand(1).operands.size() != 1) {
+      return false;
+    }
+    Expression member = operand(1).operand(0).ungrouped();
+    return switch (member.form) {
+      case SUBQUERY, NUMBER, NULL, BLOB, TYPED_LITERAL -> false;
+      case STRING -> member.name.strip().startsWith("{");
+      default -> !member.isWord("TRUE") && !member.isWord("FALSE");
+    };
+  }
+
   /** Whether this calls an aggregate function, with or without OVER. */
   public boolean isAggregateCall() {
     boolean isScalar = (isCallOf("min") || isCallOf("max")) && operands.size() > 1;

@@ -23,11 +23,11 @@ public final class EnumSql {
   private EnumSql() {}
 
   public static String rankOf(String label, EnumType type) {
-    return "CASE " + label + " " + branches(RANK, type);
+    return "CASE " + label + " " + branches(RANK, type) + " END";
   }
 
   public static String labelOf(String rank, EnumType type) {
-    return "CASE " + rank + " " + branches(LABEL, type);
+    return "CASE " + rank + " " + branches(LABEL, type) + " END";
   }
 
   /** The first branch is never taken. It lets {@link #renewed} find the others. */
@@ -37,7 +37,7 @@ public final class EnumSql {
         .mapToObj(rank -> branch.formatted(Words.string(type.labels().get(rank)), rank))
         .collect(
             Collectors.joining(
-                "", "WHEN NULL THEN " + Words.string(result + type.storedName()), " END"));
+                "", "WHEN NULL THEN " + Words.string(result + type.storedName()), ""));
   }
 
   /** Whether a stored definition has a column, conversion or ordering of the enum. */
@@ -58,15 +58,23 @@ public final class EnumSql {
             words.text(i, i + 1).replace(text, renewedName(text, old, now)));
       } else if (words.are(i, "WHEN", "NULL", "THEN")) {
         for (String result : List.of(RANK, LABEL)) {
-          String outdated = branches(result, old);
-          if (stored.startsWith(outdated, token.start())) {
-            edited.replace(
-                new Span(token.start(), token.start() + outdated.length()), branches(result, now));
+          if (words.is(i + 3, SqlToken.Type.STRING)
+              && words.unquoted(i + 3).equals(result + old.storedName())) {
+            edited.replace(branchesAt(i, words), branches(result, now));
           }
         }
       }
     }
     return edited.current();
+  }
+
+  /** Finds the branches by their tokens, since Calcite may have written them again. */
+  private static Span branchesAt(int first, Words words) {
+    int end = first;
+    while (words.are(end, "WHEN")) {
+      end += 4;
+    }
+    return new Span(words.tokens().get(first).start(), words.tokens().get(end - 1).end());
   }
 
   private static String renewedName(String specification, EnumType old, EnumType now) {

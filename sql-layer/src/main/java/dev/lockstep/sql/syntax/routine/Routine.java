@@ -1,5 +1,7 @@
 package dev.lockstep.sql.syntax.routine;
 
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.util.List;
 
 /**
@@ -105,6 +107,24 @@ public record Routine(
 
   public List<Parameter> outputs() {
     return parameters.stream().filter(Parameter::isOutput).toList();
+  }
+
+  /**
+   * Whether a trigger function may change a column of its row. It cannot if it never mentions the
+   * column, and uses no row as a whole except to return NEW.
+   */
+  public boolean mayAssignToRow(String column) {
+    Words words = Words.of(source);
+    for (int i = 0; i < words.size(); i++) {
+      String word = words.unquoted(i);
+      boolean isReturned = i > 0 && words.are(i - 1, "RETURN");
+      boolean isRow = SqlNames.same(word, "new") || SqlNames.same(word, "old");
+      if (SqlNames.same(word, column)
+          || (isReturned ? !words.are(i, "NEW") : isRow && !words.isSymbol(i + 1, '.'))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public boolean isTriggerFunction() {
