@@ -197,3 +197,13 @@ SELECT ms::text, 'blue' = ANY (ms) FROM many ORDER BY ms[1]
 > ms text | ?column? bool
 > {happy} | false
 > {blue,meh} | true
+-- A view with DISTINCT ON learns the place of a new label.
+CREATE TYPE size AS ENUM ('small', 'large')
+CREATE TABLE box (shelf int, s size)
+CREATE VIEW smallest AS SELECT DISTINCT ON (shelf) shelf, s::text AS s FROM box ORDER BY shelf, box.s
+ALTER TYPE size ADD VALUE 'tiny' BEFORE 'small'
+INSERT INTO box VALUES (1, 'small'), (1, 'tiny')
+> 2 changed
+SELECT s FROM smallest
+> s text
+> tiny

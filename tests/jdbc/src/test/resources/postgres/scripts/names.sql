@@ -71,3 +71,13 @@ refused 0AL01: INSERT INTO staff (id) VALUES (1) ON CONFLICT (id) DO UPDATE SET 
 fails 42803: UPDATE staff SET pay = max(pay) + (SELECT min(pay) FROM staff)
 fails 42803: SELECT pay FROM staff HAVING pay > 1
 fails 42P20: SELECT id FROM staff WHERE row_number() OVER () = 1
+-- A subquery in RETURNING can read the columns that a BEFORE trigger leaves alone.
+CREATE TABLE part (id int PRIMARY KEY, whole int, name text, weight int, touched int)
+INSERT INTO part VALUES (1, NULL, 'car', 0, 0), (2, 1, 'door', 0, 0)
+> 2 changed
+CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.touched := 1; RETURN NEW; END $$
+CREATE TRIGGER touch BEFORE UPDATE ON part FOR EACH ROW EXECUTE FUNCTION touch()
+UPDATE part SET weight = 5 WHERE id = 2 RETURNING (SELECT name FROM part p WHERE p.id = part.whole) AS whole
+> whole text
+> car
+refused 0AL01: UPDATE part SET weight = 6 RETURNING (SELECT touched FROM part p WHERE p.id = part.whole)

@@ -118,8 +118,11 @@ final class UnappliedWrites {
     Set<String> names = new HashSet<>();
     for (Plan.Statement query : queries.statements()) {
       ModeEffects mode = query.analyzed().mode();
-      names.addAll(
-          MigratedTables.namesIn(mode.isRewritten() ? mode.originalSql() : query.call().sql()));
+      // A translation may both add and drop names.
+      names.addAll(MigratedTables.namesIn(query.call().sql()));
+      if (mode.isRewritten()) {
+        names.addAll(MigratedTables.namesIn(mode.originalSql()));
+      }
     }
     return names;
   }

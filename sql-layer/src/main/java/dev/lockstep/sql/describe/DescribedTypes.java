@@ -96,7 +96,7 @@ final class DescribedTypes {
     }
     return switch (node.form()) {
       case NULL, PARAMETER -> ValueType.NULL;
-      case ARITHMETIC -> of(node.operand(0)).computedWith(of(node.operand(1)));
+      case ARITHMETIC -> ofTerm(node.operand(0)).computedWith(ofTerm(node.operand(1)));
       case SIGN -> of(node.operand(0)).number();
       case BITWISE -> ValueType.BIGINT;
       case CAST -> ofCast(node);
@@ -104,6 +104,11 @@ final class DescribedTypes {
       case CONCATENATION, JSON_PATH -> ValueType.TEXT;
       default -> ValueType.ANY;
     };
+  }
+
+  /** SQLite's percentile is a floating-point number, so arithmetic on it gives no BIGINT. */
+  private ValueType ofTerm(Bound term) {
+    return term.bare().isCallOf("percentile_disc") ? ValueType.REAL : of(term);
   }
 
   private static ValueType ofCast(Bound cast) {

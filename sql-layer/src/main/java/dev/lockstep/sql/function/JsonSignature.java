@@ -5,7 +5,7 @@ import dev.lockstep.sql.lower.value.JsonValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.Casts;
 import dev.lockstep.sql.type.Casts.Fit;
 import dev.lockstep.sql.type.JsonTypes;
@@ -125,7 +125,7 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
             && argument.is(Form.COLUMN)
             && argument.column() != null
             && argument.sql().equals(argument.bound().name())
-        ? argument.at(argument.node(), Words.name(argument.sql()))
+        ? argument.at(argument.node(), SqlNames.quoted(argument.sql()))
         : argument;
   }
 
