@@ -88,6 +88,9 @@ final class ArgumentCasts {
         inCall.push(inCall.element() || (i > 0 && mayNameRoutine(tokens.get(i - 1))));
       } else if (token.is(")") && inCall.size() > 1) {
         inCall.pop();
+      } else if (sql.startsWith("??", token.start())) {
+        // This is an operator of two tokens.
+        i++;
       } else if (token.is("?")) {
         Class<?> type = classes.apply(marker++);
         if (inCall.element() && type != null && TYPES.containsKey(type)) {

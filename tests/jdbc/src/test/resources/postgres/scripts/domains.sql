@@ -55,3 +55,17 @@ SELECT * FROM d ORDER BY id
 > 3 | C
 > 4 | NULL
 > 5 | X
+
+-- A cast evaluates its operand for each row, and in its own query.
+CREATE DOMAIN tally AS BIGINT CHECK (VALUE >= 0)
+CREATE DOMAIN token AS UUID NOT NULL
+SELECT count(DISTINCT gen_random_uuid()::token) AS n FROM d
+> n int8
+> 5
+SELECT (count(*) + (SELECT 0))::tally AS n FROM d
+> n int8
+> 5
+SELECT row_number() OVER (ORDER BY id)::tally::tally AS n FROM d WHERE id < 3 ORDER BY id
+> n int8
+> 1
+> 2

@@ -6,6 +6,7 @@ import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.function.DomainCasts;
 import dev.lockstep.sql.function.MissingFunctions;
 import dev.lockstep.sql.legacy.LateralRows;
 import dev.lockstep.sql.syntax.Expression;
@@ -88,6 +89,8 @@ final class NameBinder {
       return wholeRow(node, Objects.toString(node.qualifier(), "*"), scope);
     } else if (node.isWord("LOCALTIMESTAMP") && !expressions.site().isStored()) {
       return inlined("CAST(CURRENT_TIMESTAMP AS TIMESTAMP)", node, scope);
+    } else if (node.isWord(DomainCasts.ANY_COLUMN) && expressions.inliner().isInlining()) {
+      return inlined(anyColumn(scope), node, scope);
     }
     Reference column = scope.resolve(node.qualifier(), node.name());
     if (column == null) {
@@ -96,6 +99,17 @@ final class NameBinder {
       throw errors.ambiguous(node);
     }
     return column(node, column);
+  }
+
+  private static String anyColumn(@Nullable Scope scope) {
+    if (scope == null) {
+      return "NULL";
+    } else if (scope.slots(null).isEmpty()) {
+      return anyColumn(scope.outer());
+    }
+    Scope.Slot first = scope.slots(null).get(0);
+    String table = first.source().alias();
+    return (table == null ? "" : Words.name(table) + ".") + Words.name(first.column().name());
   }
 
   private Bound otherThanColumn(Expression node, Scope scope)

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
@@ -10,6 +12,12 @@ import java.util.Objects;
 
 /** Defines a cast to a domain as a cast to its base type, followed by its checks. */
 public final class DomainCasts {
+  /**
+   * In a definition, stands for any column of the present row, or NULL if there is no row. SQLite
+   * evaluates a subquery that names no such column only once.
+   */
+  public static final String ANY_COLUMN = "lockstep_any_column";
+
   static final List<Overload> ALL =
       List.of(
           Overload.of("CAST", ParameterType.ANY)
@@ -43,10 +51,25 @@ public final class DomainCasts {
                         || part.query() != null
                         || FunctionTable.isVolatileCall(part)
                         || isCastToDomain(part, call.site()));
-    return isRepeatable
-        ? checked(value, domain)
-        : "(SELECT %s FROM (SELECT %s AS lockstep_value))"
-            .formatted(checked("lockstep_value", domain), value);
+    Bound operand = call.operand(0);
+    if (isRepeatable || operand.contains(DomainCasts::dependsOnItsQuery)) {
+      return checked(value, domain);
+    }
+    boolean needsRow = call.facts(0).isVolatile() && !namesColumn(operand);
+    return "(SELECT %s FROM (SELECT %s AS lockstep_value%s))"
+        .formatted(
+            checked("lockstep_value", domain),
+            value,
+            needsRow ? ", " + ANY_COLUMN + " AS lockstep_row" : "");
+  }
+
+  /** Whether a call such as {@code count(*)} would see other rows inside a subquery. */
+  private static boolean dependsOnItsQuery(Bound part) {
+    return part.form() == Form.WINDOW || (part.isAggregate() && !namesColumn(part));
+  }
+
+  private static boolean namesColumn(Bound value) {
+    return value.contains(part -> part.meaning() instanceof Reference);
   }
 
   private static String checked(String value, Domain domain) throws StatementException {

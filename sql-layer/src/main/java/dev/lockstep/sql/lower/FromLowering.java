@@ -74,7 +74,7 @@ record FromLowering(QueryLowering queries, EditedText text) {
     return "%s(%s) AS %s"
         .formatted(
             function.isLateral() ? "LATERAL " : "",
-            queries.source(function.query()),
+            queries.plainSource(function.query()),
             Words.name(function.alias()));
   }
 

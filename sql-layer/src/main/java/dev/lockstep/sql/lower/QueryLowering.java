@@ -110,6 +110,11 @@ final class QueryLowering {
     return fenced(query, query(query, true));
   }
 
+  /** Like {@link #source}, for a reader that knows nothing of {@link DigitColumns}. */
+  String plainSource(BoundQuery query) throws StatementException {
+    return fenced(query, query(query));
+  }
+
   /**
    * Returns the SQL for the span of the subquery's tree. For the role ROW, it fails at a second
    * row.
