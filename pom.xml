@@ -858,8 +858,6 @@
                   <arg>-Xep:WaitNotInLoop:ERROR</arg>
                   <arg>-Xep:SynchronizeOnNonFinalField:ERROR</arg>
                   <arg>-Xep:ReferenceEquality:ERROR</arg>
-                  <arg>-Xep:NullAway:ERROR</arg>
-                  <arg>-XepOpt:NullAway:AnnotatedPackages=dev.lockstep.sql.(type|legacy|function|bind|describe|lower|standard)</arg>
                 </compilerArgs>
               </configuration>
               <dependencies>
@@ -872,11 +870,6 @@
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
                   <version>${error-prone.version}</version>
-                </dependency>
-                <dependency>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
                 </dependency>
               </dependencies>
             </plugin>

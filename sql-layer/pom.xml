@@ -133,4 +133,68 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <!--
+            Compiles the packages that declare @Nullable once more, with NullAway. Error Prone finds NullAway only
+            as a plug-in of javac, and the goal "compile" would make these classes the module's artifact.
+          -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>null-check</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compilerId>javac</compilerId>
+                  <compileSourceRoots>${project.build.sourceDirectory}</compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/null-check</outputDirectory>
+                  <testIncludes>
+                    <include>dev/lockstep/sql/type/**</include>
+                    <include>dev/lockstep/sql/legacy/**</include>
+                    <include>dev/lockstep/sql/function/**</include>
+                    <include>dev/lockstep/sql/bind/**</include>
+                    <include>dev/lockstep/sql/describe/**</include>
+                    <include>dev/lockstep/sql/lower/**</include>
+                    <include>dev/lockstep/sql/standard/**</include>
+                  </testIncludes>
+                  <compilerArgs combine.self="override">
+                    <arg>-implicit:none</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.lockstep.sql.(type|legacy|function|bind|describe|lower|standard)</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${error-prone.version}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId>
+                      <artifactId>nullaway</artifactId>
+                      <version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

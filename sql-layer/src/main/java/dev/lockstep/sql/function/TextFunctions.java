@@ -321,7 +321,7 @@ final class TextFunctions {
         + ")";
   }
 
-  private static String leftPadOnce(List<Argument> arguments) {
+  private static @Nullable String leftPadOnce(List<Argument> arguments) {
     return arguments.size() == 2 || arguments.get(2).isOneCharacter()
         ? "substr(" + wholeFilling(arguments) + " || substr(?1, 1, max(0, ?2)), likely(-?2))"
         : null;

@@ -333,8 +333,10 @@ final class ChangeLowering {
               : context
                   .conversions()
                   .assign(values.get(i), target.type(), target.label(), checksReject);
-      boolean isKey = key != null && key.isNamed(target.name());
-      values.set(i, isKey ? value.with(key.required(value.sql()), value.type()) : value);
+      if (key != null && key.isNamed(target.name())) {
+        value = value.with(key.required(value.sql()), value.type());
+      }
+      values.set(i, value);
     }
   }
 }

@@ -33,7 +33,7 @@ public record SqlType(
     Set<Trait> traits,
     Variant variant,
     Set<Integer> parameters,
-    CustomType custom) {
+    @Nullable CustomType custom) {
   /**
    * The families of types. The declaration order matters: when two numeric kinds are mixed, or DATE
    * and TIMESTAMP, the result has the kind that is declared later. For example, INTEGER and DECIMAL
@@ -210,7 +210,7 @@ public record SqlType(
   }
 
   /** Notes that an untyped value is meant as an array, unless the array type is null. */
-  public SqlType withArray(ArrayType array) {
+  public SqlType withArray(@Nullable ArrayType array) {
     return array == null || is(Kind.CUSTOM)
         ? this
         : new SqlType(Kind.DYNAMIC, size, scale, magnitude, traits, variant, parameters, array);

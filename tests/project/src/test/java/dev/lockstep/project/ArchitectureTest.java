@@ -6,6 +6,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.SqlParser;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -125,6 +128,38 @@ final class ArchitectureTest {
         .check(CLASSES);
   }
 
+  @Test
+  void binderWritesNoSql() {
+    noClasses()
+        .that(resideInAnyPackage(SQL + "type", SQL + "bind..", SQL + "describe"))
+        .should()
+        .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(EditedText.class))
+        .check(CLASSES);
+  }
+
+  @Test
+  void bindingAndLoweringParseNothing() {
+    noClasses()
+        .that(
+            resideInAnyPackage(
+                SQL + "type", SQL + "function", SQL + "bind..", SQL + "describe", SQL + "lower.."))
+        .should()
+        .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(SqlParser.class))
+        .because("nothing learns a name or a type from generated text")
+        .check(CLASSES);
+  }
+
+  /** Lower the number when a class stops parsing. New code takes a tree. */
+  @Test
+  void noFurtherClassesParse() {
+    assertThat(
+            CLASSES.get(SqlParser.class).getDirectDependenciesToSelf().stream()
+                .map(dependency -> dependency.getOriginClass().getName().replaceAll("\\$.*", ""))
+                .filter(name -> !name.startsWith(SQL + "syntax."))
+                .distinct())
+        .hasSizeLessThanOrEqualTo(1);
+  }
+
   /** The package {@code state.snapshot} is left out: it converts the file of a new cluster. */
   @Test
   void replicasUseNoTranslator() {
@@ -139,7 +174,9 @@ final class ArchitectureTest {
         .transitivelyDependOnClassesThat(
             resideInAnyPackage(
                 SQL + "catalog..",
+                SQL + "type..",
                 SQL + "function..",
+                SQL + "bind..",
                 SQL + "lower..",
                 SQL + "ddl..",
                 SQL + "routine..",

@@ -111,7 +111,7 @@ public record Calculation(
     return new Calculation(type, "d", List.of(sql), "(" + units + ")", true, true);
   }
 
-  private static String unitsOf(Operand operand) {
+  private static @Nullable String unitsOf(Operand operand) {
     SqlType type = operand.type();
     if (type.isInteger()) {
       return "(" + operand.sql() + ")";
@@ -324,14 +324,16 @@ public record Calculation(
   }
 
   private String value() {
-    return type.scale() == 0 ? units : units + " / " + powerOfTen(type.scale()) + ".0";
+    String whole = Objects.requireNonNull(units);
+    return type.scale() == 0 ? whole : whole + " / " + powerOfTen(type.scale()) + ".0";
   }
 
   /** Returns the units form for a scale that is not less than the own one. */
   public String unitsAt(int scale) {
+    String whole = Objects.requireNonNull(units);
     return scale == type.scale()
-        ? units
-        : "(" + units + " * " + powerOfTen(scale - type.scale()) + ")";
+        ? whole
+        : "(" + whole + " * " + powerOfTen(scale - type.scale()) + ")";
   }
 
   /** Returns whether every value of the type converts to a scaled integer and back without loss. */

@@ -96,9 +96,10 @@ public final class Comparisons {
     }
     List<Operand> unrounded = new ArrayList<>();
     for (Operand operand : operands) {
+      Calculation calculation = operand.calculation();
       unrounded.add(
-          operand.isQuotient()
-              ? operand.marked(operand.calculation().unrounded("comparand"), operand.type())
+          calculation != null && operand.isQuotient()
+              ? operand.marked(calculation.unrounded("comparand"), operand.type())
               : operand);
     }
     return unrounded;
