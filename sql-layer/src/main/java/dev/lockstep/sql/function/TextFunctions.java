@@ -17,6 +17,7 @@ import dev.lockstep.sql.type.CitextTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The functions of texts. In their templates, {@code likely()} lets a negative start of {@code

@@ -8,6 +8,7 @@ import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
