@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -49,6 +50,23 @@ final class ImpliedNames extends TreeWalker<RuntimeException> {
       }
     }
     return names;
+  }
+
+  /**
+   * Returns the index of the only result that a key names although it has another label, as {@code
+   * sold} names {@code sold::date}. Returns -1 if there is none.
+   */
+  static int indexOf(Expression key, Results results) {
+    if (key.form() != Form.COLUMN
+        || key.qualifier() != null
+        || results.relation().column(key.name()) != null) {
+      return -1;
+    }
+    List<Results.Item> named =
+        results.items().stream()
+            .filter(item -> !item.label().isEmpty() && SqlNames.same(key.name(), of(item.tree())))
+            .toList();
+    return named.size() == 1 ? results.values().indexOf(named.get(0).values().get(0)) : -1;
   }
 
   /** Returns a result's alias, or the name that PostgreSQL takes from a function or column. */
@@ -112,7 +130,7 @@ final class ImpliedNames extends TreeWalker<RuntimeException> {
 
   private static boolean isSortKey(QueryTree query, Output output) {
     Expression value = output.expression();
-    // In SELECT date(date) … ORDER BY date, the key remains the table's column.
+    // SELECT date(date) … ORDER BY date keeps its label.
     return value.form() == Form.CALL
         && !value.contains(node -> node.isWord(value.name()))
         && query.orderBy().stream().anyMatch(key -> key.operand(0).isWord(value.name()));

@@ -159,7 +159,7 @@ final class ChangeLowering {
           text.current(head) + " (" + FromLowering.names(names) + ") ");
     }
     for (int i = 0; i < insert.upserts().size(); i++) {
-      upsert(insert.upserts().get(i), tree.upserts().get(i).constraint());
+      upsert(insert.upserts().get(i), tree.upserts().get(i));
     }
   }
 
@@ -218,8 +218,9 @@ final class ChangeLowering {
     text.replace(head.through(insert.source()), text.current(head) + " (" + names + ") " + rows);
   }
 
-  private void upsert(BoundChange.Upsert upsert, @Nullable ObjectName constraint)
+  private void upsert(BoundChange.Upsert upsert, StatementTree.Upsert tree)
       throws StatementException {
+    ObjectName constraint = tree.constraint();
     if (constraint != null) {
       text.replace(
           constraint.span(),
@@ -238,6 +239,9 @@ final class ChangeLowering {
           node.place(), (EqualityKeys.isIndexedByKey(key) ? EqualityKeys.orValue(key) : key).sql());
     }
     context.moveTo(site);
+    if (upsert.index().stream().anyMatch(node -> node.bare().form() != Form.COLUMN)) {
+      new ConflictTarget(upsert.index(), tree.key()).respell(site.catalog(), table.name(), text);
+    }
     set(upsert.assignments());
     queries.putAll(upsert.clauses(), text);
   }

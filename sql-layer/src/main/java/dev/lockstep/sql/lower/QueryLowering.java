@@ -212,7 +212,7 @@ final class QueryLowering {
       // FETCH FIRST ROW ONLY has no text for its count.
       String sql = "1";
       if (place.start() < place.end()) {
-        sql = value.is(Form.NULL) ? (isCount ? "-1" : "0") : expressions.checked(value).sql();
+        sql = rows(value, isCount ? "-1" : "0");
         text.replace(place, sql);
       }
       if (isCount) {
@@ -224,6 +224,17 @@ final class QueryLowering {
     if (limit.standardSpelling() != null && !limit.withTies()) {
       text.replace(limit.standardSpelling(), "LIMIT " + count + offset);
     }
+  }
+
+  /** A bare parameter stays as it is, because SQLite plans the query with its value. */
+  private String rows(Bound value, String ifNull) throws StatementException {
+    if (value.is(Form.NULL)) {
+      return ifNull;
+    }
+    String sql = expressions.checked(value).sql();
+    return value.literal() != null || value.is(Form.PARAMETER) || value.isCallOf("coalesce")
+        ? sql
+        : "coalesce(" + sql + ", " + ifNull + ")";
   }
 
   /**
