@@ -6,8 +6,10 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.text.Span;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -95,9 +97,15 @@ final class Inliner {
       present.call().requireRepeatable(index);
     }
     Bound argument = present.arguments().get(index).unchecked();
+    Template template = present.template();
+    Span place = parameter.span();
+    // A function's arguments get more parentheses than they need, as in released indexes.
+    boolean isOfFunction = present.call() != null && present.call().syntax().form() == Form.CALL;
     boolean isSafe =
-        present.template().isWholeArgument(parameter.span()) || isSelfContained(argument.written());
-    return (isSafe ? argument : parenthesized(argument)).at(parameter.span());
+        template.isWholeArgument(place)
+            || isSelfContained(argument.written())
+            || (!isOfFunction && (template.isCast(place) || bindsTightly(argument.written())));
+    return (isSafe ? argument : parenthesized(argument)).at(place);
   }
 
   static Bound parenthesized(Bound value) throws StatementException {
@@ -108,11 +116,17 @@ final class Inliner {
         .at(value.place());
   }
 
+  private static boolean bindsTightly(Expression node) {
+    return switch (node.form()) {
+      case POSTFIX_CAST, TYPED_LITERAL, ARRAY, SUBSCRIPT -> true;
+      default -> false;
+    };
+  }
+
   /** Whether an operand needs no parentheses beside any operator. */
   private static boolean isSelfContained(Expression node) {
     return switch (node.form()) {
       case NULL, STRING, BLOB, PARAMETER, NOW, COLUMN, GROUP, CAST, CALL, SUBQUERY -> true;
-      case TYPED_LITERAL, ARRAY, SUBSCRIPT -> true;
       case NUMBER -> !node.name().startsWith("-");
       default -> false;
     };

@@ -26,6 +26,12 @@ public record Template(String sql, Expression body) {
     return template;
   }
 
+  /** Whether a parameter is the whole operand of a CAST. */
+  public boolean isCast(Span parameter) {
+    return sql.startsWith("CAST(", parameter.start() - "CAST(".length())
+        && sql.startsWith(" AS ", parameter.end());
+  }
+
   /** Whether a parameter is a whole argument of a call, so that no operator can tear it apart. */
   public boolean isWholeArgument(Span parameter) {
     return (sql.startsWith("(", parameter.start() - 1)
