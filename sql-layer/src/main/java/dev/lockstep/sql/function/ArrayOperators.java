@@ -1,31 +1,32 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.runtime.value.ArrayText;
-import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.type.ArrayTypes;
-import dev.lockstep.sql.lower.value.ArrayValues;
-import dev.lockstep.sql.runtime.value.Coercion;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.stream.IntStream;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import java.util.StringJoiner;
-import dev.lockstep.sql.type.TypeErrors;
-import dev.lockstep.sql.type.TypeFamily;
-import dev.lockstep.sql.type.TypeNames;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import static dev.lockstep.sql.function.ArraySignature.ARRAY;
 import static dev.lockstep.sql.function.ArraySignature.ELEMENT;
 import static dev.lockstep.sql.function.ArraySignature.INDEX;
 import static dev.lockstep.sql.function.ArraySignature.comparing;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.ArrayValues;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.ArrayText;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.ArrayTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
+import dev.lockstep.sql.type.TypeFamily;
+import dev.lockstep.sql.type.TypeNames;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The overloads of the constructor, casts, subscripts and operators of arrays. */
 final class ArrayOperators {
@@ -37,9 +38,11 @@ final class ArrayOperators {
           Overload.of("ARRAY")
               .when(call -> call.syntax().query() != null)
               .definedAs(
-                  "coalesce((WITH lockstep_elements (element) AS (SELECT * FROM lockstep_argument_rows)"
-                      + " SELECT array_agg(element) FROM lockstep_elements), '{}')"),
-          ArraySignature.of(ELEMENT).givesArray(ArrayOperators::constructor)
+                  "coalesce((WITH lockstep_elements (element) AS (SELECT * FROM"
+                      + " lockstep_argument_rows) SELECT array_agg(element) FROM"
+                      + " lockstep_elements), '{}')"),
+          ArraySignature.of(ELEMENT)
+              .givesArray(ArrayOperators::constructor)
               .named("ARRAY")
               .optional(1)
               .variadic()

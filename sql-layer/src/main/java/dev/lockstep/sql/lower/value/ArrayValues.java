@@ -1,21 +1,22 @@
 package dev.lockstep.sql.lower.value;
 
-import java.util.ArrayList;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.type.ArrayTypes;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.type.ArrayTypes;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeFamily;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** An array is held as its {@link ArrayText}. */
 public final class ArrayValues extends Representation {
   ArrayValues(Context context) {
