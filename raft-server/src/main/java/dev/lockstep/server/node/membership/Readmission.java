@@ -5,6 +5,7 @@ import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
@@ -21,11 +22,12 @@ import java.util.stream.Stream;
 /**
  * The {@link Admission} of a running node whose copy of one database has lost its log. The copy's
  * log must be closed, so that it cannot vote for its own removal. Each instance is one look at the
- * group, taken from its leader.
+ * group, taken from its leader. A copy that has lost only its state finds its donors that way.
  */
 public final class Readmission {
   private static final int ANSWER_MILLIS = 5_000;
 
+  private final PeerLogin login;
   private final Members members;
   private final Admission admission;
   private final ServerMessage.Members known;
@@ -33,6 +35,7 @@ public final class Readmission {
 
   private Readmission(NodeConfig config, Members members, List<Topology.Member> nodes)
       throws IOException, NodeStartException {
+    this.login = config.login();
     this.members = members;
     // The copy's own list is as old as its loss, and all its members may have left since.
     Stream<InetSocketAddress> others =
@@ -61,12 +64,17 @@ public final class Readmission {
     if (known.version() < members.list().version()) {
       throw new IOException(known.leader() + " has an older list of members than this node");
     }
-    known.members().stream()
-        .filter(member -> !member.id().equals(config.node()))
-        .forEach(member -> statuses.put(member.id(), statusOf(member, config.login())));
   }
 
-  private static PeerStatus statusOf(ClusterMember member, PeerLogin login) {
+  private PeerStatus statusOf(String node) {
+    return others().stream()
+        .filter(member -> member.id().equals(node))
+        .findFirst()
+        .map(member -> statuses.computeIfAbsent(node, unused -> askStatus(member)))
+        .orElse(PeerStatus.UNKNOWN);
+  }
+
+  private PeerStatus askStatus(Member member) {
     try (AdminClient client =
         AdminClient.open(login, member.host(), member.clientPort(), "", ANSWER_MILLIS).client()) {
       return PeerStatus.parse(client.status());
@@ -96,6 +104,16 @@ public final class Readmission {
     return known;
   }
 
+  /** Returns the members in the leader's list, except this node. */
+  public List<Member> others() {
+    return known.members().stream()
+        .filter(member -> !member.id().equals(members.identity().node()))
+        .map(
+            member ->
+                new Member(member.id(), member.host(), member.raftPort(), member.clientPort()))
+        .toList();
+  }
+
   /** Whether the group has committed the removal of the former self, or never listed it. */
   public boolean isRemoved() {
     return formerSelf().isEmpty();
@@ -112,7 +130,7 @@ public final class Readmission {
   }
 
   private String ofLeader(String key) throws IOException {
-    String value = statuses.getOrDefault(known.leader(), PeerStatus.UNKNOWN).values().get(key);
+    String value = statusOf(known.leader()).values().get(key);
     if (value == null) {
       throw new IOException("the leader " + known.leader() + " does not answer");
     }
@@ -147,7 +165,7 @@ public final class Readmission {
   }
 
   private boolean isHealthy(String node) {
-    PeerStatus status = statuses.getOrDefault(node, PeerStatus.UNKNOWN);
+    PeerStatus status = statusOf(node);
     return status.isFrom(node, known.clusterId()) && status.fault().isEmpty();
   }
 

@@ -3,6 +3,7 @@ package dev.lockstep.server.node.repair;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.node.NodeConfig;
@@ -12,6 +13,7 @@ import dev.lockstep.server.node.admin.ContentVerification;
 import dev.lockstep.server.node.admin.StateDownload;
 import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.membership.Readmission;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.snapshot.StateCopy;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,7 @@ public final class StateReceiver implements Rebuild.Source {
 
   private final NodeConfig config;
   private final Members members;
+  private final Supplier<List<Topology.Member>> nodes;
   private final Path directory;
   private final StateOptions options;
   private final RebuildSpaceCheck room;
@@ -64,12 +68,14 @@ public final class StateReceiver implements Rebuild.Source {
   /**
    * Creates a receiver without starting a download.
    *
+   * @param nodes the cluster's nodes
    * @param directory a directory used only for the download
    * @param log the node's log directory
    */
   public StateReceiver(
       NodeConfig config,
       Members members,
+      Supplier<List<Topology.Member>> nodes,
       TransferThrottle rate,
       Path directory,
       Path log,
@@ -80,6 +86,7 @@ public final class StateReceiver implements Rebuild.Source {
     this.origin = origin;
     this.config = config;
     this.members = members;
+    this.nodes = nodes;
     this.directory = directory;
     this.options = options;
     this.room = new RebuildSpaceCheck(directory, log, options.directory(), condemned, mark);
@@ -100,11 +107,18 @@ public final class StateReceiver implements Rebuild.Source {
   @Override
   public StateCopy receive() throws IOException, SQLException {
     try {
-      Entry entry = addEntry();
+      // A copy without a state applies nothing, so its own list lacks the members added since.
+      Readmission group = Readmission.ask(config, members, nodes.get());
+      Member leader =
+          group.others().stream()
+              .filter(member -> member.id().equals(group.known().leader()))
+              .findFirst()
+              .orElseThrow(() -> new IOException("no other node leads"));
+      long index = addEntryAt(leader);
       IOException failure = null;
-      for (Member member : donors(entry.leader())) {
+      for (Member member : donors(group.others(), leader)) {
         try {
-          return receiveFrom(member, entry.index());
+          return receiveFrom(member, index);
         } catch (DiskFullException e) {
           // The local disk is full, so another source would not help.
           throw e;
@@ -122,39 +136,10 @@ public final class StateReceiver implements Rebuild.Source {
     }
   }
 
-  private record Entry(Member leader, long index) {}
-
   /**
    * Makes the leader append to the Raft log, by opening and closing a client session there. Returns
-   * the leader and the new log index, which the downloaded database copy must have reached.
+   * the new log index, which the downloaded database copy must have reached.
    */
-  private Entry addEntry() throws IOException {
-    IOException failure = null;
-    for (Member member : others()) {
-      try {
-        String leader = leaderBy(member);
-        for (Member candidate : others()) {
-          if (candidate.id().equals(leader)) {
-            return new Entry(candidate, addEntryAt(candidate));
-          }
-        }
-        failure = new IOException("no other node leads");
-      } catch (IOException e) {
-        failure = e;
-      }
-    }
-    throw failure == null ? new IOException("there is no other node") : failure;
-  }
-
-  private String leaderBy(Member member) throws IOException {
-    AdminClient.Opened opened = open(member);
-    try (AdminClient client = opened.client()) {
-      return opened.welcome().topology().leader();
-    } finally {
-      forgetConnections();
-    }
-  }
-
   private long addEntryAt(Member leader) throws IOException {
     try (AdminClient client = open(leader).client()) {
       SessionId session = new SessionId(random.nextLong(), random.nextLong() | 1);
@@ -168,8 +153,8 @@ public final class StateReceiver implements Rebuild.Source {
   }
 
   /** Lists the nodes to download from. Confirmed followers come first, to spare the leader. */
-  private List<Member> donors(Member leader) throws IOException {
-    List<Member> candidates = new ArrayList<>(others());
+  private List<Member> donors(List<Member> others, Member leader) throws IOException {
+    List<Member> candidates = new ArrayList<>(others);
     candidates.removeIf(this::isRebuilding);
     candidates.sort(Comparator.comparing(leader::equals));
     return donors.among(candidates, (one, other) -> areAlike(one, other, leader));
@@ -204,10 +189,6 @@ public final class StateReceiver implements Rebuild.Source {
     } finally {
       forgetConnections();
     }
-  }
-
-  private List<Member> others() {
-    return members.others();
   }
 
   private StateCopy receiveFrom(Member member, long indexMin) throws IOException, SQLException {

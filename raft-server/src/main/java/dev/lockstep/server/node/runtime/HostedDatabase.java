@@ -107,6 +107,7 @@ public final class HostedDatabase {
             new StateReceiver(
                 config,
                 members,
+                node.first::nodes,
                 node.repairRate,
                 directory.receivedOf(config.database()),
                 directory.logOf(config.database()),
