@@ -69,3 +69,11 @@ SELECT row_number() OVER (ORDER BY id)::tally::tally AS n FROM d WHERE id < 3 OR
 > n int8
 > 1
 > 2
+CREATE VIEW tokens AS SELECT id % 2 AS odd, gen_random_uuid()::token AS t FROM d GROUP BY id % 2
+SELECT count(DISTINCT t) AS n FROM tokens
+> n int8
+> 2
+SELECT count(DISTINCT t) AS n
+  FROM (SELECT gen_random_uuid()::token AS t FROM d GROUP BY ROLLUP (id % 2)) AS groups
+> n int8
+> 3

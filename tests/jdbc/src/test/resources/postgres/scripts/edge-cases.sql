@@ -363,3 +363,17 @@ unordered: SELECT id, sum(id / 4.0) OVER (ORDER BY id ROWS BETWEEN 1 PRECEDING A
 > 2 | NULL
 > 3 | NULL
 > 4 | NULL
+
+-- The order of a RANGE may come from a named window.
+CREATE TABLE framed (n int, sold timestamp, price numeric(10,2))
+INSERT INTO framed (n) VALUES (1), (2), (4)
+> 3 changed
+SELECT count(*) OVER (w RANGE 1 PRECEDING) AS c FROM framed WINDOW w AS (ORDER BY n) ORDER BY n
+> c int8
+> 1
+> 2
+> 1
+refused 0AL01: SELECT count(*) OVER (ORDER BY price RANGE 1 PRECEDING) FROM framed
+refused 0AL01: SELECT count(*) OVER (w RANGE 1 PRECEDING) FROM framed WINDOW w AS (ORDER BY sold)
+refused 0AL01: SELECT count(*) OVER x FROM framed
+  WINDOW w AS (ORDER BY price * price), v AS (w), x AS (v RANGE 1 PRECEDING)

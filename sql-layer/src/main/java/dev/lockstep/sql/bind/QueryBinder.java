@@ -156,6 +156,10 @@ final class QueryBinder {
       throws StatementException {
     if (!expressions.site().isStored()) {
       new Placement(scope).check(select, orderBy);
+      // The scale of a stored function's result is known only after its body is folded in.
+      if (expressions.storedCalls() == null) {
+        Frames.check(select, orderBy);
+      }
     }
     Grouping.check(select, orderBy, scope);
     DistinctOn.check(select, orderBy, expressions);

@@ -7,6 +7,7 @@ import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.DomainCasts;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -37,7 +38,11 @@ record ResultBinder(QueryBinder queries, Scope scope) {
         items.add(new Results.Item(output, star(node, columns), ""));
         continue;
       }
-      Bound value = queries.expressions().root(node, scope);
+      // A column that only ties a subquery to the present row need not be grouped.
+      Bound value =
+          DomainCasts.ANY_COLUMN.equals(output.alias())
+              ? queries.expressions().bind(node, scope)
+              : queries.expressions().root(node, scope);
       if (kind != Kind.OF_SUBQUERY || outputs.size() > 1) {
         queries.expressions().requireValue(value);
       }

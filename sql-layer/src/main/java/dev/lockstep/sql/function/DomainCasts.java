@@ -14,7 +14,8 @@ import java.util.Objects;
 public final class DomainCasts {
   /**
    * In a definition, stands for any column of the present row, or NULL if there is no row. SQLite
-   * evaluates a subquery that names no such column only once.
+   * evaluates a subquery that names no such column only once. It is also the alias of that column,
+   * by which a stored view still shows that the value is not used.
    */
   public static final String ANY_COLUMN = "lockstep_any_column";
 
@@ -60,7 +61,7 @@ public final class DomainCasts {
         .formatted(
             checked("lockstep_value", domain),
             value,
-            needsRow ? ", " + ANY_COLUMN + " AS lockstep_row" : "");
+            needsRow ? ", " + ANY_COLUMN + " AS " + ANY_COLUMN : "");
   }
 
   /** Whether a call such as {@code count(*)} would see other rows inside a subquery. */

@@ -28,7 +28,6 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.type.Site.Destination;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -219,15 +218,6 @@ final class ExpressionLowering {
         allChecked(node.operands()).stream()
             .map(key -> key.is(Form.SORT_KEY) ? key : EqualityKeys.orValue(key))
             .toList();
-    if (node.name().equals("RANGE") && !keys.isEmpty()) {
-      SqlType type = keys.get(keys.size() - 1).type();
-      if (type.isMoment() || type.isInterval() || (type.is(Kind.DECIMAL) && type.scale() != 0)) {
-        throw Refusal.unsupported(
-            "RANGE with an offset cannot be ordered by a "
-                + type.description()
-                + "; order by whole days, seconds or cents");
-      }
-    }
     return spliced(node, keys, allChecked(node.clauses()));
   }
 

@@ -1,8 +1,9 @@
 package dev.lockstep.sql.bind.tree;
 
+import dev.lockstep.sql.syntax.QueryTree.Select;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.syntax.QueryTree.Select;
+
 /**
  * One SELECT, or one row of VALUES.
  *
@@ -23,6 +24,12 @@ public record BoundSelect(
 
   public @Nullable Bound where() {
     return tree.where() == null ? null : clauses.get(tree.distinctOn().size());
+  }
+
+  /** Returns the definitions of the WINDOW clause. */
+  public List<Bound> windows() {
+    int end = clauses.size() - (tree.qualify() == null ? 0 : 1);
+    return clauses.subList(end - tree.windows().size(), end);
   }
 
   public List<Bound> groupBy() {
