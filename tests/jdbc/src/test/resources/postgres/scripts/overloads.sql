@@ -261,3 +261,11 @@ SELECT count(DISTINCT oid) AS n FROM pg_proc WHERE proname = 'kind'
 SELECT kind(1)
 > kind text
 > numeric
+-- Some names of built-in functions are free for users.
+CREATE FUNCTION currval(n int) RETURNS int RETURN n + 1
+CREATE FUNCTION enum_first(a int, b int) RETURNS int RETURN a + b
+CREATE FUNCTION justify_days(n int) RETURNS int RETURN n + 3
+SELECT currval(id) AS a, enum_first(id, 2) AS b, justify_days(id) AS c FROM (SELECT 1 AS id) AS one
+> a int4 | b int4 | c int4
+> 2 | 3 | 4
+refused 0AL01: CREATE FUNCTION upper(n int) RETURNS int RETURN n

@@ -207,6 +207,7 @@ final class AggregateFunctions {
   /** Calcite replaces a call with a number in each grouping set. */
   static final SqlFunction GROUPING =
       aggregate("grouping grouping_id(key, ...)", "")
+          .unreserved()
           .with(
               Overload.takes(ParameterType.ANY)
                   .variadic()

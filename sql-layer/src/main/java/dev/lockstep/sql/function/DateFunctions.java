@@ -231,6 +231,7 @@ final class DateFunctions {
   private static SqlFunction justify(String part, String description, String example) {
     String name = "justify_" + part;
     return scalar(name + "(interval)", description, name + "(INTERVAL '" + example + "')")
+        .unreserved()
         .prefixed()
         .nodesOnly()
         .with(IntervalOperators.inJava());

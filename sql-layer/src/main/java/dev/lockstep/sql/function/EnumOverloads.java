@@ -32,8 +32,10 @@ final class EnumOverloads {
   static final List<SqlFunction> UNLISTED =
       List.of(
           SqlFunction.internal("enum_range(value)")
+              .unreserved()
               .with(Overload.takes(ENUM).definedBy(EnumOverloads::range)),
           SqlFunction.internal("enum_first enum_last(value)")
+              .unreserved()
               .with(Overload.takes(ENUM).definedBy(EnumOverloads::end)));
 
   private EnumOverloads() {}

@@ -48,7 +48,7 @@ final class SequenceFunctions {
   private SequenceFunctions() {}
 
   private static SqlFunction stable(String signature) {
-    return SqlFunction.internal(signature).with(SqlFunction.Volatility.STABLE);
+    return SqlFunction.internal(signature).with(SqlFunction.Volatility.STABLE).unreserved();
   }
 
   /** Returns the overload for {@code nextval('s'::regclass)}, as PostgreSQL writes it. */

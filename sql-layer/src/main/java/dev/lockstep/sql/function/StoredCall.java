@@ -26,7 +26,7 @@ public record StoredCall(Routine routine, List<Integer> positions) implements Me
         && isCalled(node.name(), routines);
   }
 
-  /** A stored function that has the name of a built-in one is older than that, and stays in use. */
+  /** A stored function hides a built-in one of its name, which is newer or unreserved. */
   public static boolean isCalled(String name, Routines routines) {
     return routines.named(name).stream()
         .anyMatch(each -> each.kind() == Routine.Kind.FUNCTION || FunctionTable.find(name) == null);

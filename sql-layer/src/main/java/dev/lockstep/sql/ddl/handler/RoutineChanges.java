@@ -11,6 +11,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.function.SqlFunction;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
@@ -128,7 +129,7 @@ final class RoutineChanges {
         ? new Signatures(catalog).twinOf(routine, name) != null
         : catalog.isUsed(RoutineView.nameOf(name))) {
       throw Refusal.of(SqlState.DUPLICATE_FUNCTION, "routine " + name + " already exists");
-    } else if (routine.kind() == Routine.Kind.FUNCTION && isBuiltIn(name)) {
+    } else if (routine.kind() == Routine.Kind.FUNCTION && isReserved(name)) {
       throw Refusal.unsupported(
           "overloading the built-in function "
               + name
@@ -139,14 +140,15 @@ final class RoutineChanges {
         : RoutineView.nameOf(name);
   }
 
-  private boolean isBuiltIn(String name) throws StatementException, SQLException {
+  private boolean isReserved(String name) throws StatementException, SQLException {
+    SqlFunction builtIn = FunctionTable.find(name);
     try (PreparedStatement lookup =
         workspace
             .schema()
             .prepareStatement("SELECT 1 FROM temp.pragma_function_list WHERE name = lower(?)")) {
       lookup.setString(1, name);
       try (ResultSet row = lookup.executeQuery()) {
-        return row.next() || FunctionTable.find(name) != null;
+        return row.next() || (builtIn != null && builtIn.reservesNames());
       }
     }
   }
