@@ -262,10 +262,39 @@ SELECT kind(1)
 > kind text
 > numeric
 -- Some names of built-in functions are free for users.
-CREATE FUNCTION currval(n int) RETURNS int RETURN n + 1
-CREATE FUNCTION enum_first(a int, b int) RETURNS int RETURN a + b
-CREATE FUNCTION justify_days(n int) RETURNS int RETURN n + 3
+CREATE FUNCTION currval(n int) RETURNS text RETURN 'x'
+CREATE FUNCTION enum_first(a int, b int) RETURNS text RETURN 'y'
+CREATE FUNCTION justify_days(n int) RETURNS text RETURN 'z'
 SELECT currval(id) AS a, enum_first(id, 2) AS b, justify_days(id) AS c FROM (SELECT 1 AS id) AS one
-> a int4 | b int4 | c int4
-> 2 | 3 | 4
+> a text | b text | c text
+> x | y | z
 refused 0AL01: CREATE FUNCTION upper(n int) RETURNS int RETURN n
+-- A serial key chooses by its declared type. In a variable that is not known, so it needs a cast.
+CREATE TABLE counted (id serial PRIMARY KEY, note text)
+CREATE TABLE big_counted (id bigserial PRIMARY KEY, note text)
+CREATE FUNCTION width(x int) RETURNS text RETURN 'int'
+CREATE FUNCTION width(x numeric) RETURNS text RETURN 'numeric'
+INSERT INTO counted (note) VALUES ('a') RETURNING width(id) AS w
+> w text
+> int
+INSERT INTO big_counted (note) VALUES ('a') RETURNING width(id) AS w
+> w text
+> numeric
+ALTER TABLE counted ADD COLUMN n int
+CREATE VIEW widths AS SELECT id, width(id) AS w FROM counted
+SELECT w, width(id + 1) AS a, width(id::bigint) AS b FROM widths
+> w text | a text | b text
+> int | int | numeric
+CREATE VIEW successors AS SELECT id + 1 AS k FROM counted
+refused 42725: SELECT width(k) FROM successors
+refused 42725: DO $$ DECLARE r record; BEGIN
+  SELECT * INTO r FROM counted; PERFORM width(r.id); END $$
+CREATE FUNCTION note_width() RETURNS trigger LANGUAGE plpgsql AS $$
+  BEGIN NEW.note := width(NEW.id::int); RETURN NEW; END $$
+CREATE TRIGGER noted BEFORE UPDATE ON counted FOR EACH ROW EXECUTE FUNCTION note_width()
+UPDATE counted SET n = 1 RETURNING note
+> note text
+> int
+CREATE OR REPLACE FUNCTION note_width() RETURNS trigger LANGUAGE plpgsql AS $$
+  BEGIN NEW.note := width(NEW.id); RETURN NEW; END $$
+refused 42725: UPDATE counted SET n = 2

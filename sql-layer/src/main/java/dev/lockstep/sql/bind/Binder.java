@@ -7,8 +7,11 @@ import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.StoredCall;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
@@ -54,7 +57,7 @@ public final class Binder {
   /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */
   public BoundStatement bind(ParsedStatement statement, SchemaViews views)
       throws StatementException, SQLException {
-    QueryBinder queries = queriesOf(statement, views);
+    QueryBinder queries = queriesOf(statement, views, tables);
     BoundStatement bound = statement(statement.tree().explained(), queries, new Scope(null));
     for (Relation.Column column : bound.result().columns()) {
       TypeErrors.refuseInterval(column.type());
@@ -71,21 +74,46 @@ public final class Binder {
   public List<StoredCall> chooseOverloads(
       ParsedStatement statement, SchemaViews views, Map<String, SqlType> variables)
       throws StatementException, SQLException {
-    QueryBinder queries = queriesOf(statement, views);
+    KeyTypes widest = new KeyTypes(catalog, ColumnType.BIGINT);
+    List<StoredCall> calls = chooseOverloads(statement, views, variables, widest);
+    try {
+      KeyTypes narrowest = new KeyTypes(catalog, ColumnType.SMALLINT);
+      if (!widest.hasGuessed()
+          || calls.equals(chooseOverloads(statement, views, variables, narrowest))) {
+        return calls;
+      }
+    } catch (StatementException e) {
+      if (!e.error().sqlState().equals(SqlState.AMBIGUOUS_FUNCTION.code())) {
+        throw e;
+      }
+    }
+    throw Refusal.of(
+        SqlState.AMBIGUOUS_FUNCTION,
+        "the choice among overloaded routines depends on the type of a serial key, which is not"
+            + " known here; cast the argument");
+  }
+
+  private List<StoredCall> chooseOverloads(
+      ParsedStatement statement, SchemaViews views, Map<String, SqlType> variables, KeyTypes keys)
+      throws StatementException, SQLException {
+    QueryBinder queries = queriesOf(statement, views, new Tables(catalog, keys));
     StoredCallBinder calls = queries.expressions().admitStoredCalls();
     List<Relation.Column> columns = new ArrayList<>();
     variables.forEach(
-        (name, type) -> columns.add(new Relation.Column(name, StoredCallBinder.asValue(type))));
+        (name, type) -> {
+          SqlType held =
+              type.has(SqlType.Trait.KEY) ? keys.guess() : StoredCallBinder.asValue(type);
+          columns.add(new Relation.Column(name, held));
+        });
     Scope outer = new Scope(null);
     outer.add(new Source(null, new Relation(columns, true)), List.of());
     statement(statement.tree().explained(), queries, new Scope(outer));
     return calls.choices();
   }
 
-  private QueryBinder queriesOf(ParsedStatement statement, SchemaViews views)
+  private QueryBinder queriesOf(ParsedStatement statement, SchemaViews views, Tables known)
       throws StatementException, SQLException {
-    QueryBinder queries =
-        new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), tables);
+    QueryBinder queries = new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), known);
     queries.expressions().setViews(views);
     if (!isStored) {
       queries.setImpliedNames(ImpliedNames.in(statement));
@@ -169,7 +197,7 @@ public final class Binder {
 
   private Relation columnsOf(ObjectName name, QueryBinder queries)
       throws StatementException, SQLException {
-    return tables.relation(tableOf(name, queries));
+    return queries.tables().relation(tableOf(name, queries));
   }
 
   private static CatalogTable tableOf(ObjectName name, QueryBinder queries)

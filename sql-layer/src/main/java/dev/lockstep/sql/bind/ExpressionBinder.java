@@ -184,8 +184,13 @@ final class ExpressionBinder {
       case EXISTS -> subquery(node, Subquery.Role.SET, scope).withType(SqlType.BOOLEAN);
       case COMPARISON, LIKE, OPERATOR ->
           ComparisonBinder.binds(node) ? comparisons.bind(node, scope) : operation(node, scope);
-      case CAST, POSTFIX_CAST, TYPED_LITERAL ->
-          operation(node.as(Form.CAST, TypeNames.shortened(node.name())), scope).inlinedFor(node);
+      case CAST, POSTFIX_CAST, TYPED_LITERAL -> {
+        Bound cast =
+            operation(node.as(Form.CAST, TypeNames.shortened(node.name())), scope).inlinedFor(node);
+        yield storedCalls != null && node.name().equals(TypeNames.KEY)
+            ? cast.withType(queries.tables().keyVariable())
+            : cast;
+      }
       case CALL -> {
         if (node.name().equals("current_database") && node.operands().isEmpty()) {
           yield queries.names().aboutSession(node, scope);

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The columns of tables and views. An instance is valid until the schema changes. */
 final class Tables {
   private final Catalog catalog;
+  private final @Nullable KeyTypes keys;
   private final Map<String, Relation> relations = new HashMap<>();
 
   /** The lower-case names of all that each view reads, also through other views. */
@@ -33,7 +35,13 @@ final class Tables {
   private final Set<String> viewsBegun = new HashSet<>();
 
   Tables(Catalog catalog) {
+    this(catalog, null);
+  }
+
+  /** With {@code keys}, the tables serve only for the choice among routines. */
+  Tables(Catalog catalog, @Nullable KeyTypes keys) {
     this.catalog = catalog;
+    this.keys = keys;
   }
 
   /** Returns the columns of a table or view. */
@@ -41,10 +49,28 @@ final class Tables {
     String name = SqlNames.lower(table.name());
     Relation relation = relations.get(name);
     if (relation == null) {
-      relation = table.view() == null ? relationOf(table) : ofView(table, name);
+      relation = table.view() == null ? ofTable(table) : ofView(table, name);
       relations.put(name, relation);
     }
     return relation;
+  }
+
+  private Relation ofTable(CatalogTable table) throws SQLException {
+    Relation relation = relationOf(table);
+    if (keys == null) {
+      return relation;
+    }
+    List<Relation.Column> columns = new ArrayList<>();
+    for (Relation.Column column : relation.columns()) {
+      CatalogTable.Column stored = table.columns().get(columns.size());
+      columns.add(stored.rowid() ? column.withType(keys.of(table, stored)) : column);
+    }
+    return new Relation(columns, true, relation.primaryKey());
+  }
+
+  /** Returns the type of a variable that holds a serial key. */
+  SqlType keyVariable() {
+    return keys == null ? SqlType.BIGINT : keys.guess();
   }
 
   /** Returns what a view reads, once its {@link #relation} is known. A table reads nothing. */
@@ -109,6 +135,10 @@ final class Tables {
           new QueryBinder(view.view(), new Site(catalog, Site.Destination.VIEW, true, true), this);
       Relation result = queries.query(view.viewQuery(), new Scope(null)).result();
       readByViews.put(name, queries.tablesRead());
+      if (keys != null) {
+        result =
+            new Relation(result.columns().stream().map(keys::ofView).toList(), result.complete());
+      }
       return result.renamed(view.columns().stream().map(CatalogTable.Column::name).toList());
     } catch (StatementException e) {
       throw e.withoutPlace();

@@ -8,6 +8,8 @@ import dev.lockstep.sql.runtime.stored.DatabaseName;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
@@ -132,6 +134,20 @@ public final class Catalog {
       }
     }
     return table;
+  }
+
+  /** Returns the type that the user wrote for a column, or ANY if that is not known. */
+  public ColumnType writtenType(CatalogTable table, CatalogTable.Column column)
+      throws SQLException {
+    String text = WrittenTexts.find(connection, table.createTable());
+    try {
+      return text == null
+          ? ColumnType.ANY
+          : ColumnType.of(
+              TableModel.parse(text, Dialect.EXTENDED).column(column.name()).type().text());
+    } catch (StatementException | InvalidStatementException unreadable) {
+      return ColumnType.ANY;
+    }
   }
 
   /** Returns all columns of a table or view in their order; empty if there is none of this name. */

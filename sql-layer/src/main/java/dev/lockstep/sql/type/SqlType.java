@@ -67,6 +67,8 @@ public record SqlType(
 
   /** A property that affects comparisons or casts, but not how a value is stored or returned. */
   public enum Trait {
+    /** Of a variable that holds a serial key, which may be declared narrower. */
+    KEY,
     /** The collation is NOCASE. */
     IGNORES_CASE,
     /** The type is VARCHAR, not TEXT, so a comparison with a CHAR ignores trailing blanks. */

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves the names of types. */
 public final class TypeNames {
+  /** A synonym of BIGINT. A cast to it marks a variable that holds a serial key. */
+  public static final String KEY = "SERIAL8";
+
   private static final Map<String, CustomType> BUILT_IN =
       Map.of(
           "JSON",

@@ -126,11 +126,9 @@ final class Environment implements Variables {
     Map<String, SqlType> types = outer == null ? new HashMap<>() : outer.types();
     for (Object variable : variables.values()) {
       if (variable instanceof Slot slot) {
-        types.put(slot.value, SqlType.of(slot.type.column()));
+        types.put(slot.value, slot.type.sqlType());
       } else if (variable instanceof Row row) {
-        row.fields()
-            .values()
-            .forEach(each -> types.put(each.value, SqlType.of(each.type.column())));
+        row.fields().values().forEach(each -> types.put(each.value, each.type.sqlType()));
       }
     }
     return types;

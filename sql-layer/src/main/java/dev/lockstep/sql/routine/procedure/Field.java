@@ -22,7 +22,9 @@ record Field(String name, VariableType type) {
     List<Field> fields = new ArrayList<>();
     for (ColumnInfo column : statement.columns()) {
       ColumnType type = bound.isEmpty() ? ColumnType.ANY : bound.get(fields.size());
-      fields.add(new Field(column.label(), VariableType.of(type)));
+      // Only a rowid is declared INTEGER and has 64 bits.
+      boolean isKey = type.equals(ColumnType.BIGINT) && "INTEGER".equals(column.declaredType());
+      fields.add(new Field(column.label(), isKey ? VariableType.KEY : VariableType.of(type)));
     }
     return fields;
   }

@@ -11,6 +11,7 @@ import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 
@@ -19,16 +20,18 @@ import java.sql.SQLException;
  *
  * @param name the type as CAST takes it, for a domain its base type; null if values are unchecked
  * @param domain the name of the domain whose checks apply, or null
+ * @param isKey whether it is the type of a serial key, which may be declared narrower than bigint
  */
-public record VariableType(ColumnType column, String name, String domain) {
+public record VariableType(ColumnType column, String name, String domain, boolean isKey) {
 
   public static final VariableType BOOLEAN = of(ColumnType.BOOLEAN);
   public static final VariableType INTEGER = of(ColumnType.INTEGER);
   public static final VariableType BIGINT = of(ColumnType.BIGINT);
+  public static final VariableType KEY = new VariableType(BIGINT.column, BIGINT.name, null, true);
   public static final VariableType TEXT = of(ColumnType.TEXT);
 
   public static VariableType of(ColumnType type) {
-    return new VariableType(type, type.equals(ColumnType.ANY) ? null : type.sql(), null);
+    return new VariableType(type, type.equals(ColumnType.ANY) ? null : type.sql(), null, false);
   }
 
   /** Looks up a type by the name that a client wrote. */
@@ -37,7 +40,7 @@ public record VariableType(ColumnType column, String name, String domain) {
     Domain domain = catalog.types().domainNamedBy(written);
     if (domain != null) {
       VariableType base = of(domain.baseType(), catalog);
-      return new VariableType(base.column, base.name, written);
+      return new VariableType(base.column, base.name, written, false);
     }
     ColumnType type =
         TypeNames.resolve(written.matches("(?i)char(acter)?") ? "CHAR(1)" : written, catalog);
@@ -54,7 +57,7 @@ public record VariableType(ColumnType column, String name, String domain) {
   }
 
   public static VariableType ofColumn(CatalogTable table, CatalogTable.Column column) {
-    return of(ColumnType.ofColumn(column.declaration(), column.rowid() || table.strict()));
+    return column.rowid() ? KEY : of(ColumnType.ofColumn(column.declaration(), table.strict()));
   }
 
   /** Drops length and scale, as PostgreSQL does for parameters and results. */
@@ -78,7 +81,14 @@ public record VariableType(ColumnType column, String name, String domain) {
 
   /** Tells the binder that a value has this type. */
   public String typed(String sql) {
-    return name == null ? "(" + sql + ")" : "CAST(" + sql + " AS " + name + ")";
+    return name == null
+        ? "(" + sql + ")"
+        : "CAST(" + sql + " AS " + (isKey ? TypeNames.KEY : name) + ")";
+  }
+
+  /** Returns the type of a name that stands for such a variable. */
+  public SqlType sqlType() {
+    return SqlType.of(column).with(SqlType.Trait.KEY, isKey);
   }
 
   /** Converts a value as an assignment does, which unlike a cast never cuts a text short. */
