@@ -1,15 +1,16 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.bind.tree.WholeRow;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Finds the aggregates over the rows of one query. An aggregate belongs to the innermost query whose
- * columns it reads, so it may stand in a subquery.
+ * Finds the aggregates over the rows of one query. An aggregate belongs to the innermost query
+ * whose columns it reads, so it may stand in a subquery.
  */
 record Aggregates(Scope scope) {
   /** Returns an aggregate of this query in one of its expressions, or null. */

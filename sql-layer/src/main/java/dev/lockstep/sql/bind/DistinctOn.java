@@ -1,25 +1,28 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.NumberTypes;
 import dev.lockstep.sql.bind.tree.Reference;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
-import java.sql.SQLException;
-import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-/** Binds the keys of DISTINCT ON. Like a sort key, each may be the position or label of a result. */
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.NumberTypes;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Binds the keys of DISTINCT ON. Like a sort key, each may be the position or label of a result.
+ */
 record DistinctOn(QueryBinder queries, Select select, Results results, Scope scope) {
   List<Bound> keys() throws StatementException, SQLException {
     if (!select.distinctOn().isEmpty() && select.qualify() != null) {
@@ -45,7 +48,8 @@ record DistinctOn(QueryBinder queries, Select select, Results results, Scope sco
           .expressions()
           .located(
               Refusal.of(
-                  SqlState.UNDEFINED_COLUMN, "position " + key.name() + " is not in the select list"),
+                  SqlState.UNDEFINED_COLUMN,
+                  "position " + key.name() + " is not in the select list"),
               key.span());
     }
     Relation.Column named =
@@ -55,8 +59,12 @@ record DistinctOn(QueryBinder queries, Select select, Results results, Scope sco
     return named == null ? null : values.get(results.relation().columns().indexOf(named));
   }
 
-  /** Checks a SELECT against its sort keys. Only columns are compared, since expressions have many spellings. */
-  static void check(BoundSelect select, List<BoundQuery.SortKey> orderBy, ExpressionBinder expressions)
+  /**
+   * Checks a SELECT against its sort keys. Only columns are compared, since expressions have many
+   * spellings.
+   */
+  static void check(
+      BoundSelect select, List<BoundQuery.SortKey> orderBy, ExpressionBinder expressions)
       throws StatementException {
     if (select.distinctOn().isEmpty()) {
       return;
@@ -67,7 +75,9 @@ record DistinctOn(QueryBinder queries, Select select, Results results, Scope sco
             .noneMatch(
                 key ->
                     key.contains(
-                        part -> part.meaning() instanceof Reference name && name.source().isNamed(sets.alias())))) {
+                        part ->
+                            part.meaning() instanceof Reference name
+                                && name.source().isNamed(sets.alias())))) {
       // PostgreSQL may compute such a set after DISTINCT ON, and then keeps all its rows.
       throw Refusal.unsupported(
           "a function that returns rows cannot follow DISTINCT ON; call it in FROM or in an outer"
@@ -78,7 +88,8 @@ record DistinctOn(QueryBinder queries, Select select, Results results, Scope sco
     Bound sorted = select.valueOf(orderBy.get(0));
     if (sorted.form() == Form.COLUMN
         && select.distinctOn().stream()
-            .allMatch(key -> key.form() == Form.COLUMN && !SqlNames.same(key.name(), sorted.name()))) {
+            .allMatch(
+                key -> key.form() == Form.COLUMN && !SqlNames.same(key.name(), sorted.name()))) {
       throw expressions.located(
           Refusal.of(Refusal.SYNTAX, "ORDER BY must begin with the expressions of DISTINCT ON"),
           orderBy.get(0).node().operand(0).place());

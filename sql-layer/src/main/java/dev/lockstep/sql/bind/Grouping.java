@@ -1,25 +1,26 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.stream.IntStream;
-import java.util.List;
 import dev.lockstep.sql.bind.tree.Meaning;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.function.Operators;
 import dev.lockstep.sql.bind.tree.Reference;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Results;
-import dev.lockstep.sql.lower.value.RuntimeCheck;
 import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.Operators;
+import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Refuses a grouped query that uses a column outside an aggregate without grouping by it, such as
  * {@code SELECT a, b FROM t GROUP BY a}. SQLite would take b from an arbitrary row. As in
@@ -65,7 +66,10 @@ final class Grouping {
       List<Bound> values = select.results().values();
       return position >= 1 && position <= values.size() ? values.get(position.intValue() - 1) : key;
     } else if (key.meaning() instanceof Reference name && name.source() == scope.results()) {
-      return select.results().values().get(scope.results().relation().columns().indexOf(name.column()));
+      return select
+          .results()
+          .values()
+          .get(scope.results().relation().columns().indexOf(name.column()));
     }
     return key;
   }
@@ -158,7 +162,8 @@ final class Grouping {
         && switch (one.form()) {
           case PARAMETER -> true;
           case STRING -> one.name().equals(other.name());
-          case COLUMN -> SqlNames.same(one.name(), other.name()) && sourceOf(one) == sourceOf(other);
+          case COLUMN ->
+              SqlNames.same(one.name(), other.name()) && sourceOf(one) == sourceOf(other);
           default -> SqlNames.same(canonicalName(one), canonicalName(other));
         };
   }

@@ -2,22 +2,24 @@ package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
-import java.sql.SQLException;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.type.TypeErrors;
+import java.sql.SQLException;
+import java.util.List;
+
 /** Binds the ORDER BY of a query. A key is an expression, or the position or label of a result. */
 record OrderBinder(QueryBinder queries, List<Scope> scopes, Results first, Relation result) {
   BoundQuery.SortKey bind(Expression key) throws StatementException, SQLException {
     Expression value = key.operand(0).bare();
-    int index = value.form() == Form.COLUMN && value.qualifier() == null ? labelled(value.name()) : -1;
+    int index =
+        value.form() == Form.COLUMN && value.qualifier() == null ? labelled(value.name()) : -1;
     BoundQuery.SortKey bound = index < 0 ? byExpression(key) : byLabel(key, value.name(), index);
     if (bound.node().is(SqlType.Kind.PERIOD)) {
       TypeErrors.refuseInterval(bound.node().type());
@@ -77,7 +79,9 @@ record OrderBinder(QueryBinder queries, List<Scope> scopes, Results first, Relat
         && name.source().isColumn(other.bare(), one.bare().name());
   }
 
-  /** SQLite knows a label only if it is an alias or comes from a star. Otherwise it seeks a column. */
+  /**
+   * SQLite knows a label only if it is an alias or comes from a star. Otherwise it seeks a column.
+   */
   private boolean isMisread(String name, int index) {
     int start = 0;
     for (Results.Item item : first.items()) {
@@ -101,7 +105,8 @@ record OrderBinder(QueryBinder queries, List<Scope> scopes, Results first, Relat
       if (scopes.size() == 1
           || !key.contains(
               part ->
-                  part.form() == Form.COLUMN && scope.resolve(part.qualifier(), part.name()) == null)) {
+                  part.form() == Form.COLUMN
+                      && scope.resolve(part.qualifier(), part.name()) == null)) {
         return scope;
       }
     }

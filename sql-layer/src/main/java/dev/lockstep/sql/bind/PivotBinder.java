@@ -1,28 +1,31 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundJoin;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.type.CommonTypes;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import java.util.Optional;
-import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Rows;
-import java.sql.SQLException;
-import java.util.Set;
 import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
-import java.util.TreeSet;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.Typed;
-/** Finds the columns of PIVOT and UNPIVOT, in the order and with the names that Calcite gives them. */
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the columns of PIVOT and UNPIVOT, in the order and with the names that Calcite gives them.
+ */
 final class PivotBinder {
   private final QueryBinder queries;
   private final BoundJoin input;
@@ -45,7 +48,11 @@ final class PivotBinder {
       if (!aggregate.isAggregate()) {
         throw Refusal.of(SqlState.GROUPING_ERROR, "PIVOT needs aggregate functions before FOR");
       }
-      aggregate.forEach(part -> Optional.of(part).filter(each -> each.form() == Form.COLUMN).ifPresent(each -> used.add(each.name())));
+      aggregate.forEach(
+          part ->
+              Optional.of(part)
+                  .filter(each -> each.form() == Form.COLUMN)
+                  .ifPresent(each -> used.add(each.name())));
     }
     List<Relation.Column> columns = remaining();
     List<BoundJoin.PivotValue> values = new ArrayList<>();
@@ -125,8 +132,6 @@ final class PivotBinder {
 
   private static String spelling(Bound value) {
     return (value.form() == Form.ROW ? value.operands() : List.of(value))
-        .stream()
-            .map(part -> part.place().in(value.source()))
-            .collect(Collectors.joining("_"));
+        .stream().map(part -> part.place().in(value.source())).collect(Collectors.joining("_"));
   }
 }

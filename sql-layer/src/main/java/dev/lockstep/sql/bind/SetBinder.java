@@ -1,34 +1,35 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.function.SetFunction;
-import dev.lockstep.sql.function.SetFunctions;
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import java.util.Collections;
-import java.util.stream.Collectors;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.bind.tree.WholeRow;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.function.SetFunction;
+import dev.lockstep.sql.function.SetFunctions;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.function.FunctionTable;
-import java.util.HashMap;
-import java.util.stream.IntStream;
+import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.bind.tree.Reference;
-import dev.lockstep.sql.error.Refusal;
-import java.sql.SQLException;
-import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.bind.tree.Source;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.Template;
-import dev.lockstep.sql.bind.tree.WholeRow;
-import dev.lockstep.sql.text.Words;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Binds the calls of {@link SetFunction}s, by inlining their queries. A call in a select list
  * becomes the last source of its SELECT.
@@ -51,7 +52,8 @@ final class SetBinder {
   }
 
   /** Binds a call in FROM. */
-  BoundJoin.Inlined inFrom(Join join, QueryTree.Named call) throws StatementException, SQLException {
+  BoundJoin.Inlined inFrom(Join join, QueryTree.Named call)
+      throws StatementException, SQLException {
     SetFunction function = SetFunctions.find(call.name());
     if (function == null) {
       throw expressions.located(
@@ -139,11 +141,13 @@ final class SetBinder {
         IntStream.range(0, names.size())
             .mapToObj(i -> values.get(i) + " AS " + Words.name(names.get(i)))
             .collect(Collectors.joining(", "));
-    Template template = Template.of("(SELECT " + results + " FROM (" + SetFunction.zip(sets) + "))");
+    Template template =
+        Template.of("(SELECT " + results + " FROM (" + SetFunction.zip(sets) + "))");
     BoundQuery query =
         expressions
             .inliner()
-            .within(template, arguments, () -> queries.query(template.body().query(), new Scope(null)));
+            .within(
+                template, arguments, () -> queries.query(template.body().query(), new Scope(null)));
     return new BoundJoin.Inlined(query, alias, readsScope());
   }
 

@@ -1,26 +1,27 @@
 package dev.lockstep.sql.bind;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.Meaning;
+import dev.lockstep.sql.bind.tree.Subquery;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.function.SqlFunction;
+import dev.lockstep.sql.legacy.MarkedTypes;
 import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.Clocks;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.function.FunctionTable;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.List;
-import dev.lockstep.sql.legacy.MarkedTypes;
-import dev.lockstep.sql.bind.tree.Meaning;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.error.Refusal;
-import java.sql.SQLException;
-import dev.lockstep.sql.function.SqlFunction;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Binds the parts of a stored definition that are lowered already. A marker tells their type, and
  * they stay as they are. But their columns must still exist, with the same decimal places.
@@ -30,7 +31,9 @@ record StoredExpressions(ExpressionBinder expressions) {
   @Nullable Bound read(Expression node, Scope scope) throws StatementException, SQLException {
     if (node.isCallOf("replace")) {
       String clock = Clocks.keywordOf(node.span().in(expressions.source()));
-      return clock == null ? null : expressions.bind(Template.of(clock).body(), scope).inlinedFor(node);
+      return clock == null
+          ? null
+          : expressions.bind(Template.of(clock).body(), scope).inlinedFor(node);
     }
     SqlType marked = node.form() == Form.CAST ? MarkedTypes.read(node.name()) : null;
     if (marked == null) {
@@ -92,7 +95,9 @@ record StoredExpressions(ExpressionBinder expressions) {
     String clock =
         node.form() == Form.NOW
             ? node.name()
-            : node.isCallOf("replace") ? Clocks.keywordOf(node.syntax().span().in(node.source())) : null;
+            : node.isCallOf("replace")
+                ? Clocks.keywordOf(node.syntax().span().in(node.source()))
+                : null;
     if (clock != null) {
       return clock.equals("CURRENT_TIMESTAMP");
     } else if (!(node.meaning() instanceof Meaning.Lowered)) {

@@ -2,10 +2,11 @@ package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.Objects;
 import java.util.Set;
-import dev.lockstep.sql.text.SqlNames;
+import org.jspecify.annotations.Nullable;
+
 /** Finds the conditions that no row passes in which a column is NULL, such as {@code a > 0}. */
 final class StrictConditions {
   private static final Set<String> STRICT =

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 
@@ -61,7 +61,8 @@ public record CatalogTable(
 
   /** Returns the query of a view. Its spans refer to {@link #view}. */
   public QueryTree viewQuery() throws StatementException {
-    return ((Definition.CreateView) ParsedStatement.of(view, Dialect.UNAMBIGUOUS_SQLITE).tree()).query();
+    return ((Definition.CreateView) ParsedStatement.of(view, Dialect.UNAMBIGUOUS_SQLITE).tree())
+        .query();
   }
 
   /** Returns the columns that an INSERT without a column list fills. */

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.function;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * What the choice of a template needs to know about an argument.
  *

@@ -1,14 +1,15 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.lower.value.ArrayValues;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.type.CommonTypes;
-import dev.lockstep.sql.type.SqlType.Kind;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.ArrayValues;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+
 /** Writes the arguments of an operation on arrays as SQL in their common type. */
 record ArrayCall(Call call, ArrayType type, Use use) {
   int size() {
@@ -34,7 +35,10 @@ record ArrayCall(Call call, ArrayType type, Use use) {
   }
 
   private String converted(Operand value, ColumnType custom) throws StatementException {
-    return call.context().representation(SqlType.of(custom)).convert(value, custom, use, null).sql();
+    return call.context()
+        .representation(SqlType.of(custom))
+        .convert(value, custom, use, null)
+        .sql();
   }
 
   /** Returns the SQL for an element's {@linkplain ArrayType item}. */

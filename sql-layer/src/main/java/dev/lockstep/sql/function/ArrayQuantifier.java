@@ -1,19 +1,20 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.lower.value.ArrayValues;
-import dev.lockstep.sql.runtime.value.Coercion;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.ArrayValues;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeFamily;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /** Lowers {@code value operator ANY (array)} or ALL. A test for membership becomes IN. */
 record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all) {
   private static final int VALUE = 0;
@@ -70,7 +71,9 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
         "((%s) %s (%s))".formatted(common.value(VALUE), all ? "NOT IN" : "IN", members));
   }
 
-  /** Returns the right side of IN, or null if a function must search the array or does it faster. */
+  /**
+   * Returns the right side of IN, or null if a function must search the array or does it faster.
+   */
   private @Nullable String members(String elements) throws StatementException {
     String literal = ArrayValues.stringIn(elements);
     if (literal != null) {
@@ -107,7 +110,8 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
     String rank = "%s(coalesce(2 * (%s), 1))".formatted(all ? "min" : "max", test);
     String truth = "nullif(coalesce(%s, %s), 1) / 2".formatted(rank, all ? 2 : 0);
     return "(SELECT %s FROM (SELECT %s AS lockstep_text, %s AS lockstep_set), json_each(lockstep_set))"
-        .formatted(call.marked(truth).sql(), common.value(VALUE), common.typed("members", patterns));
+        .formatted(
+            call.marked(truth).sql(), common.value(VALUE), common.typed("members", patterns));
   }
 
   /** Whether an operand keeps its meaning when it moves into a subquery. */
@@ -117,7 +121,9 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
             .operand(index)
             .contains(
                 part ->
-                    part.isAggregate() || part.meaning().isVolatile() || part.form() == Form.WINDOW);
+                    part.isAggregate()
+                        || part.meaning().isVolatile()
+                        || part.form() == Form.WINDOW);
   }
 
   private StatementException unsupported(String place) {

@@ -1,17 +1,18 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.type.ArrayTypes;
-import dev.lockstep.sql.lower.value.ArrayValues;
-import dev.lockstep.sql.type.Casts;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.Typed;
+import dev.lockstep.sql.lower.value.ArrayValues;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.type.ArrayTypes;
+import dev.lockstep.sql.type.Casts;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.Typed;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * The parameters of an operation on arrays. All its {@link #ARRAY}s and {@link #ELEMENT}s get one
  * common type, like PostgreSQL's {@code anycompatiblearray} and {@code anycompatible}.
@@ -70,7 +71,9 @@ record ArraySignature(Use use, List<ParameterType> parameters) {
     return new ArrayCall(call, commonType(call.application()), use);
   }
 
-  /** Returns the result. An array that is a literal or a parameter can also go without its marker. */
+  /**
+   * Returns the result. An array that is a literal or a parameter can also go without its marker.
+   */
   static Operand marked(Call call, String sql) throws StatementException {
     boolean isConstant =
         call.type().custom() instanceof ArrayType

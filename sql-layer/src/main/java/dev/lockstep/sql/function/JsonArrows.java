@@ -1,18 +1,19 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.JsonForms;
-import dev.lockstep.sql.runtime.value.JsonType;
-import dev.lockstep.sql.type.JsonTypes;
 import dev.lockstep.sql.lower.value.JsonValues;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.TypeMarker;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.type.JsonTypes;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
 import java.util.regex.Pattern;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.lower.value.TypeMarker;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+
 /**
  * Lowers {@code ->} and {@code ->>} to SQLite's operators, which are fast and which other programs
  * can evaluate. SQLite leaves out the blanks of JSONB's normal form, so they are put back.

@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 final class Operands {
   private Operands() {}
 
-
   /** Whether a second evaluation could give another value, or repeat a side effect. */
   static boolean isVolatile(Expression node) {
     if (node.query() != null) {
@@ -54,7 +53,8 @@ final class Operands {
     boolean chooses =
         node.form() == Form.SEARCHED_CASE
             || node.form() == Form.SIMPLE_CASE
-            || node.isCallOf("iif") || node.isCallOf("if");
+            || node.isCallOf("iif")
+            || node.isCallOf("if");
     // The binder gives typed alternatives a common type, but strings keep their formats.
     boolean mixesFormats =
         chooses

@@ -1,20 +1,23 @@
 package dev.lockstep.sql.function;
 
-import java.util.ArrayList;
-import dev.lockstep.sql.type.Casts;
-import java.util.stream.Collectors;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.Casts;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.Typed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Chooses the overload of an operator or a built-in function. */
 public final class Overloads {
   private Overloads() {}
 
-  /** Returns the overload that the arguments fit best. Of equals, it takes the first in the catalog. */
+  /**
+   * Returns the overload that the arguments fit best. Of equals, it takes the first in the catalog.
+   */
   public static Overload resolve(Application call) throws StatementException {
     if (call.syntax().form() == Form.CALL) {
       checkCall(call);

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.function;
 
-import java.util.ArrayList;
-import java.util.function.Function;
-import java.util.List;
-import dev.lockstep.sql.type.Typed;
 import dev.lockstep.sql.type.Casts.Fit;
+import dev.lockstep.sql.type.Typed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * The parameters of a built-in or stored function, and the choice among several signatures.

@@ -1,12 +1,15 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-/** PostgreSQL finds an aggregate's distinct values by sorting them, and queries rely on that order. */
+
+/**
+ * PostgreSQL finds an aggregate's distinct values by sorting them, and queries rely on that order.
+ */
 final class SortedDistinct {
   private SortedDistinct() {}
 
@@ -18,7 +21,8 @@ final class SortedDistinct {
         && written.sortKeys().isEmpty()
         && call.size() == 1
         && call.argument(0).isRepeatable()) {
-      String key = Objects.requireNonNullElse(call.context().sortKey(call.argument(0)), call.sql(0));
+      String key =
+          Objects.requireNonNullElse(call.context().sortKey(call.argument(0)), call.sql(0));
       order = " ORDER BY " + key + " NULLS LAST";
     }
     List<Operand> values = new ArrayList<>();

@@ -1,16 +1,15 @@
 package dev.lockstep.sql.function;
 
 import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import dev.lockstep.sql.error.StatementException;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of the {@link FunctionTable}, with its overloads. Unless the entry says otherwise, the function is
- * immutable, and every SQLite evaluates it as written. An entry is changed only while the table is
- * built, so threads can share it.
+ * One entry of the {@link FunctionTable}, with its overloads. Unless the entry says otherwise, the
+ * function is immutable, and every SQLite evaluates it as written. An entry is changed only while
+ * the table is built, so threads can share it.
  *
  * <p>A template is one self-contained SQL operand, in which {@code ?1}, {@code ?2} and so on stand
  * for the arguments.
@@ -41,19 +40,17 @@ public final class SqlFunction {
     NODES_ONLY
   }
 
-
   private final List<String> names;
   private final String parameters;
   private final int argumentsMin;
   private final int argumentsMax;
   private final Kind kind;
-  
+
   private final String description;
   private final List<String> examples;
   private Volatility volatility = Volatility.IMMUTABLE;
   private Portability portability = Portability.PORTABLE;
-  
-  
+
   private final List<Overload> overloads = new ArrayList<>();
   private @Nullable String javaName;
   private List<String> templates = List.of();
@@ -62,15 +59,14 @@ public final class SqlFunction {
   private boolean takesWithinGroup;
   private boolean isDeclaredDeterministic = true;
 
-  private SqlFunction(
-      Kind kind, String signature, String description, String... examples) {
+  private SqlFunction(Kind kind, String signature, String description, String... examples) {
     int open = signature.indexOf('(');
     this.names = List.of(signature.substring(0, open).split(" "));
     this.parameters = signature.substring(open + 1, signature.length() - 1);
     this.argumentsMin = count(parameters.replaceFirst("(\\[|, \\.\\.\\.).*", ""));
     this.argumentsMax = parameters.contains("...") ? Integer.MAX_VALUE : count(parameters);
     this.kind = kind;
-    
+
     this.description = description;
     this.examples = List.of(examples);
   }
@@ -87,18 +83,15 @@ public final class SqlFunction {
    * @param examples expressions over {@link FunctionTable#EXAMPLE_COLUMNS}. The manual shows the
    *     first, and the tests run all
    */
-  static SqlFunction scalar(
-      String signature, String description, String... examples) {
+  static SqlFunction scalar(String signature, String description, String... examples) {
     return new SqlFunction(Kind.SCALAR, signature, description, examples);
   }
 
-  static SqlFunction aggregate(
-      String signature, String description, String... examples) {
+  static SqlFunction aggregate(String signature, String description, String... examples) {
     return new SqlFunction(Kind.AGGREGATE, signature, description, examples);
   }
 
-  static SqlFunction window(
-      String signature, String description, String... examples) {
+  static SqlFunction window(String signature, String description, String... examples) {
     return new SqlFunction(Kind.WINDOW, signature, description, examples);
   }
 
@@ -112,7 +105,6 @@ public final class SqlFunction {
     Stream.of(more).forEach(overload -> overloads.add(overload.in(this)));
     return this;
   }
-
 
   /**
    * Gives a template for each number of arguments, from the least. SQLite's mode uses them, and so
@@ -129,7 +121,6 @@ public final class SqlFunction {
     return this;
   }
 
-
   /** Says that the Java function {@code lockstep_name} computes some calls, also in stored SQL. */
   SqlFunction prefixed() {
     javaName = "lockstep_" + name();
@@ -140,11 +131,6 @@ public final class SqlFunction {
   SqlFunction inJava(Overload overload) {
     return prefixed().nodesOnly().with(overload.inJava());
   }
-
-
-
-
-
 
   SqlFunction with(Volatility dependence) {
     volatility = dependence;
@@ -192,7 +178,6 @@ public final class SqlFunction {
     return parameters;
   }
 
-
   public boolean takes(int argumentCount) {
     return argumentCount >= argumentsMin && argumentCount <= argumentsMax;
   }
@@ -200,7 +185,6 @@ public final class SqlFunction {
   public Kind kind() {
     return kind;
   }
-
 
   public Volatility volatility() {
     return volatility;
@@ -219,7 +203,6 @@ public final class SqlFunction {
   public Portability portability() {
     return portability;
   }
-
 
   public String description() {
     return description;
@@ -251,7 +234,6 @@ public final class SqlFunction {
   boolean takesWithinGroup() {
     return takesWithinGroup;
   }
-
 
   /** Returns the name of the {@linkplain #prefixed Java function}, or null. */
   public @Nullable String javaName() {

@@ -2,10 +2,11 @@ package dev.lockstep.sql.legacy;
 
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Recovers the column types of a translated LATERAL subquery, as stored views contain it. SQLite
  * lacks LATERAL, so the subquery has become a call of {@code json_each} over JSON arrays, one per

@@ -1,16 +1,19 @@
 package dev.lockstep.sql.legacy;
 
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.type.SqlType.Kind;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
-/** Reads the casts with which lowered SQL records its types, such as {@code LOCKSTEP_DECIMAL(11,2)}. */
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the casts with which lowered SQL records its types, such as {@code LOCKSTEP_DECIMAL(11,2)}.
+ */
 public final class MarkedTypes {
   private static final Pattern NAME =
       Pattern.compile(

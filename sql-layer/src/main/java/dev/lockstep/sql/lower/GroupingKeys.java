@@ -1,13 +1,14 @@
 package dev.lockstep.sql.lower;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Splice;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression.Form;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Lowers the keys of GROUP BY, which compare as their {@link EqualityKeys}. */
 record GroupingKeys(ExpressionLowering expressions) {
   /** Lowers ROLLUP, CUBE, GROUPING SETS or a list in parentheses. */

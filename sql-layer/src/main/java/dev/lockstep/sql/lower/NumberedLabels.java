@@ -1,12 +1,13 @@
 package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.syntax.ParameterSpelling;
 import dev.lockstep.sql.text.Span;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Keeps the numbers of parameters from causing an alias. They are removed in the end if possible. If
- * not, a statement that has relied on that is lowered again.
+ * Keeps the numbers of parameters from causing an alias. They are removed in the end if possible.
+ * If not, a statement that has relied on that is lowered again.
  */
 final class NumberedLabels {
   private final @Nullable ParameterSpelling spelling;

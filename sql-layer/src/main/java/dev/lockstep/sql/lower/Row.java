@@ -1,12 +1,13 @@
 package dev.lockstep.sql.lower;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * A row whose values can be converted one by one: a list of expressions, or the columns of a query.
  *
@@ -18,7 +19,9 @@ record Row(List<Operand> values, Writer writer) {
     String sql(List<Operand> values) throws StatementException;
   }
 
-  /** A query is converted in a SELECT around it, so that its own clauses see the original values. */
+  /**
+   * A query is converted in a SELECT around it, so that its own clauses see the original values.
+   */
   static Row ofQuery(BoundQuery query, String sql, QueryLowering queries) {
     Relation result = query.result();
     List<Operand> original =

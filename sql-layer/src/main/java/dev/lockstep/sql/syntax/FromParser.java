@@ -137,7 +137,8 @@ final class FromParser {
     ObjectName table = tokens.objectName(queries.names::name);
     sources.add(SqlNames.lower(table.name()));
     return new QueryTree.Named(
-table.span(),        table.schema(),
+        table.span(),
+        table.schema(),
         table.name(),
         tokens.at("(") ? expressions.arguments() : List.of(),
         tokens.isStandardMode() && tokens.accept("WITH", "ORDINALITY"));

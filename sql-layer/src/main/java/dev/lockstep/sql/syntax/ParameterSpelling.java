@@ -1,13 +1,14 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.Iterator;
-import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
+import java.util.Iterator;
+import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
 /** How a statement's author has written its parameters: {@code ?}, {@code ?2} or {@code :name}. */
 public final class ParameterSpelling extends TreeWalker<RuntimeException> {
   private final String sql;
@@ -59,6 +60,8 @@ public final class ParameterSpelling extends TreeWalker<RuntimeException> {
         position = token.end();
       }
     }
-    return written.hasNext() ? null : text.append(translated, position, translated.length()).toString();
+    return written.hasNext()
+        ? null
+        : text.append(translated, position, translated.length()).toString();
   }
 }

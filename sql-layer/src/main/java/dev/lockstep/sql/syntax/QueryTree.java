@@ -99,7 +99,8 @@ public record QueryTree(
     /** Whether GROUP BY has ROLLUP, CUBE, GROUPING SETS or a list in parentheses. */
     public boolean hasGroupingSets() {
       return groupBy.stream()
-          .anyMatch(key -> key.form() == Expression.Form.GROUPING || key.form() == Expression.Form.ROW);
+          .anyMatch(
+              key -> key.form() == Expression.Form.GROUPING || key.form() == Expression.Form.ROW);
     }
 
     /** Whether it has DISTINCT or GROUP BY. */
@@ -179,7 +180,10 @@ public record QueryTree(
   /** A source of rows in a FROM clause. */
   public sealed interface Source {}
 
-  /** A table, view, common table or table-valued function. The schema may be null. The span is that of the name. */
+  /**
+   * A table, view, common table or table-valued function. The schema may be null. The span is that
+   * of the name.
+   */
   public record Named(
       Span span, String schema, String name, List<Expression> arguments, boolean withOrdinality)
       implements Source {}

@@ -1,11 +1,12 @@
 package dev.lockstep.sql.type;
 
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType.Kind;
+
 /** The table of casts: which values can stand for which types, and how readily. */
 public final class Casts {
   /** How a value becomes a function's argument. Of several overloads, the closest fit wins. */

@@ -1,14 +1,15 @@
 package dev.lockstep.sql.type;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
-import java.util.Collections;
-import java.util.Comparator;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.SqlType.Trait;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.SqlType.Trait;
+
 /** Finds the type in which values are compared, or among which an expression chooses. */
 public final class CommonTypes {
   private CommonTypes() {}

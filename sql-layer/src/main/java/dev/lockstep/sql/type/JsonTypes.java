@@ -1,12 +1,13 @@
 package dev.lockstep.sql.type;
 
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.type.SqlType.Trait;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.SqlType.Trait;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+
 /**
  * The rules of JSON and JSONB. Besides these types there is <em>unchecked</em> JSON: the columns of
  * 0.2.0, and the results of SQLite's functions. It is converted where PostgreSQL's operators meet

@@ -1,10 +1,12 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.catalog.Catalog;
+
 /**
  * Where an expression stands, as far as that matters for its meaning.
  *
- * @param isStored whether the SQL is in the schema already, and so keeps the meaning of its operators
+ * @param isStored whether the SQL is in the schema already, and so keeps the meaning of its
+ *     operators
  * @param clockHasFraction whether CURRENT_TIMESTAMP has milliseconds
  */
 public record Site(

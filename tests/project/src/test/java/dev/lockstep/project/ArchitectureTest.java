@@ -5,15 +5,15 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.syntax.SqlParser;
+
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.lockstep.server.node.LockstepNode;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.SqlParser;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

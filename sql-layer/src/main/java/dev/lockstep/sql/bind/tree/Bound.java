@@ -55,7 +55,8 @@ public final class Bound implements Typed {
       SqlType type,
       List<Bound> operands,
       List<Bound> clauses,
-      Meaning meaning, boolean isChecked) {
+      Meaning meaning,
+      boolean isChecked) {
     this.isChecked = isChecked;
     this.syntax = syntax;
     this.source = source;
@@ -82,7 +83,8 @@ public final class Bound implements Typed {
 
   /** Returns this expression as the body that is inlined for a call. */
   public Bound inlinedFor(Expression call) {
-    return new Bound(syntax, source, call, call.span(), type, operands, clauses, meaning, isChecked);
+    return new Bound(
+        syntax, source, call, call.span(), type, operands, clauses, meaning, isChecked);
   }
 
   /** Returns this expression in another place of another text. */

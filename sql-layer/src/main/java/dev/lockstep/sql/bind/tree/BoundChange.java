@@ -1,12 +1,13 @@
 package dev.lockstep.sql.bind.tree;
 
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.type.Site;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.catalog.ReferringKey;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.syntax.StatementTree;
+
 /** An INSERT, UPDATE, DELETE or MERGE whose names are resolved. */
 public sealed interface BoundChange extends BoundStatement {
   CatalogTable table();
@@ -37,7 +38,11 @@ public sealed interface BoundChange extends BoundStatement {
    * @param constraint the columns of the key that ON CONSTRAINT names
    * @param clauses the condition of DO UPDATE, if it has one
    */
-  record Upsert(List<Bound> index, List<Relation.Column> constraint, List<Assignment> assignments, List<Bound> clauses) {}
+  record Upsert(
+      List<Bound> index,
+      List<Relation.Column> constraint,
+      List<Assignment> assignments,
+      List<Bound> clauses) {}
 
   /**
    * INSERT.
@@ -76,7 +81,8 @@ public sealed interface BoundChange extends BoundStatement {
       List<BoundQuery.CommonTable> with,
       BoundFrom from,
       List<Assignment> assignments,
-      boolean setReadsTable, boolean hasRowid,
+      boolean setReadsTable,
+      boolean hasRowid,
       List<Bound> clauses,
       List<Bound> limits,
       Results returning)
@@ -104,4 +110,3 @@ public sealed interface BoundChange extends BoundStatement {
       Results returning)
       implements BoundChange {}
 }
-

@@ -1,8 +1,9 @@
 package dev.lockstep.sql.bind.tree;
 
+import dev.lockstep.sql.syntax.QueryTree.Select;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.syntax.QueryTree.Select;
+
 /**
  * One SELECT, or one row of VALUES.
  *

@@ -1,9 +1,10 @@
 package dev.lockstep.sql.bind.tree;
 
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.type.Site;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.syntax.StatementTree;
+
 /** A statement whose names are resolved. */
 public sealed interface BoundStatement
     permits BoundStatement.Read,
@@ -43,7 +44,11 @@ public sealed interface BoundStatement
 
   /** CREATE TRIGGER. */
   record Trigger(
-      StatementTree tree, String source, Site site, @Nullable Bound when, List<BoundStatement> steps)
+      StatementTree tree,
+      String source,
+      Site site,
+      @Nullable Bound when,
+      List<BoundStatement> steps)
       implements BoundStatement {}
 
   /** A statement that has nothing to bind. */

@@ -1,9 +1,10 @@
 package dev.lockstep.sql.bind.tree;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
 import dev.lockstep.sql.syntax.QueryTree.Output;
+import java.util.ArrayList;
+import java.util.List;
+
 /** The list of a SELECT, of a row of VALUES, or of RETURNING. */
 public record Results(List<Item> items, Relation relation) {
   /**

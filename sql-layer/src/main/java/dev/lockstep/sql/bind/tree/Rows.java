@@ -1,11 +1,12 @@
 package dev.lockstep.sql.bind.tree;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.Typed;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** Takes the sides of a comparison or an assignment as rows. A single value is a row of one. */
 public final class Rows {
   private Rows() {}

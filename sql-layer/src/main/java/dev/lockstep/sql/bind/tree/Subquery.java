@@ -1,6 +1,7 @@
 package dev.lockstep.sql.bind.tree;
 
 import java.util.List;
+
 /**
  * A query inside an expression.
  *

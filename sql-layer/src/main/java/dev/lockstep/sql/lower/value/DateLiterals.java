@@ -1,7 +1,7 @@
 package dev.lockstep.sql.lower.value;
 
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.type.SqlType;
 import java.util.regex.Pattern;
 
 /**

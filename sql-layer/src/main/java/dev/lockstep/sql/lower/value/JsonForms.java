@@ -2,6 +2,7 @@ package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType;
+
 /** The other SQL for values of JSON. SQLite leaves out the blanks of JSONB's normal form. */
 public final class JsonForms {
   /**

@@ -1,16 +1,13 @@
 package dev.lockstep.sql.lower.value;
 
-import dev.lockstep.sql.type.CommonTypes;
-import dev.lockstep.sql.type.Typed;
-import dev.lockstep.sql.type.TypeErrors;
-import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.SqlType.Kind;
-import dev.lockstep.sql.type.SqlType.Trait;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.CommonTypes;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.Typed;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -132,7 +129,8 @@ public final class Padding {
   }
 
   private static Operand trimmed(Operand operand) {
-    return withCollationOf(operand, operand.marked("rtrim(" + operand.sql() + ")", SqlType.ANY_CHAR));
+    return withCollationOf(
+        operand, operand.marked("rtrim(" + operand.sql() + ")", SqlType.ANY_CHAR));
   }
 
   private static Operand withCollationOf(Operand operand, Operand result) {
@@ -149,6 +147,4 @@ public final class Padding {
   private static boolean isSingleChar(Operand operand) {
     return isChar(operand) && operand.type().size() == 1;
   }
-
-
 }

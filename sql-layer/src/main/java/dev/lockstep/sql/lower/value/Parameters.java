@@ -1,27 +1,28 @@
 package dev.lockstep.sql.lower.value;
 
-import java.util.ArrayList;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCheck;
+import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
+import dev.lockstep.sql.runtime.value.ParameterCoercion;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.Typed;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import dev.lockstep.sql.runtime.value.ParameterCheck;
-import dev.lockstep.sql.runtime.value.ParameterCoercion;
-import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.lockstep.sql.type.Typed;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Collects what must happen to a statement's parameters when values are bound to them.
  *
@@ -56,7 +57,9 @@ public final class Parameters {
 
   private final Set<ParameterCheck> checks = new LinkedHashSet<>();
 
-  /** Takes the parameters that the SQL must convert: the {@link #conflicting} ones of an attempt. */
+  /**
+   * Takes the parameters that the SQL must convert: the {@link #conflicting} ones of an attempt.
+   */
   public Parameters(Set<Integer> unconverted) {
     this.unconverted = unconverted;
   }
@@ -156,7 +159,9 @@ public final class Parameters {
     }
   }
 
-  /** Returns the parameters that need different conversions, as in {@code due = ?1 OR name = ?1}. */
+  /**
+   * Returns the parameters that need different conversions, as in {@code due = ?1 OR name = ?1}.
+   */
   public Set<Integer> conflicting() {
     Set<Integer> conflicting = new HashSet<>();
     byNumber.forEach(
@@ -169,7 +174,9 @@ public final class Parameters {
   }
 
   public List<ParameterCoercion> coercions() {
-    return byNumber.values().stream().flatMap(uses -> Stream.ofNullable(uses.get(0).coercion)).toList();
+    return byNumber.values().stream()
+        .flatMap(uses -> Stream.ofNullable(uses.get(0).coercion))
+        .toList();
   }
 
   public List<ParameterCheck> checks() {

@@ -1,14 +1,15 @@
 package dev.lockstep.sql.lower.value;
 
-import java.util.ArrayList;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeFamily;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.type.TypeFamily;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+
 /**
  * How SQLite holds the values of one {@link TypeFamily}, and the SQL that converts, sorts and
  * compares them. The binder has already refused what the family does not permit.

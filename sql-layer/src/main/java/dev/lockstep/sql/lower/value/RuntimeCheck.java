@@ -4,7 +4,6 @@ import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.legacy.MarkedTypes;
 import dev.lockstep.sql.runtime.compute.ValueRange;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 
 /**

@@ -1,22 +1,15 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.legacy.MarkedTypes;
+import dev.lockstep.sql.runtime.value.ColumnType.Variant;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
-import dev.lockstep.sql.type.SqlType.Trait;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.runtime.value.ColumnType.Variant;
-import dev.lockstep.sql.runtime.value.StoredTypeName;
-import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.Expression.Form;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Records the type of a rewritten expression by wrapping it in a cast that does not change the
- * value, such as {@code CAST(… AS LOCKSTEP_DECIMAL(11,2))}. When the same SQL is bound again,
- * as part of a view or a replayed DDL statement, the binder takes the type from the cast and
- * leaves the expression unchanged.
+ * value, such as {@code CAST(… AS LOCKSTEP_DECIMAL(11,2))}. When the same SQL is bound again, as
+ * part of a view or a replayed DDL statement, the binder takes the type from the cast and leaves
+ * the expression unchanged.
  */
 public final class TypeMarker {
   private TypeMarker() {}
@@ -51,6 +44,4 @@ public final class TypeMarker {
         };
     return suffix == null ? sql : "CAST(" + sql + " AS LOCKSTEP_" + name + suffix + ")";
   }
-
-
 }

@@ -86,7 +86,6 @@ record Raising(BodyEvaluator body) {
   }
 
   private static String text(String value, String forNull) {
-    return "coalesce(lockstep_in_message(%s), '%s')"
-        .formatted(value, forNull);
+    return "coalesce(lockstep_in_message(%s), '%s')".formatted(value, forNull);
   }
 }

@@ -1,9 +1,7 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.ddl.type.DeclaredTypes;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -12,6 +10,7 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.Routine.Parameter;
 import dev.lockstep.sql.syntax.routine.RoutineType;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
