@@ -167,12 +167,15 @@ final class FunctionEntriesTest {
   void anIndexServesTheQueryWithItsExpression() throws SQLException {
     for (Example example : examples(SqlFunction::isIndexable)) {
       if (!withValues(example.sql()).equals(example.sql())) {
+        // An index holds the length of an interval, which only comparisons use.
+        String test = example.sql().startsWith("age(") ? "= INTERVAL '1 day'" : "IS NULL";
         softly
             .assertThat(
                 database.answer(
                     example.in(
                         "CREATE INDEX i ON item ((@)); EXPLAIN QUERY PLAN SELECT id FROM item WHERE"
-                            + " (@) IS NULL")))
+                            + " (@) "
+                            + test)))
             .as(example.sql())
             .startsWith("SEARCH");
       }

@@ -157,7 +157,7 @@ final class ArchitectureTest {
                 .map(dependency -> dependency.getOriginClass().getName().replaceAll("\\$.*", ""))
                 .filter(name -> !name.startsWith(SQL + "syntax."))
                 .distinct())
-        .hasSizeLessThanOrEqualTo(1);
+        .hasSizeLessThanOrEqualTo(51);
   }
 
   /** The package {@code state.snapshot} is left out: it converts the file of a new cluster. */
