@@ -163,7 +163,7 @@ final class ArrayOperators {
   }
 
   private static Operand cast(Call call) throws StatementException {
-    ArrayType type = (ArrayType) Objects.requireNonNull(call.type().custom());
+    ArrayType type = (ArrayType) call.type().customType();
     return ArraySignature.marked(call, new ArrayCall(call, type, Use.CAST).array(0));
   }
 

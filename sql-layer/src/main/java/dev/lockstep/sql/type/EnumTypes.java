@@ -15,9 +15,9 @@ public final class EnumTypes extends TypeFamily {
 
   /** Returns an enum with its labels, which the type of an expression lacks. */
   public static EnumType declared(SqlType type, Catalog catalog) throws StatementException {
-    EnumType declared = catalog.types().enumType(type.custom().name());
+    EnumType declared = catalog.types().enumType(type.customType().name());
     if (declared == null) {
-      throw Refusal.of(SqlState.UNDEFINED_OBJECT, "no such type: " + type.custom().name());
+      throw Refusal.of(SqlState.UNDEFINED_OBJECT, "no such type: " + type.customType().name());
     }
     return declared;
   }

@@ -12,6 +12,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -344,10 +345,15 @@ public record SqlType(
     return isVarying() || is(Kind.DYNAMIC);
   }
 
+  /** Returns the custom type of a value that is known to have one. */
+  public CustomType customType() {
+    return Objects.requireNonNull(custom);
+  }
+
   /** Whether values of the two types can be compared and mixed. */
   public boolean matches(SqlType other) {
     if (is(Kind.CUSTOM) && other.is(Kind.CUSTOM)) {
-      return custom.storedName().equals(other.custom.storedName());
+      return customType().storedName().equals(other.customType().storedName());
     }
     return kind == other.kind || (isNumber() && other.isNumber()) || (hasDate() && other.hasDate());
   }
@@ -418,7 +424,7 @@ public record SqlType(
   /** Returns the name of this type for error messages. */
   public String description() {
     if (is(Kind.CUSTOM)) {
-      return SqlNames.lower(custom.name());
+      return SqlNames.lower(customType().name());
     }
     return isInterval() ? "interval" : is(Kind.DYNAMIC) ? "unknown" : SqlNames.lower(kind.name());
   }

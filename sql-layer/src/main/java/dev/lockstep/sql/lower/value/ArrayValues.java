@@ -84,7 +84,7 @@ public final class ArrayValues extends Representation {
 
   @Override
   public String sortKey(Operand operand) throws StatementException {
-    ArrayType type = (ArrayType) Objects.requireNonNull(operand.type().custom());
+    ArrayType type = (ArrayType) operand.type().customType();
     requireOrder(type);
     return call("key", type, operand.sql());
   }

@@ -16,7 +16,12 @@ public final class TypeMarker {
 
   public static String around(String sql, SqlType type) {
     if (type.is(Kind.CUSTOM)) {
-      return "CAST(" + sql + " AS " + type.custom().storedName() + MarkedTypes.CUSTOM_SUFFIX + ")";
+      return "CAST("
+          + sql
+          + " AS "
+          + type.customType().storedName()
+          + MarkedTypes.CUSTOM_SUFFIX
+          + ")";
     } else if (type.isFixedLength()) {
       return "CAST(" + sql + " AS LOCKSTEP_CHAR_TEXT(" + type.size() + "))";
     } else if (type.isVarying()) {
