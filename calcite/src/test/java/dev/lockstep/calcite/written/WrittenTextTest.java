@@ -97,7 +97,7 @@ final class WrittenTextTest {
   @ValueSource(
       strings = {
         "VIEW x AS SELECT $T.$C * 2 AS a, u.a AS t FROM main.$T, u ORDER BY a",
-        "VIEW x AS SELECT $C AS k, $C * 2, (SELECT a FROM u), EXISTS (SELECT -$C FROM w) AS c FROM"
+        "VIEW x AS SELECT $C AS k, $C * 2, (SELECT -a FROM u), EXISTS (SELECT -$C FROM w) AS c FROM"
             + " $T ORDER BY $C",
         "VIEW x AS SELECT t.a * u.$C AS n FROM u AS t JOIN $T AS u ON u.$C > 0",
         "VIEW x AS WITH t AS (SELECT $C * 2 AS a FROM main.$T) SELECT t.a FROM t",

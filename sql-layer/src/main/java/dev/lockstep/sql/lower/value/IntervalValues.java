@@ -130,10 +130,15 @@ public final class IntervalValues extends Representation {
                 ? operand
                 : convert(operand, type.toColumnType(), Use.COMPARE, null);
         Operand key = key(interval);
-        keys.add(
-            key.is(Kind.DURATION) == asDurations
-                ? key
-                : key.marked(key.sql(), asDurations ? SqlType.DURATION : SqlType.BIGINT));
+        if (key.is(Kind.DURATION) == asDurations) {
+          keys.add(key);
+        } else if (asDurations) {
+          keys.add(key.marked(key.sql(), SqlType.DURATION));
+        } else {
+          // The plus removes the marker's affinity, with which SQLite searches no index of keys.
+          keys.add(
+              key.with("(+" + key.marked(key.sql(), SqlType.BIGINT).sql() + ")", SqlType.BIGINT));
+        }
       }
     }
     return keys;

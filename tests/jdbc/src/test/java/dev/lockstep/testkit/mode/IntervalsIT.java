@@ -62,6 +62,8 @@ final class IntervalsIT {
     sql.run("CREATE INDEX job_half ON job ((d / 2))");
 
     assertThat(plan("SELECT * FROM job WHERE d > '1 day'")).contains("SEARCH", "job_d_interval");
+    assertThat(plan("SELECT * FROM job WHERE d > INTERVAL '1 day'"))
+        .contains("SEARCH", "job_d_interval");
     assertThat(plan("SELECT * FROM job ORDER BY d DESC")).doesNotContain("B-TREE");
     assertThat(plan("SELECT * FROM job WHERE b - a > INTERVAL '1 day'"))
         .contains("SEARCH", "job_took");
