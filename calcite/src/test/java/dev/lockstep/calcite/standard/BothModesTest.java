@@ -51,9 +51,11 @@ final class BothModesTest {
   void givesItsRowsOrIsRefusedByName(boolean standard, String script, String expected)
       throws Exception {
     if (expected.startsWith(REFUSED)) {
+      // If the modes word an error differently, the standard mode's words come last.
+      String[] messages = expected.substring(REFUSED.length()).split(" \\|\\| ", -1);
       assertThatThrownBy(() -> run(standard, script))
           .isInstanceOf(StatementException.class)
-          .hasMessageContaining(expected.substring(REFUSED.length()));
+          .hasMessageContaining(messages[standard ? messages.length - 1 : 0]);
     } else {
       assertThat(run(standard, script)).isEqualTo(expected);
     }
