@@ -107,8 +107,10 @@ final class NameErrors {
   /** Points the catalog's refusal of a call at the function's name. */
   StatementException inCall(StatementException refusal, Expression call) {
     List<String> meant = List.of();
+    String probe = null;
     if (FunctionTable.find(call.name()) == null
         && refusal.error().sqlState().equals(SqlState.UNDEFINED_FUNCTION.code())) {
+      probe = "EXPLAIN SELECT " + SqlNames.quoted(call.name()) + "()";
       meant =
           NearestNames.nearest(
               call.name(),
@@ -117,7 +119,7 @@ final class NameErrors {
                   .flatMap(function -> function.names().stream())
                   .toList());
     }
-    return error(refusal, call.span().find(call.name(), expressions.source()), meant, null);
+    return error(refusal, call.span().find(call.name(), expressions.source()), meant, probe);
   }
 
   /** Returns a query of a column from some of the named tables, or null if there are none. */
