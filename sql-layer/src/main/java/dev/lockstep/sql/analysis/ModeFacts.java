@@ -38,7 +38,8 @@ record ModeFacts(String sql, TranslatedStatement translated) {
             types,
             isTyped
                 ? translated.description()
-                : new StatementTypes(List.of(), translated.description().parameters())),
+                : new StatementTypes(List.of(), translated.description().parameters()),
+            translated.rules()),
         columns);
   }
 

@@ -3,6 +3,7 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.SqlMode;
@@ -13,6 +14,7 @@ import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Analyses single statements without executing them, on a connection that has Lockstep's SQL
@@ -43,6 +45,12 @@ public final class StatementCompiler {
         new LockingCompiler(connection, sql -> analyzeSql(StatementShape.of(sql)).get(0));
     this.inStandardMode = new StandardModeCompiler(this, definitions, locks);
     this.inSqliteMode = new SqliteModeCompiler(this, definitions, locks);
+  }
+
+  /** Switches rewrite rules off, so that a test can compare the results. Returns this compiler. */
+  public StatementCompiler without(Set<RewriteRule> rules) {
+    mode.translator().disable(rules);
+    return this;
   }
 
   DatabaseMode mode() {

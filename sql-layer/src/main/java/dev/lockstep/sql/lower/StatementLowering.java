@@ -10,6 +10,8 @@ import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Parameters;
+import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.rewrite.Rewrites;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParameterSpelling;
@@ -31,9 +33,11 @@ public final class StatementLowering {
   }
 
   /** A lowered text, and what must happen to its parameters. */
-  public record Result(String sql, Parameters parameters, boolean hasAnalyticalForm) {}
+  public record Result(
+      String sql, Parameters parameters, boolean hasAnalyticalForm, Rewrites rewrites) {}
 
-  public static Result lower(BoundStatement statement, ParameterSpelling spelling)
+  public static Result lower(
+      BoundStatement statement, ParameterSpelling spelling, Set<RewriteRule> rules)
       throws StatementException {
     Set<Integer> unconverted = new HashSet<>();
     boolean keepsNumbers = false;
@@ -41,11 +45,15 @@ public final class StatementLowering {
     boolean isAnalytical = AnalyticalForms.areIn(statement.tree());
     while (true) {
       Parameters parameters = new Parameters(Set.copyOf(unconverted));
+      Rewrites rewrites = new Rewrites(rules);
       NumberedLabels labels =
           new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
       StatementLowering lowering =
           new StatementLowering(
-              statement.source(), new Context(statement.site(), parameters), labels, handsOnDigits);
+              statement.source(),
+              new Context(statement.site(), parameters, rewrites),
+              labels,
+              handsOnDigits);
       if (isAnalytical) {
         lowering.context.noteAnalyticalForm();
       }
@@ -60,7 +68,8 @@ public final class StatementLowering {
       String numbered = lowering.text.current();
       String restored = spelling.restore(numbered);
       if (restored != null || !labels.isReliedOn()) {
-        return new Result(restored == null ? numbered : restored, parameters, isAnalytical);
+        return new Result(
+            restored == null ? numbered : restored, parameters, isAnalytical, rewrites);
       }
       keepsNumbers = true;
     }

@@ -20,6 +20,8 @@ import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.rewrite.Rewrites;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
@@ -33,6 +35,7 @@ import dev.lockstep.sql.text.SqlTokens;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class StandardTranslator {
   private final Catalog catalog;
   private final Binder binder;
+  private final Set<RewriteRule> rules = EnumSet.allOf(RewriteRule.class);
 
   public StandardTranslator(Catalog catalog) {
     this(catalog, false);
@@ -61,6 +65,11 @@ public final class StandardTranslator {
     return new StandardTranslator(catalog, true);
   }
 
+  /** Switches rules off, so that a test can compare the results. */
+  public void disable(Set<RewriteRule> unwanted) {
+    rules.removeAll(unwanted);
+  }
+
   /** Translates a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. Others stay. */
   public TranslatedStatement translate(ParsedStatement statement)
       throws StatementException, SQLException {
@@ -73,11 +82,17 @@ public final class StandardTranslator {
     try {
       if (views.equals(SchemaViews.NONE) && CatalogQueries.staysAsWritten(statement, catalog)) {
         return new TranslatedStatement(
-            statement.sql(), List.of(), List.of(), List.of(), StatementTypes.NONE, List.of());
+            statement.sql(),
+            List.of(),
+            List.of(),
+            List.of(),
+            StatementTypes.NONE,
+            List.of(),
+            Set.of());
       }
       BoundStatement bound = binder.bind(statement, views);
       StatementLowering.Result lowered =
-          StatementLowering.lower(bound, new ParameterSpelling(statement));
+          StatementLowering.lower(bound, new ParameterSpelling(statement), rules);
       Relation result = bound.result();
       String sql =
           lowered.hasAnalyticalForm()
@@ -91,7 +106,8 @@ public final class StandardTranslator {
               ? result.columns().stream().map(column -> Padding.resultType(column.type())).toList()
               : List.of(),
           Descriptions.of(bound, lowered.parameters().coercions()),
-          warnings(bound.tree(), sql));
+          warnings(bound.tree(), sql),
+          lowered.rewrites().applied());
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();
     }
@@ -134,7 +150,7 @@ public final class StandardTranslator {
   }
 
   private static Context contextAt(Site site) {
-    return new Context(site, new Parameters(Set.of()));
+    return new Context(site, new Parameters(Set.of()), Rewrites.none());
   }
 
   private TranslatedExpression expression(

@@ -1,10 +1,12 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A statement after its translation, ready for SQLite to run. It has the same result column labels
@@ -13,6 +15,7 @@ import java.util.List;
  * @param parameters the conversions of bound values, at most one for each parameter
  * @param resultTypes the type of each result column; empty if the columns are not known
  * @param description what clients are told about the columns and parameters
+ * @param rules the rules that have changed the SQL
  */
 public record TranslatedStatement(
     String sql,
@@ -20,4 +23,5 @@ public record TranslatedStatement(
     List<ParameterCheck> checks,
     List<ColumnType> resultTypes,
     StatementTypes description,
-    List<String> warnings) {}
+    List<String> warnings,
+    Set<RewriteRule> rules) {}

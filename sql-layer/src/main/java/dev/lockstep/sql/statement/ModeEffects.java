@@ -1,10 +1,12 @@
 package dev.lockstep.sql.statement;
 
 import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
  * @param oneTimeWarnings messages that only the first client receives
  * @param resultTypes the binder's type of each result column; empty if they are not known
  * @param description what the binder tells clients about the columns and parameters that it knows
+ * @param rules the rewrite rules that have changed the SQL
  */
 public record ModeEffects(
     String originalSql,
@@ -26,7 +29,8 @@ public record ModeEffects(
     List<String> warnings,
     List<OneTimeWarning> oneTimeWarnings,
     List<ColumnType> resultTypes,
-    StatementTypes description) {
+    StatementTypes description,
+    Set<RewriteRule> rules) {
   static final ModeEffects NONE = ofWarnings(List.of(), List.of());
 
   public ModeEffects {
@@ -41,14 +45,21 @@ public record ModeEffects(
   public static ModeEffects ofWarnings(
       List<String> warnings, List<OneTimeWarning> oneTimeWarnings) {
     return new ModeEffects(
-        null, List.of(), List.of(), warnings, oneTimeWarnings, List.of(), StatementTypes.NONE);
+        null,
+        List.of(),
+        List.of(),
+        warnings,
+        oneTimeWarnings,
+        List.of(),
+        StatementTypes.NONE,
+        Set.of());
   }
 
   /** Returns a copy with further warnings. */
   public ModeEffects withWarnings(List<String> more) {
     List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
     return new ModeEffects(
-        originalSql, parameters, checks, all, oneTimeWarnings, resultTypes, description);
+        originalSql, parameters, checks, all, oneTimeWarnings, resultTypes, description, rules);
   }
 
   public boolean isRewritten() {

@@ -59,6 +59,7 @@ final class ArchitectureTest {
   void packagesOfTheSqlLayerUseOnlyLowerOnes() {
     String[] floors = {
       "text",
+      "rewrite",
       "error",
       // What replicas execute.
       "runtime.routine",

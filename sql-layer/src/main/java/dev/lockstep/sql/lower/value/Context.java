@@ -1,6 +1,8 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.rewrite.Rewrites;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of one lowering of a statement, and the services that depend on it. */
 public final class Context {
   private final Parameters parameters;
+  private final Rewrites rewrites;
   private final Conversions conversions = new Conversions(this);
   private final Comparisons comparisons = new Comparisons(this);
   private final LongDecimals longDecimals = new LongDecimals(this);
@@ -28,7 +31,8 @@ public final class Context {
   private boolean isInMessage;
   private boolean hasAnalyticalForm;
 
-  public Context(Site site, Parameters parameters) {
+  public Context(Site site, Parameters parameters, Rewrites rewrites) {
+    this.rewrites = rewrites;
     this.site = site;
     this.parameters = parameters;
   }
@@ -43,6 +47,18 @@ public final class Context {
 
   public Parameters parameters() {
     return parameters;
+  }
+
+  /** Whether a rule may change the SQL. None changes SQL that is stored in the schema. */
+  public boolean allows(RewriteRule rule) {
+    return site.destination() == Site.Destination.STATEMENT
+        && !site.isStored()
+        && rewrites.allows(rule);
+  }
+
+  /** Like {@link #allows}, and records the rule as applied. So ask this last. */
+  public boolean applies(RewriteRule rule) {
+    return allows(rule) && rewrites.apply(rule);
   }
 
   public Conversions conversions() {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The client's bind parameters, which fill the first registers and are converted beforehand. */
@@ -62,6 +63,6 @@ final class BoundValues {
     List<ParameterCoercion> all = coercions.values().stream().filter(Objects::nonNull).toList();
     List<ColumnType> types = columns.stream().map(column -> column.type().column()).toList();
     return new ModeEffects(
-        sql, all, checks, List.of(), List.of(), types, Descriptions.ofCall(types, all));
+        sql, all, checks, List.of(), List.of(), types, Descriptions.ofCall(types, all), Set.of());
   }
 }
