@@ -10,7 +10,7 @@ CREATE TABLE item (id serial PRIMARY KEY, name text UNIQUE, price numeric(8,2) D
 CREATE TRIGGER b_audit AFTER INSERT OR UPDATE OR DELETE ON item FOR EACH ROW EXECUTE FUNCTION audit()
 INSERT INTO item (name, sold, feels, tags, info, at, raw)
   VALUES ('ä"', true, 'sad', '{a,b}', '[1]', '2020-01-02 03:04:05', '\x00ff') RETURNING id, name
-> id int4 | name text
+> id serial | name text
 > 1 | ä"
 UPDATE item SET price = price * 2
 > 1 changed
@@ -103,8 +103,8 @@ CREATE FUNCTION extend() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
 CREATE TRIGGER extend AFTER INSERT ON chain FOR EACH ROW EXECUTE FUNCTION extend()
 INSERT INTO chain VALUES (2), (22) RETURNING *
 > n int4 | seen bool
-> 2 | false
-> 22 | false
+> 2 | f
+> 22 | f
 fails 23514: INSERT INTO chain VALUES (1), (15)
 fails 54001: INSERT INTO chain VALUES (-1)
 -- Inside a routine, a trigger is part of its write.
@@ -119,15 +119,15 @@ SELECT try_insert(14)
 > caught 0
 SELECT * FROM chain ORDER BY n
 > n int4 | seen bool
-> 0 | true
-> 1 | true
-> 2 | true
-> 20 | true
-> 21 | true
-> 22 | true
-> 30 | true
-> 31 | true
-> 50 | true
+> 0 | t
+> 1 | t
+> 2 | t
+> 20 | t
+> 21 | t
+> 22 | t
+> 30 | t
+> 31 | t
+> 50 | t
 DELETE FROM trail RETURNING what
 > what text
 > 0
@@ -238,7 +238,7 @@ BEGIN
 INSERT INTO chain VALUES (71)
 > 1 changed
 UPDATE goods SET name = 'taken' WHERE id = (SELECT id FROM goods ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING id
-> id int4
+> id serial
 > 1
 SELECT what FROM trail ORDER BY n
 > what text
@@ -261,7 +261,7 @@ SELECT count(*) FROM trail
 > count int8
 > 3000
 SELECT tgname, tgenabled, proname FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid WHERE tgrelid = 'goods'::regclass ORDER BY 1
-> tgname text | tgenabled bpchar | proname text
+> tgname name | tgenabled char | proname name
 > b_audit | D | audit
 > changed | O | audit
 > dearer | O | dearer

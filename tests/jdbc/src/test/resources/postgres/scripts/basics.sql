@@ -10,5 +10,9 @@ DELETE FROM item
 > 1 changed
 ROLLBACK
 SELECT *, price > 1 FROM item
-> id int4 | name text | price numeric | sold bool | seen timestamptz | ?column? bool
-> 1 | pen | 1.51 | true | 2026-01-31 22:30:00 | true
+> id serial | name varchar | price numeric | sold bool | seen timestamptz | ?column? bool
+> 1 | pen | 1.51 | t | 2026-01-31 22:30:00+00 | t
+Berlin> id serial | name varchar | price numeric | sold bool | seen timestamptz | ?column? bool
+Berlin> 1 | pen | 1.51 | t | 2026-01-31 23:30:00+01 | t
+Los Angeles> id serial | name varchar | price numeric | sold bool | seen timestamptz | ?column? bool
+Los Angeles> 1 | pen | 1.51 | t | 2026-01-31 14:30:00-08 | t

@@ -33,26 +33,26 @@ CREATE TRIGGER b BEFORE INSERT OR UPDATE ON item FOR EACH ROW WHEN (NEW.gross > 
 CREATE TRIGGER a BEFORE INSERT OR UPDATE OR DELETE ON item FOR EACH ROW EXECUTE FUNCTION fill()
 CREATE TRIGGER d BEFORE UPDATE ON item FOR EACH ROW EXECUTE FUNCTION touch()
 INSERT INTO item DEFAULT VALUES RETURNING *
-> id int4 | name text | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags text[] | weight float8 | updated_at timestamptz
+> id serial | name varchar | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags _text | weight float8 | updated_at timestamptz
 > 1 | unnamed | 1 | 1.00 | 1.19 | NULL | 2.38 | new | NULL | NULL | NULL | NULL
 INSERT INTO item (name, net, weight) VALUES ('PEN', 9.999, 1) RETURNING *
-> id int4 | name text | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags text[] | weight float8 | updated_at timestamptz
+> id serial | name varchar | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags _text | weight float8 | updated_at timestamptz
 > 2 | pen | 1 | 10.00 | 11.90 | bI7 | 23.80 | new | NULL | NULL | 0.5 | NULL
 INSERT INTO item (name, rate) VALUES ('A', DEFAULT), (5, 2) RETURNING *
-> id int4 | name text | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags text[] | weight float8 | updated_at timestamptz
+> id serial | name varchar | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags _text | weight float8 | updated_at timestamptz
 > 3 | a | 1 | 1.00 | 1.19 | NULL | 2.38 | new | NULL | NULL | NULL | NULL
 > 4 | 5 | 2 | 1.00 | 1.07 | NULL | 2.14 | new | NULL | NULL | NULL | NULL
 INSERT INTO item (name, rate, weight) SELECT upper(label), id, id FROM rate ORDER BY id RETURNING *
-> id int4 | name text | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags text[] | weight float8 | updated_at timestamptz
+> id serial | name varchar | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags _text | weight float8 | updated_at timestamptz
 > 5 | full | 1 | 1.00 | 1.19 | NULL | 2.38 | new | NULL | NULL | 0.5 | NULL
 > 6 | low | 2 | 1.00 | 1.07 | NULL | 2.14 | new | NULL | NULL | 1 | NULL
 WITH n AS (SELECT 'W' AS s) INSERT INTO item (name) SELECT s FROM n UNION ALL SELECT 'V' RETURNING *
-> id int4 | name text | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags text[] | weight float8 | updated_at timestamptz
+> id serial | name varchar | rate int4 | net numeric | gross numeric | log text | twice numeric | state mood | doc jsonb | tags _text | weight float8 | updated_at timestamptz
 > 7 | w | 1 | 1.00 | 1.19 | NULL | 2.38 | new | NULL | NULL | NULL | NULL
 > 8 | v | 1 | 1.00 | 1.19 | NULL | 2.38 | new | NULL | NULL | NULL | NULL
 UPDATE item SET net = net + 10 WHERE id = 1 RETURNING gross, twice, log, updated_at IS NULL
 > gross numeric | twice numeric | log text | ?column? bool
-> 13.09 | 26.18 | bU7 | false
+> 13.09 | 26.18 | bU7 | f
 UPDATE item AS i SET (rate, name) = (2, upper(i.name) || 'X') WHERE id < 3
 > 2 changed
 UPDATE item SET (rate, net) = (SELECT id, factor FROM rate WHERE id = 2) WHERE id = 3
@@ -63,7 +63,7 @@ UPDATE item SET net = (SELECT max(net) FROM item) + 1, gross = NULL WHERE id > 6
 > 2 changed
 INSERT INTO item (name, net) VALUES ('A', 50), ('Z', 2) ON CONFLICT (name)
   DO UPDATE SET net = excluded.gross WHERE item.id > 0 RETURNING name, net, gross, log
-> name text | net numeric | gross numeric | log text
+> name varchar | net numeric | gross numeric | log text
 > a | 59.50 | 63.67 | cUbU7
 > z | 2.00 | 2.38 | NULL
 INSERT INTO item AS i (name) SELECT label FROM rate ON CONFLICT (name) DO UPDATE SET net = i.net + 1
@@ -94,15 +94,15 @@ ALTER TABLE item DISABLE TRIGGER USER
 UPDATE item SET gross = 500 WHERE id = 1
 > 1 changed
 SELECT name, rate, net, gross, twice, log, state, doc, tags, updated_at IS NULL FROM item ORDER BY id
-> name text | rate int4 | net numeric | gross numeric | twice numeric | log text | state mood | doc jsonb | tags text[] | ?column? bool
-> unnamedx | 2 | 4.000 | 500.00 | 1000.00 | bU7bU7cU | worn | {"was": 11.00} | {x,x} | false
-> penx | 2 | 11.000 | 10.70 | 21.40 | bI7bU7cU | new | NULL | NULL | false
-> a | 2 | 60.500 | 63.67 | 127.34 | cUbU7 | worn | {"was": 1.07} | {x,x} | false
-> full | 1 | 25.800 | 29.51 | 59.02 | bU7bU7 | worn | {"was": 23.80} | {x,x} | false
-> low | 2 | 23.400 | 23.97 | 47.94 | bU7bU7 | worn | {"was": 21.40} | {x,x} | false
-> w | 1 | 25.800 | 29.51 | 59.02 | bU7cU | worn | {"was": 1.00} | {x} | false
-> v | 1 | 25.800 | 29.51 | 59.02 | bU7cU | worn | {"was": 1.00} | {x} | false
-> z | 1 | 3.000 | 2.38 | 4.76 | NULL | new | NULL | NULL | true
+> name varchar | rate int4 | net numeric | gross numeric | twice numeric | log text | state mood | doc jsonb | tags _text | ?column? bool
+> unnamedx | 2 | 4.000 | 500.00 | 1000.00 | bU7bU7cU | worn | {"was": 11.00} | {x,x} | f
+> penx | 2 | 11.000 | 10.70 | 21.40 | bI7bU7cU | new | NULL | NULL | f
+> a | 2 | 60.500 | 63.67 | 127.34 | cUbU7 | worn | {"was": 1.07} | {x,x} | f
+> full | 1 | 25.800 | 29.51 | 59.02 | bU7bU7 | worn | {"was": 23.80} | {x,x} | f
+> low | 2 | 23.400 | 23.97 | 47.94 | bU7bU7 | worn | {"was": 21.40} | {x,x} | f
+> w | 1 | 25.800 | 29.51 | 59.02 | bU7cU | worn | {"was": 1.00} | {x} | f
+> v | 1 | 25.800 | 29.51 | 59.02 | bU7cU | worn | {"was": 1.00} | {x} | f
+> z | 1 | 3.000 | 2.38 | 4.76 | NULL | new | NULL | NULL | t
 
 -- A trigger sees the random values that are stored, and draws its own for each row.
 CREATE TABLE pair (n int, a uuid DEFAULT gen_random_uuid(), b uuid, c uuid, d uuid)
@@ -148,33 +148,33 @@ INSERT INTO page (body) VALUES ('b')
 > 1 changed
 refused 0AL01: INSERT INTO page (body) VALUES ('c'), ('d')
 UPDATE page SET body = 'a' RETURNING *
-> id int4 | body text | version int4 | place int4
+> id serial | body text | version int4 | place int4
 > 1 | a | 0 | 1
 > 2 | a | 1 | 2
 UPDATE page SET body = 'no' RETURNING *
-> id int4 | body text | version int4 | place int4
+> id serial | body text | version int4 | place int4
 > 1 | a | 0 | 1
 > 2 | a | 1 | 2
 CREATE OR REPLACE FUNCTION placed() RETURNS trigger LANGUAGE plpgsql
   AS 'BEGIN NEW.place := NEW.id; RETURN NEW; END'
 INSERT INTO page (body) VALUES ('c') RETURNING *
-> id int4 | body text | version int4 | place int4
+> id serial | body text | version int4 | place int4
 > 3 | c | 0 | 3
 DELETE FROM page WHERE id = 3
 > 1 changed
 INSERT INTO page (body) VALUES ('d'), ('e') RETURNING *
-> id int4 | body text | version int4 | place int4
+> id serial | body text | version int4 | place int4
 > 4 | d | 0 | 4
 > 5 | e | 0 | 5
 INSERT INTO page (body) SELECT label FROM rate ORDER BY id DESC RETURNING *
-> id int4 | body text | version int4 | place int4
+> id serial | body text | version int4 | place int4
 > 6 | low | 0 | 6
 > 7 | full | 0 | 7
 INSERT INTO page (id) VALUES (DEFAULT) RETURNING *
-> id int4 | body text | version int4 | place int4
+> id serial | body text | version int4 | place int4
 > 8 | NULL | 0 | 8
 INSERT INTO page (id) VALUES (20), (21) RETURNING *
-> id int4 | body text | version int4 | place int4
+> id serial | body text | version int4 | place int4
 > 20 | NULL | 0 | 20
 > 21 | NULL | 0 | 21
 refused 0AL01: INSERT INTO page (id) VALUES (22), (DEFAULT)
@@ -182,7 +182,7 @@ CREATE SEQUENCE numbers START 50
 CREATE TABLE ticket (id bigint PRIMARY KEY DEFAULT nextval('numbers'), place int)
 CREATE TRIGGER p BEFORE INSERT ON ticket FOR EACH ROW EXECUTE FUNCTION placed()
 INSERT INTO ticket (place) VALUES (0), (0) RETURNING *
-> id int8 | place int4
+> id bigserial | place int4
 > 50 | 50
 > 51 | 51
 refused 0AL01: CREATE OR REPLACE FUNCTION placed() RETURNS trigger LANGUAGE plpgsql
@@ -217,10 +217,10 @@ DELETE FROM person WHERE id = 1
 > 1 changed
 SELECT id, team, boss, log, updated_at IS NULL FROM person ORDER BY id
 > id int4 | team int4 | boss int4 | log text | ?column? bool
-> 2 | NULL | NULL | UU | false
-> 3 | 20 | 2 | U | false
-> 4 | 3 | 3 | NULL | true
-> 5 | 4 | NULL | NULL | true
+> 2 | NULL | NULL | UU | f
+> 3 | 20 | 2 | U | f
+> 4 | 3 | 3 | NULL | t
+> 5 | 4 | NULL | NULL | t
 UPDATE person SET id = id + 100
 > 4 changed
 refused 0AL01: REPLACE INTO team VALUES (3, 2)
@@ -270,7 +270,7 @@ CREATE FUNCTION copied() RETURNS trigger LANGUAGE plpgsql AS $$ DECLARE _new rec
   _new := NEW; _new."place" = 7; RAISE NOTICE 'copied'; RETURN _new; END $$
 warns: CREATE TRIGGER copied BEFORE UPDATE ON ticket FOR EACH ROW EXECUTE FUNCTION copied()
 UPDATE ticket SET place = 1 RETURNING *
-> id int8 | place int4
+> id bigserial | place int4
 > 50 | 7
 > 51 | 7
 refused 0AL01: UPDATE ticket SET place = lockstep_v0_1 FROM (SELECT 1 AS lockstep_v0_1) s

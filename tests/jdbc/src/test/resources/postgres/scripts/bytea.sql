@@ -3,28 +3,28 @@ INSERT INTO t VALUES (1, '\xDEad00ef'), (2, 'é\\\001'), (3, ''), (4, NULL), (5,
 > 6 changed
 SELECT b, length(b), octet_length(b), b::text, b || '\xff00' || b, md5(b), sha256(b) FROM t ORDER BY 1
 > b bytea | length int4 | octet_length int4 | b text | ?column? bytea | md5 text | sha256 bytea
-> bytes  | 0 | 0 | \\x | bytes ff00 | d41d8cd98f00b204e9800998ecf8427e | bytes e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
-> bytes 00 | 1 | 1 | \\x00 | bytes 00ff0000 | 93b885adfe0da089cdf634904fd59f71 | bytes 6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d
-> bytes 303037 | 3 | 3 | \\x303037 | bytes 303037ff00303037 | 9e94b15ed312fa42232fd87a55db0d39 | bytes 629f4cf9337b0d0c76f305d860f98894cfa8c279516b425747514ca8710deb97
-> bytes c3a95c01 | 4 | 4 | \\xc3a95c01 | bytes c3a95c01ff00c3a95c01 | 660f3175f48ee53a8bf99fb7dfca2b4e | bytes a18caeea2ea090fa407d54b04c0847da899a23a1eb5a5818cbe53f0b75d73445
-> bytes dead00ef | 4 | 4 | \\xdead00ef | bytes dead00efff00dead00ef | 29b564299e2a832445f79eca6808cacf | bytes bd458c9347eea067cf90beaa9c32328107168c0fa5da59adce4054cfa9440af8
+> \\x | 0 | 0 | \\x | \\xff00 | d41d8cd98f00b204e9800998ecf8427e | \\xe3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
+> \\x00 | 1 | 1 | \\x00 | \\x00ff0000 | 93b885adfe0da089cdf634904fd59f71 | \\x6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d
+> \\x303037 | 3 | 3 | \\x303037 | \\x303037ff00303037 | 9e94b15ed312fa42232fd87a55db0d39 | \\x629f4cf9337b0d0c76f305d860f98894cfa8c279516b425747514ca8710deb97
+> \\xc3a95c01 | 4 | 4 | \\xc3a95c01 | \\xc3a95c01ff00c3a95c01 | 660f3175f48ee53a8bf99fb7dfca2b4e | \\xa18caeea2ea090fa407d54b04c0847da899a23a1eb5a5818cbe53f0b75d73445
+> \\xdead00ef | 4 | 4 | \\xdead00ef | \\xdead00efff00dead00ef | 29b564299e2a832445f79eca6808cacf | \\xbd458c9347eea067cf90beaa9c32328107168c0fa5da59adce4054cfa9440af8
 > NULL | NULL | NULL | NULL | NULL | NULL | NULL
 SELECT substring(b FROM 2 FOR 2), substr(b, 3), position('\x00' IN b), coalesce(b, 'x') FROM t ORDER BY id
 > substring bytea | substr bytea | position int4 | coalesce bytea
-> bytes ad00 | bytes 00ef | 3 | bytes dead00ef
-> bytes a95c | bytes 5c01 | 0 | bytes c3a95c01
-> bytes  | bytes  | 0 | bytes 
-> NULL | NULL | NULL | bytes 78
-> bytes 3037 | bytes 37 | 0 | bytes 303037
-> bytes  | bytes  | 1 | bytes 00
+> \\xad00 | \\x00ef | 3 | \\xdead00ef
+> \\xa95c | \\x5c01 | 0 | \\xc3a95c01
+> \\x | \\x | 0 | \\x
+> NULL | NULL | NULL | \\x78
+> \\x3037 | \\x37 | 0 | \\x303037
+> \\x | \\x | 1 | \\x00
 SELECT encode(b, 'hex'), encode(b, 'escape'), decode(encode(b, 'base64'), 'base64') = b FROM t ORDER BY id
 > encode text | encode text | ?column? bool
-> dead00ef | \\336\\255\\000\\357 | true
-> c3a95c01 | \\303\\251\\\\ | true
-> '' | '' | true
+> dead00ef | \\336\\255\\000\\357 | t
+> c3a95c01 | \\303\\251\\\\ | t
+> '' | '' | t
 > NULL | NULL | NULL
-> 303037 | 007 | true
-> 00 | \\000 | true
+> 303037 | 007 | t
+> 00 | \\000 | t
 SELECT id, get_byte(b, 0) FROM t WHERE b IN ('007', '\xdead00ef') ORDER BY id
 > id int4 | get_byte int4
 > 1 | 222
@@ -34,7 +34,7 @@ SELECT encode(repeat('a', 56)::bytea, 'base64'), encode(repeat('a', 114)::bytea,
 > YWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWE= | YWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFh\nYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFh\n
 SELECT convert_to('é', 'LATIN1'), convert_from(convert_to('é', 'UTF8'), 'utf-8')
 > convert_to bytea | convert_from text
-> bytes e9 | é
+> \\xe9 | é
 fails 22021: SELECT convert_from(b, 'UTF8') FROM t
 fails 22023: SELECT '\xabc'::bytea
 fails 22023: SELECT decode('a', 'base64')

@@ -8,21 +8,21 @@ INSERT INTO t (id, e) VALUES (4, 'BOB@X') ON CONFLICT (e) DO NOTHING
 > 0 changed
 SELECT e, e = 'BOB@x', 'AL@X' IN (e, g), e = s, s::text = e::text, e::text = 'bob@x', e || '' = 'bob@x', e > 'B' FROM t ORDER BY e
 > e citext | ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool
-> al@x | false | true | true | true | false | false | false
-> Bob@x | true | false | false | false | false | false | true
-> zoë | false | NULL | false | false | false | false | true
+> al@x | f | t | t | t | f | f | f
+> Bob@x | t | f | f | f | f | f | t
+> zoë | f | NULL | f | f | f | f | t
 SELECT e LIKE 'b%', e NOT LIKE '%@X', e ILIKE 'B%', e ~ '^b', upper(e), length(e), coalesce(g, s) FROM t ORDER BY id
 > ?column? bool | ?column? bool | ?column? bool | ?column? bool | upper text | length int4 | coalesce text
-> true | false | true | true | BOB@X | 5 | A
-> false | false | false | false | AL@X | 4 | a
-> false | true | false | false | ZOË | 3 | Ä
+> t | f | t | t | BOB@X | 5 | A
+> f | f | f | f | AL@X | 4 | a
+> f | t | f | f | ZOË | 3 | Ä
 SELECT count(*) FROM t GROUP BY g ORDER BY 1
 > count int8
 > 1
 > 2
 SELECT count(DISTINCT coalesce(g, 'a')), min(e), max(e) = 'ZOë', 'a'::citext = 'A' FROM t
 > count int8 | min citext | ?column? bool | ?column? bool
-> 1 | al@x | true | true
+> 1 | al@x | t | t
 refused 0AL01: SELECT count(*) FROM t a JOIN t b USING (g)
 SELECT count(*) FROM t a JOIN t b ON a.g = b.g WHERE a.g IN (SELECT g FROM t WHERE id = 1)
 > count int8
@@ -47,16 +47,16 @@ INSERT INTO p VALUES (4, 'BOB'), (5, 'ÉA') ON CONFLICT ON CONSTRAINT p_e_key DO
 > 0 changed
 SELECT e, e = 'élodie', e IN ('ÉA', 'x'), e > 'Éb', e LIKE 'é%', e ~ '^é', e = ANY ('{ÉA}'), nullif(g, 'ä'), CASE g WHEN 'ä' THEN 1 END FROM p ORDER BY e
 > e citext | ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool | nullif citext | case int4
-> Bob | false | false | false | false | false | false | NULL | NULL
-> éa | false | true | false | true | true | true | NULL | 1
-> Élodie | true | false | true | true | true | false | NULL | 1
+> Bob | f | f | f | f | f | f | NULL | NULL
+> éa | f | t | f | t | t | t | NULL | 1
+> Élodie | t | f | t | t | t | f | NULL | 1
 SELECT greatest('ÉB', e), substr(e::citext, 1) = 'BOB', count(*) OVER (PARTITION BY g), g IN (SELECT g FROM p WHERE id = 1) FROM p ORDER BY id
 > greatest citext | ?column? bool | count int8 | ?column? bool
-> Élodie | false | 2 | true
-> ÉB | false | 2 | true
-> ÉB | false | 1 | NULL
+> Élodie | f | 2 | t
+> ÉB | f | 2 | t
+> ÉB | f | 1 | NULL
 SELECT min(e), max(e), count(DISTINCT g), array_agg(e ORDER BY e) FROM p
-> min citext | max citext | count int8 | array_agg citext[]
+> min citext | max citext | count int8 | array_agg _citext
 > Bob | Élodie | 1 | {Bob,éa,Élodie}
 SELECT DISTINCT ON (g) id FROM p ORDER BY g, e
 > id int4

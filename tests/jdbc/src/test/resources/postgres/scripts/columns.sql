@@ -12,9 +12,9 @@ ALTER TABLE t ADD id uuid PRIMARY KEY DEFAULT gen_random_uuid()
 ALTER TABLE t ADD ok boolean NOT NULL DEFAULT true, ADD day date DEFAULT '2026-01-31'::date,
   ADD fee numeric(4,1) DEFAULT -1.25, ADD f float8 DEFAULT 2, ADD s varchar(3) DEFAULT '007'
 SELECT n, code, p, twice, ok, day, fee, f / 4, s FROM t ORDER BY n
-> n int4 | code text | p int8 | twice int8 | ok bool | day date | fee numeric | ?column? float8 | s text
-> 1 | NULL | 1 | 2 | true | 2026-01-31 | -1.3 | 0.5 | 007
-> 2 | NULL | 1 | 4 | true | 2026-01-31 | -1.3 | 0.5 | 007
+> n int4 | code varchar | p int8 | twice int8 | ok bool | day date | fee numeric | ?column? float8 | s varchar
+> 1 | NULL | 1 | 2 | t | 2026-01-31 | -1.3 | 0.5 | 007
+> 2 | NULL | 1 | 4 | t | 2026-01-31 | -1.3 | 0.5 | 007
 fails 23505: UPDATE t SET code = 'x'
 fails 22001: UPDATE t SET s = 'long'
 fails 23502: ALTER TABLE t ADD x int NOT NULL
@@ -33,7 +33,7 @@ INSERT INTO t (n, mail, price, s) VALUES (3, '123456789', 1234567.89, 'long')
 > 1 changed
 fails 22001: ALTER TABLE t ALTER mail TYPE varchar(8)
 SELECT mail, price, s, fee FROM t ORDER BY n
-> mail text | price numeric | s text | fee numeric
+> mail varchar | price numeric | s text | fee numeric
 > a | 1.25 | 007 | -1.3
 > b | 2.00 | 007 | -1.3
 > 123456789 | 1234567.89 | long | -1.3
@@ -55,8 +55,8 @@ CREATE TABLE bare (first int, LIKE t, last int)
 INSERT INTO bare (p, id, ok, price) VALUES (5, '00000000-0000-4000-8000-000000000001', false, -1.005)
 > 1 changed
 SELECT * FROM bare
-> first int4 | n int4 | mail text | price numeric | code text | p int8 | twice int8 | id uuid | ok bool | day date | fee numeric | f float8 | s text | last int4
-> NULL | NULL | NULL | -1.01 | NULL | 5 | NULL | 00000000-0000-4000-8000-000000000001 | false | NULL | NULL | NULL | NULL | NULL
+> first int4 | n int4 | mail varchar | price numeric | code varchar | p int8 | twice int8 | id uuid | ok bool | day date | fee numeric | f float8 | s text | last int4
+> NULL | NULL | NULL | -1.01 | NULL | 5 | NULL | 00000000-0000-4000-8000-000000000001 | f | NULL | NULL | NULL | NULL | NULL
 fails 23502: INSERT INTO bare DEFAULT VALUES
 CREATE TABLE whole (LIKE t INCLUDING ALL EXCLUDING COMMENTS, last int)
 INSERT INTO whole (n, mail, p) VALUES (4, 'A', 9) RETURNING twice, price
@@ -73,8 +73,8 @@ fails 2BP01: ALTER TABLE t DROP n
 ALTER TABLE t DROP id CASCADE, DROP n CASCADE
 SELECT * FROM t ORDER BY price
 > price numeric | ok bool | f float8 | s text
-> 1.25 | true | 2 | 007
-> 2.00 | true | 2 | 007
-> 1234567.89 | true | 2 | long
+> 1.25 | t | 2 | 007
+> 2.00 | t | 2 | 007
+> 1234567.89 | t | 2 | long
 INSERT INTO c VALUES (gen_random_uuid(), 1)
 > 1 changed

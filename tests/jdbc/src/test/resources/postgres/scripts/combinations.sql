@@ -15,7 +15,7 @@ SELECT count(*) FROM (SELECT j FROM t UNION SELECT j FROM t) q
 > count int8
 > 1
 SELECT nullif(j -> 'o', '[1,2]'), nullif(a, '{1.5,2}'), count(*) OVER (PARTITION BY j) FROM t
-> nullif jsonb | nullif numeric[] | count int8
+> nullif jsonb | nullif _numeric | count int8
 > NULL | NULL | 2
 > NULL | NULL | 2
 SELECT m FROM t UNION ALL SELECT 'sad' ORDER BY m LIMIT 2
@@ -45,7 +45,7 @@ SELECT substring('a2c' FROM '2'), 'a'
 refused 0AL01: SELECT DISTINCT ON (id) id, unnest(a) FROM t ORDER BY id
 refused 42601: SELECT DISTINCT ON (m) id FROM t ORDER BY id
 warns: UPDATE t SET m = 'ok' FROM v WHERE false RETURNING t.*
-> id int4 | m mood | j jsonb | a numeric[] | z timestamptz
+> id int4 | m mood | j jsonb | a _numeric | z timestamptz
 SELECT to_jsonb(q) FROM t LEFT JOIN (SELECT id, z FROM t) q ON q.id = t.id + 1 ORDER BY t.id
 > to_jsonb jsonb
 > {"z": null, "id": 2}

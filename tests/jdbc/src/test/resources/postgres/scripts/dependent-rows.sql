@@ -30,7 +30,7 @@ INSERT INTO node VALUES (nextval('node_id_seq'), currval('node_id_seq'))
 INSERT INTO node (root) VALUES (0); INSERT INTO node (root) VALUES (currval('node_id_seq')), (currval('node_id_seq'))
 > 1 changed
 SELECT * FROM node ORDER BY id
-> id int4 | root int4
+> id serial | root int4
 > 1 | 1
 > 2 | 2
 > 3 | 3

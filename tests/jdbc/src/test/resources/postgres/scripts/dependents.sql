@@ -11,14 +11,14 @@ CREATE VIEW star AS SELECT * FROM p
 CREATE VIEW other AS SELECT c.name FROM c JOIN p ON p.id = c.p
 ALTER TABLE p RENAME name TO title
 SELECT v.name, big, star.name FROM v, w, star
-> name text | big text | name text
+> name varchar | big text | name varchar
 > a | A | a
 CREATE OR REPLACE VIEW v AS SELECT id, title AS name, fee, 1 AS one FROM p
 ALTER VIEW v RENAME TO v2
 ALTER TABLE w RENAME TO w2
 ALTER VIEW star RENAME TO star2
 SELECT * FROM v2, w2
-> id int4 | name text | fee numeric | one int4 | big text | twice numeric
+> id int4 | name varchar | fee numeric | one int4 | big text | twice numeric
 > 1 | a | 1.50 | 1 | A | 3.00
 -- CASCADE drops only what depends on the object, and never a row.
 fails 2BP01: DROP VIEW v2 RESTRICT
@@ -65,24 +65,24 @@ TRUNCATE TABLE ONLY member, c CASCADE
 SELECT id FROM team UNION ALL SELECT id FROM member UNION ALL SELECT id FROM c
 > id int4
 INSERT INTO team DEFAULT VALUES RETURNING id
-> id int4
+> id serial
 > 2
 INSERT INTO member (team) VALUES (2)
 > 1 changed
 TRUNCATE team, member RESTART IDENTITY
 INSERT INTO team DEFAULT VALUES RETURNING id
-> id int4
+> id serial
 > 1
 INSERT INTO member (team) VALUES (1) RETURNING id
-> id int4
+> id serial
 > 1
 CREATE TABLE former (LIKE team INCLUDING ALL)
 INSERT INTO former DEFAULT VALUES RETURNING id
-> id int4
+> id serial
 > 2
 ALTER TABLE former DROP id, ADD n bigserial PRIMARY KEY, ADD m serial UNIQUE
 INSERT INTO former DEFAULT VALUES RETURNING n, m
-> n int8 | m int4
+> n bigserial | m serial
 > 2 | 2
 ALTER TABLE team DROP id CASCADE
 DROP TABLE team, member

@@ -38,7 +38,7 @@ DO $$ DECLARE n int; BEGIN
   INSERT INTO note (what) SELECT data_type FROM information_schema.columns WHERE table_name = 'person' AND column_name = 'id';
   END $$
 SELECT * FROM person ORDER BY id
-> id int8 | name text | boss int8 | nick text
+> id bigserial | name text | boss int8 | nick text
 > 1 | Ann | NULL | ann
 > 2 | Bob | NULL | bob
 DELETE FROM note RETURNING what

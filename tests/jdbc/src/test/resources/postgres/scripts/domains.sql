@@ -49,7 +49,7 @@ fails 23514: INSERT INTO twin (id, c) VALUES (1, 'x')
 fails 2BP01: DROP DOMAIN price
 DROP DOMAIN price CASCADE
 SELECT * FROM d ORDER BY id
-> id int4 | c text
+> id int4 | c varchar
 > 1 | A
 > 2 | B
 > 3 | C

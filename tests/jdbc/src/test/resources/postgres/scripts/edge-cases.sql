@@ -139,10 +139,10 @@ refused 0AL01: SELECT like(s, '%') FROM e
 refused 42804: SELECT length(p) FROM e
 unordered: SELECT h LIKE 'ab', h LIKE 'ab__', h LIKE 'a%', h ILIKE '%B', 'ab' LIKE h FROM e
 > ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool
-> false | false | false | false | false
-> false | true | true | false | false
-> false | true | true | false | true
 > NULL | NULL | NULL | NULL | NULL
+> f | f | f | f | f
+> f | t | t | f | f
+> f | t | t | f | t
 unordered: SELECT concat(h, '.'), h || '.', octet_length(h), length(h), reverse(' '::char(1)) FROM e
 > concat text | ?column? text | octet_length int4 | length int4 | reverse text
 > '    .' | . | 4 | 0 | ''
@@ -272,7 +272,7 @@ unordered: SELECT ~n + 1 FROM e
 > NULL
 SELECT false = true IN (true, false)
 > ?column? bool
-> false
+> f
 
 -- Dates and JSON
 SELECT date('2026-02-28 10:00'), date(TIMESTAMP '2026-02-28 23:59:59.9999')

@@ -48,11 +48,11 @@ SELECT id FROM p ORDER BY m::text
 > 3
 SELECT id, m > 'ok', m BETWEEN 'sad' AND 'happy', m IN ('sad', 'ok'), (m, id) < ('ok', 9) FROM p ORDER BY id
 > id int4 | ?column? bool | ?column? bool | ?column? bool | ?column? bool
-> 1 | true | true | false | false
-> 2 | false | true | true | true
+> 1 | t | t | f | f
+> 2 | f | t | t | t
 > 3 | NULL | NULL | NULL | NULL
-> 4 | true | false | false | false
-> 5 | false | true | true | true
+> 4 | t | f | f | f
+> 5 | f | t | t | t
 SELECT min(m), max(m), max(m) FILTER (WHERE id < 3), string_agg(m::text, ',' ORDER BY m) FROM p
 > min mood | max mood | max mood | string_agg text
 > sad | 10 | happy | sad,ok,happy,10
@@ -173,8 +173,8 @@ SELECT id FROM p ORDER BY m, id
 CREATE TYPE context_kind AS ENUM ('z', 'a'); CREATE TABLE k (c context_kind); INSERT INTO k VALUES ('a'), ('z')
 SELECT c, 'a'::context_kind > 'z' FROM k ORDER BY c
 > c context_kind | ?column? bool
-> z | true
-> a | true
+> z | t
+> a | t
 -- Arrays.
 SELECT enum_range(NULL::mood)::text
 > enum_range text
@@ -195,8 +195,8 @@ ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'
 ALTER TYPE mood RENAME TO feeling
 SELECT ms::text, 'blue' = ANY (ms) FROM many ORDER BY ms[1]
 > ms text | ?column? bool
-> {happy} | false
-> {blue,meh} | true
+> {happy} | f
+> {blue,meh} | t
 -- A view with DISTINCT ON learns the place of a new label.
 CREATE TYPE size AS ENUM ('small', 'large')
 CREATE TABLE box (shelf int, s size)

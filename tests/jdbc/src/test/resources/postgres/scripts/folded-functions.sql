@@ -119,7 +119,7 @@ CREATE FUNCTION pick() RETURNS int LANGUAGE sql AS 'SELECT id FROM item ORDER BY
 CREATE FUNCTION zero(x float8) RETURNS float8 LANGUAGE sql AS 'SELECT x - x'
 SELECT count(DISTINCT t), bool_and(left(t, 36) = right(t, 36)) FROM (SELECT token() t FROM item) s
 > count int8 | bool_and bool
-> 3 | true
+> 3 | t
 SELECT count(DISTINCT nested_token()), count(DISTINCT pick()), max(abs(zero(random())))
   FROM generate_series(1, 200) g
 > count int8 | count int8 | max float8
@@ -147,7 +147,7 @@ INSERT INTO item (name, kind) VALUES (name_of(1), plus(1)), (name_of(4), plus(2)
 DELETE FROM item WHERE kind = plus(1)
 > 1 changed
 SELECT id, name, kind, code FROM item ORDER BY id
-> id int4 | name text | kind int4 | code text
+> id serial | name text | kind int4 | code text
 > 1 | top | 1 | pen
 > 2 | pen | 1 | pen
 > 3 | ink | 2 | ink
@@ -172,7 +172,7 @@ SELECT id, price FROM of_kind(1) WHERE id > 0
 > 2 | 12.25
 > 1 | 1.50
 SELECT i.id, o.id FROM item i, of_kind(i.kind) o ORDER BY 1, 2
-> id int4 | id int4
+> id serial | id int4
 > 1 | 1
 > 1 | 2
 > 2 | 1
@@ -180,7 +180,7 @@ SELECT i.id, o.id FROM item i, of_kind(i.kind) o ORDER BY 1, 2
 > 3 | 3
 > 5 | 5
 SELECT i.id, o.id FROM item i LEFT JOIN LATERAL of_kind(i.id) o ON true ORDER BY 1, 2
-> id int4 | id int4
+> id serial | id int4
 > 1 | 1
 > 1 | 2
 > 2 | 3

@@ -5,7 +5,7 @@ SELECT btrim('xax', 'x'), initcap('élan o''NEIL 1st a_b'), translate('a🍎bca'
 SELECT split_part('a,,b', ',', 3), split_part('a,b', ',', -2), split_part('a,b', ',', -3),
   split_part('a', ',', 2), split_part('a', '', 1), starts_with('ab', 'a'), starts_with('', '')
 > split_part text | split_part text | split_part text | split_part text | split_part text | starts_with bool | starts_with bool
-> b | a | '' | '' | a | true | true
+> b | a | '' | '' | a | t | t
 fails 22023: SELECT split_part('a', ',', 0)
 SELECT quote_ident('a'), quote_ident('user'), quote_ident('A"'), quote_literal('it''s \'),
   quote_literal(1.50), quote_nullable(NULL), to_hex(255), to_hex(-1), to_hex(-1::bigint)
@@ -23,7 +23,7 @@ warns: SELECT length(md5(random()::text || clock_timestamp()::text)::uuid::text)
 > length int4
 > 36
 SELECT current_schema, current_schema()
-> current_schema text | current_schema text
+> current_schema name | current_schema name
 > public | public
 refused 0AL01: SELECT current_user
 refused 0AL01: CREATE TABLE audit (who TEXT DEFAULT session_user)

@@ -2,7 +2,7 @@ SELECT count(*) FROM information_schema.columns WHERE table_schema = 'public'
 > count int8
 > 0
 SELECT schema_name FROM information_schema.schemata WHERE schema_name = 'public'
-> schema_name text
+> schema_name name
 > public
 CREATE TYPE mood AS ENUM ('low', 'high')
 CREATE TABLE CUSTOMER (ID BIGSERIAL PRIMARY KEY, name VARCHAR(80) NOT NULL DEFAULT 'it''s',
@@ -24,18 +24,18 @@ CREATE SEQUENCE ticket START 100 INCREMENT 5
 
 SELECT table_name, table_type FROM INFORMATION_SCHEMA.TABLES WHERE table_schema = 'public'
   ORDER BY 1
-> table_name text | table_type text
+> table_name name | table_type varchar
 > Names | VIEW
 > customer | BASE TABLE
 > sales | BASE TABLE
 SELECT table_name, check_option FROM information_schema.views
   WHERE table_schema = 'public' AND view_definition LIKE '%GROUP BY%'
-> table_name text | check_option text
+> table_name name | check_option varchar
 > Names | NONE
 SELECT table_name, column_name, is_nullable, data_type, udt_name, character_maximum_length,
   numeric_precision, numeric_scale, datetime_precision
   FROM information_schema.columns WHERE table_schema = 'public' ORDER BY 1, ordinal_position
-> table_name text | column_name text | is_nullable text | data_type text | udt_name text | character_maximum_length int4 | numeric_precision int4 | numeric_scale int4 | datetime_precision int4
+> table_name name | column_name name | is_nullable varchar | data_type varchar | udt_name name | character_maximum_length int4 | numeric_precision int4 | numeric_scale int4 | datetime_precision int4
 > Names | name | YES | character varying | varchar | 80 | NULL | NULL | NULL
 > Names | n | YES | bigint | int8 | NULL | 64 | 0 | NULL
 > Names | born | YES | date | date | NULL | NULL | NULL | 0
@@ -68,7 +68,7 @@ SELECT column_name, column_default, identity_generation, generation_expression
   FROM information_schema.columns WHERE table_schema = 'public'
   AND (column_default IS NOT NULL OR is_identity = 'YES' OR is_generated = 'ALWAYS')
   ORDER BY table_name, ordinal_position
-> column_name text | column_default text | identity_generation text | generation_expression text
+> column_name name | column_default varchar | identity_generation varchar | generation_expression varchar
 > id | nextval('customer_id_seq'::regclass) | NULL | NULL
 > name | ''it''s'::character varying' | NULL | NULL
 > active | true | NULL | NULL
@@ -81,7 +81,7 @@ SELECT column_name, column_default, identity_generation, generation_expression
 SELECT table_name, lower(constraint_name), constraint_type, initially_deferred
   FROM information_schema.table_constraints
   WHERE table_schema = 'public' AND constraint_name NOT LIKE '%not_null' ORDER BY 1, 2
-> table_name text | lower text | constraint_type text | initially_deferred text
+> table_name name | lower text | constraint_type varchar | initially_deferred varchar
 > customer | customer_code_born_key | UNIQUE | NO
 > customer | customer_nickname_key | UNIQUE | NO
 > customer | customer_pkey | PRIMARY KEY | NO
@@ -94,13 +94,13 @@ SELECT constraint_name, k.column_name, position_in_unique_constraint, unique_con
   update_rule, delete_rule FROM information_schema.key_column_usage k
   JOIN information_schema.referential_constraints USING (constraint_name)
   ORDER BY 1, k.ordinal_position
-> constraint_name text | column_name text | position_in_unique_constraint int4 | unique_constraint_name text | update_rule text | delete_rule text
+> constraint_name name | column_name name | position_in_unique_constraint int4 | unique_constraint_name name | update_rule varchar | delete_rule varchar
 > sale_customer_fkey | customer | 1 | customer_pkey | NO ACTION | CASCADE
 > twin | born | 2 | customer_code_born_key | SET NULL | NO ACTION
 > twin | code | 1 | customer_code_born_key | SET NULL | NO ACTION
 SELECT lower(constraint_name), table_name, column_name
   FROM information_schema.constraint_column_usage WHERE table_schema = 'public' ORDER BY 1, 3
-> lower text | table_name text | column_name text
+> lower text | table_name name | column_name name
 > customer_code_born_key | customer | born
 > customer_code_born_key | customer | code
 > customer_nickname_key | customer | nickName
@@ -113,17 +113,17 @@ SELECT lower(constraint_name), table_name, column_name
 > twin | customer | code
 SELECT check_clause FROM information_schema.check_constraints
   WHERE constraint_name = 'sale_qty_check'
-> check_clause text
+> check_clause varchar
 > ((qty > 0))
 SELECT sequence_name, start_value, minimum_value, maximum_value, increment
   FROM information_schema.sequences ORDER BY 1
-> sequence_name text | start_value text | minimum_value text | maximum_value text | increment text
+> sequence_name name | start_value varchar | minimum_value varchar | maximum_value varchar | increment varchar
 > customer_id_seq | 1 | 1 | 9223372036854775807 | 1
 > ticket | 100 | 1 | 9223372036854775807 | 5
 SELECT EXISTS (SELECT * FROM information_schema.columns
   WHERE information_schema.columns.table_name = 'sales')
 > exists bool
-> true
+> t
 
 -- A transaction sees its own definitions, also in writes and joins.
 BEGIN

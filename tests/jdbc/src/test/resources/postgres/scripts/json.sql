@@ -64,7 +64,7 @@ SELECT jsonb_extract_path(b, 'o', 'x'), json_extract_path_text(j, 'a', '1'), jso
 > NULL | NULL | object | NULL
 SELECT (b -> 'n')::int + 1, (b ->> 'n')::numeric, (b -> 'o' -> 'x')::boolean, j::jsonb -> 'a', j::jsonb ->> 'a' FROM d ORDER BY id
 > ?column? int4 | numeric numeric | bool bool | ?column? jsonb | ?column? text
-> 11 | 10 | true | [1, 2] | [1, 2]
+> 11 | 10 | t | [1, 2] | [1, 2]
 > 10 | 9 | NULL | NULL | NULL
 > NULL | NULL | NULL | NULL | NULL
 > NULL | NULL | NULL | NULL | NULL
@@ -119,12 +119,12 @@ SELECT v::jsonb FROM (VALUES ('[]'), ('null'), ('-1.5'), ('-1'), ('-10'), ('0'),
 fails 42883: SELECT b = 1 FROM d
 SELECT b @> '{"tags":["b"]}', b @> '"a"', '{"n":10.0}' <@ b, b @> '{"tags":"a"}', b ? 'a', b ?| ARRAY['n', 'z'], b ?& '{n,o}' FROM d ORDER BY id
 > ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool | ?column? bool
-> true | false | true | false | false | true | true
-> false | false | false | false | false | true | false
-> false | false | false | false | false | false | false
-> false | true | false | false | true | false | false
+> t | f | t | f | f | t | t
+> f | f | f | f | f | t | f
+> f | f | f | f | f | f | f
+> f | t | f | f | t | f | f
 > NULL | NULL | NULL | NULL | NULL | NULL | NULL
-> false | false | false | false | false | false | false
+> f | f | f | f | f | f | f
 -- Changes
 SELECT b || '{"n": 0}', b || b, coalesce(b, '[ ]') || '[1]'::jsonb, 'x'::text || b FROM d ORDER BY id
 > ?column? jsonb | ?column? jsonb | ?column? jsonb | ?column? text
@@ -276,7 +276,7 @@ INSERT INTO checked VALUES (1, '{"k":1}', '[1,2]')
 ALTER TABLE checked ALTER t TYPE jsonb USING t::jsonb
 ALTER TABLE checked RENAME d TO doc
 SELECT DISTINCT ON (t) doc, t, ARRAY[t] FROM checked ORDER BY t
-> doc jsonb | t jsonb | array jsonb[]
+> doc jsonb | t jsonb | array _jsonb
 > {"k": 1} | [1, 2] | {"[1, 2]"}
 SELECT x.docs -> 0 FROM checked, LATERAL (SELECT jsonb_agg(r.*) AS docs FROM r WHERE r.id = checked.id) x
 > ?column? jsonb

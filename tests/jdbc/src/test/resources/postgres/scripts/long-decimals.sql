@@ -13,7 +13,7 @@ INSERT INTO line VALUES (1001, 2, 12345.6789, 98765.4321, 0.0777, 1234567.123456
 SELECT round(sum(qty * price * (1 + tax)), 2)::text AS total, sum(qty * price * (1 + tax)) = 9234400 AS same
   FROM line WHERE kind = 1
 > total text | same bool
-> 9234400.00 | true
+> 9234400.00 | t
 SELECT sum(qty * price * (1 + tax)) AS total FROM line WHERE kind = 1
 > total numeric
 > 9234400.000000000000
@@ -28,7 +28,7 @@ SELECT round(sum(price * rate), 2) AS total, sum(price * rate)::numeric(15,3) AS
 > 121933427207.12 | 121933427207.124
 SELECT sum(big)::text AS total, round(sum(big) / 1000000000000, 2) AS scaled, sum(big) > 1 AS large FROM line
 > total text | scaled numeric | large bool
-> 6983999999999999999994 | 6984000000.00 | true
+> 6983999999999999999994 | 6984000000.00 | t
 fails 22003: SELECT CAST(sum(big) AS BIGINT) FROM line
 SELECT round(sum(qty * price * rate), 2) AS total FROM line WHERE false
 > total numeric

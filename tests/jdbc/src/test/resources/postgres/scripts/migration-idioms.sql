@@ -62,9 +62,9 @@ UPDATE parcel SET seen = '12/31/1999 23:00:00+0' WHERE id = 2
 > 1 changed
 SELECT sent AT TIME ZONE 'UTC', due, seen, sent > 'epoch' FROM parcel ORDER BY id
 > timezone timestamp | due date | seen timestamp | ?column? bool
-> 2021-03-04 03:06:07.25 | 2021-03-04 | NULL | true
-> 1970-01-01 00:00:00 | 1970-01-01 | 1999-12-31 23:00:00 | false
-> 1970-01-01 00:00:00 | 1970-01-01 | NULL | false
+> 2021-03-04 03:06:07.25 | 2021-03-04 | NULL | t
+> 1970-01-01 00:00:00 | 1970-01-01 | 1999-12-31 23:00:00 | f
+> 1970-01-01 00:00:00 | 1970-01-01 | NULL | f
 fails 22008: SELECT DATE '31/01/2026'
 refused 22007: SELECT DATE 'infinity'
 

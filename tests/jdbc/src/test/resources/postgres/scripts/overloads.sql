@@ -79,7 +79,7 @@ SELECT k FROM kind(1.5) k
 SELECT greatest(kind(1), kind(true)) AS a, kind(1) = ANY (ARRAY[kind(2)]) AS b,
   kind(ARRAY['a']) AS c, kind(due + 1) AS d, kind(coalesce(NULL, id)) AS e FROM item
 > a text | b bool | c text | d text | e text
-> int | true | texts | timestamp | int
+> int | t | texts | timestamp | int
 SELECT kind(id) FROM item FOR UPDATE
 > kind text
 > int
@@ -168,7 +168,7 @@ CREATE FUNCTION found(n int) RETURNS SETOF item LANGUAGE sql AS 'SELECT * FROM i
 CREATE FUNCTION found(t text) RETURNS TABLE (cost numeric) LANGUAGE sql
   AS 'SELECT price FROM item WHERE name = t'
 SELECT name FROM found(1)
-> name text
+> name varchar
 > pen
 SELECT kind(cost) FROM found('pen')
 > kind text
@@ -180,7 +180,7 @@ CREATE FUNCTION cost_of(cost numeric) RETURNS numeric LANGUAGE sql
   AS $$ SELECT cost FROM (SELECT * FROM found('pen')) f $$
 SELECT cost_of(7) = price AS a FROM item
 > a bool
-> true
+> t
 CREATE PROCEDURE put(n int, OUT said text) LANGUAGE plpgsql AS $$ BEGIN
   UPDATE keyed SET note = kind(n); said := kind(n * 1.5); END $$
 CREATE PROCEDURE put(t text, OUT said text) LANGUAGE plpgsql AS $$ DECLARE r record; BEGIN
@@ -249,7 +249,7 @@ DROP TYPE temper CASCADE
 SELECT p.udt_name FROM information_schema.routines r
   JOIN information_schema.parameters p ON p.specific_name = r.specific_name
   WHERE r.routine_name = 'kind' AND p.ordinal_position = 1 ORDER BY 1
-> udt_name text
+> udt_name name
 > bool
 > date
 > numeric

@@ -203,12 +203,18 @@ INSERT INTO typed (id, name, price, due, m) VALUES (?, ?, ?, ?, ?) RETURNING id,
 ? integer 7
 ? date 2024-01-31
 ? other happy
-> id int8 | name text | price numeric | due date | m mood
+> id int8 | name varchar | price numeric | due date | m mood
 > 2 | NULL | 7.00 | 2024-01-31 | happy
 SELECT * FROM typed ORDER BY id
-> id int8 | name text | price numeric | paid bool | due date | opens time | seen timestamp | sent timestamptz | token uuid | photo bytea | doc jsonb | tags text[] | sizes int4[] | m mood
+> id int8 | name varchar | price numeric | paid bool | due date | opens time | seen timestamp | sent timestamptz | token uuid | photo bytea | doc jsonb | tags _text | sizes _int4 | m mood
 > 2 | NULL | 7.00 | NULL | 2024-01-31 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | happy
-> 5000000000 | Äpfel | 19.90 | true | 2024-02-29 | 08:30:00 | 2024-02-29 10:00:00.12 | 2024-02-29 23:30:00 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | bytes 00ff | {"a": 1.5, "b": [1, 2]} | {a,"b c"} | {3,1} | ok
+> 5000000000 | Äpfel | 19.90 | t | 2024-02-29 | 08:30:00 | 2024-02-29 10:00:00.12 | 2024-02-29 23:30:00+00 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | \\x00ff | {"a": 1.5, "b": [1, 2]} | {a,"b c"} | {3,1} | ok
+Berlin> id int8 | name varchar | price numeric | paid bool | due date | opens time | seen timestamp | sent timestamptz | token uuid | photo bytea | doc jsonb | tags _text | sizes _int4 | m mood
+Berlin> 2 | NULL | 7.00 | NULL | 2024-01-31 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | happy
+Berlin> 5000000000 | Äpfel | 19.90 | t | 2024-02-29 | 08:30:00 | 2024-02-29 10:00:00.12 | 2024-03-01 00:30:00+01 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | \\x00ff | {"a": 1.5, "b": [1, 2]} | {a,"b c"} | {3,1} | ok
+Los Angeles> id int8 | name varchar | price numeric | paid bool | due date | opens time | seen timestamp | sent timestamptz | token uuid | photo bytea | doc jsonb | tags _text | sizes _int4 | m mood
+Los Angeles> 2 | NULL | 7.00 | NULL | 2024-01-31 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | happy
+Los Angeles> 5000000000 | Äpfel | 19.90 | t | 2024-02-29 | 08:30:00 | 2024-02-29 10:00:00.12 | 2024-02-29 15:30:00-08 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | \\x00ff | {"a": 1.5, "b": [1, 2]} | {a,"b c"} | {3,1} | ok
 SELECT id FROM typed WHERE token = ?
 ? uuid a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11
 > id int8
@@ -294,7 +300,7 @@ SELECT price * ? AS gross, price + ? AS more, round(price / ?, 2) AS share FROM 
 SELECT coalesce(name, ?) AS name, nullif(price, ?) AS price FROM typed ORDER BY id
 ? text none
 ? integer 7
-> name text | price numeric
+> name varchar | price numeric
 > none | NULL
 > Äpfel | 19.90
 SELECT CASE WHEN paid THEN ? ELSE price END AS price FROM typed ORDER BY id
@@ -320,7 +326,7 @@ SELECT doc ->> ? AS a, doc -> 'b' -> ? AS b, tags[?] AS tag, array_append(sizes,
 ? integer 1
 ? integer 2
 ? integer 9
-> a text | b jsonb | tag text | sizes int4[]
+> a text | b jsonb | tag text | sizes _int4
 > 1.5 | 2 | b c | {3,1,9}
 SELECT ?::int AS i, ?::numeric(5,2) AS n, ?::date AS d, ?::boolean AS b, ?::uuid AS u
 ? text 12
@@ -329,13 +335,13 @@ SELECT ?::int AS i, ?::numeric(5,2) AS n, ?::date AS d, ?::boolean AS b, ?::uuid
 ? text yes
 ? text A0EEBC999C0B4EF8BB6D6BB9BD380A11
 > i int4 | n numeric | d date | b bool | u uuid
-> 12 | 1.01 | 2024-02-29 | true | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11
+> 12 | 1.01 | 2024-02-29 | t | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11
 SELECT ? AS i, ? AS n, ? AS s, ? AS x
 ? integer 1
 ? decimal 1.50
 ? text a
 ? double 0.5
-> i int4 | n numeric | s text | x float8
+> i int4 | n numeric | s varchar | x float8
 > 1 | 1.50 | a | 0.5
 SELECT n FROM generate_series(?, ?) AS n
 ? integer 2
@@ -353,7 +359,7 @@ SELECT paid, sum(price * ?) AS total FROM typed GROUP BY ROLLUP (paid) ORDER BY 
 ? integer 2
 > paid bool | total numeric
 > NULL | 14.00
-> true | 39.80
+> t | 39.80
 > NULL | 53.80
 SELECT id, l.total FROM typed, LATERAL (SELECT price * ? AS total) AS l ORDER BY id
 ? decimal 0.5

@@ -15,7 +15,7 @@ CREATE VIEW names AS SELECT name FROM author
 CREATE SEQUENCE ticket
 SELECT relname, relkind FROM pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
   WHERE n.nspname = 'public' ORDER BY lower(relname) COLLATE "C"
-> relname text | relkind bpchar
+> relname name | relkind char
 > author | r
 > author_id_seq | S
 > author_name_key | i
@@ -30,36 +30,36 @@ SELECT relname, relkind FROM pg_class c JOIN pg_catalog.pg_namespace n ON n.oid 
 > uk_price | i
 SELECT conname, contype, confrelid::regclass::text, confdeltype, condeferrable FROM pg_constraint
   WHERE conrelid = '"Book"'::regclass ORDER BY conname
-> conname text | contype bpchar | confrelid text | confdeltype bpchar | condeferrable bool
-> Book_author_id_fkey | f | author | c | false
-> Book_isbn | u | - | ' ' | false
-> Book_pkey | p | - | ' ' | false
-> FK_Again | f | author | a | false
-> cheap | c | - | ' ' | false
-> uk_price | u | - | ' ' | false
+> conname name | contype char | confrelid text | confdeltype char | condeferrable bool
+> Book_author_id_fkey | f | author | c | f
+> Book_isbn | u | - | ' ' | f
+> Book_pkey | p | - | ' ' | f
+> FK_Again | f | author | a | f
+> cheap | c | - | ' ' | f
+> uk_price | u | - | ' ' | f
 SELECT attname, attnum, atttypid::regtype::text, attnotnull, atthasdef FROM pg_attribute
   WHERE attrelid IN ('public.author'::regclass, '"Book"'::regclass) AND attnum > 0 AND NOT attisdropped
   ORDER BY attnum, attname, 3
-> attname text | attnum int2 | atttypid text | attnotnull bool | atthasdef bool
-> id | 1 | bigint | true | false
-> id | 1 | integer | true | true
-> author_id | 2 | integer | false | false
-> name | 2 | character varying | true | false
-> feels | 3 | mood | false | false
-> price | 3 | numeric | false | true
-> isbn | 4 | character | false | false
-> tags | 4 | text[] | false | false
-> role | 5 | "Role" | false | false
+> attname name | attnum int2 | atttypid text | attnotnull bool | atthasdef bool
+> id | 1 | bigint | t | f
+> id | 1 | integer | t | t
+> author_id | 2 | integer | f | f
+> name | 2 | character varying | t | f
+> feels | 3 | mood | f | f
+> price | 3 | numeric | f | t
+> isbn | 4 | character | f | f
+> tags | 4 | text[] | f | f
+> role | 5 | "Role" | f | f
 SELECT attname, typname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
   WHERE attrelid = '"Book"'::regclass AND attnum > 0 ORDER BY attnum
-> attname text | typname text
+> attname name | typname name
 > id | int8
 > author_id | int4
 > price | numeric
 > isbn | bpchar
 > role | Role
 SELECT tablename, indexname FROM pg_indexes WHERE schemaname = current_schema() ORDER BY 2
-> tablename text | indexname text
+> tablename name | indexname name
 > Book | Book_isbn
 > Book | Book_pkey
 > Book | By_Price
@@ -69,25 +69,25 @@ SELECT tablename, indexname FROM pg_indexes WHERE schemaname = current_schema() 
 > Book | uk_price
 SELECT relname, indisunique, indisprimary FROM pg_index JOIN pg_class c ON c.oid = indexrelid
   WHERE indrelid = to_regclass('"Book"') ORDER BY 1
-> relname text | indisunique bool | indisprimary bool
-> Book_isbn | true | false
-> Book_pkey | true | true
-> By_Price | true | false
-> by_author | false | false
-> uk_price | true | false
+> relname name | indisunique bool | indisprimary bool
+> Book_isbn | t | f
+> Book_pkey | t | t
+> By_Price | t | f
+> by_author | f | f
+> uk_price | t | f
 SELECT tablename FROM pg_catalog.pg_tables WHERE schemaname = 'public' ORDER BY 1
-> tablename text
+> tablename name
 > Book
 > author
 SELECT viewname FROM pg_views WHERE schemaname = 'public'
-> viewname text
+> viewname name
 > names
 SELECT sequencename FROM pg_sequences ORDER BY 1
-> sequencename text
+> sequencename name
 > author_id_seq
 > ticket
 SELECT typname, typtype FROM pg_type WHERE typnamespace = 'public'::regnamespace AND typtype <> 'b' ORDER BY 1
-> typname text | typtype bpchar
+> typname name | typtype char
 > Book | c
 > Role | e
 > author | c
@@ -96,15 +96,15 @@ SELECT typname, typtype FROM pg_type WHERE typnamespace = 'public'::regnamespace
 > positive | d
 > shade | e
 SELECT enumlabel FROM pg_enum WHERE enumtypid = 'mood'::regtype ORDER BY enumsortorder
-> enumlabel text
+> enumlabel name
 > sad
 > fine
 SELECT enumlabel FROM pg_enum e JOIN pg_type t ON t.oid = e.enumtypid WHERE typname = 'Role'
-> enumlabel text
+> enumlabel name
 > USER
 SELECT EXISTS (SELECT FROM pg_tables WHERE tablename = 'author')
 > exists bool
-> true
+> t
 SELECT to_regclass('public.author'), to_regclass('nothing'), to_regclass('AUTH' || 'OR'), to_regclass('no' || 'ne'), to_regclass(NULL)
 > to_regclass regclass | to_regclass regclass | to_regclass regclass | to_regclass regclass | to_regclass regclass
 > author | NULL | author | NULL | NULL

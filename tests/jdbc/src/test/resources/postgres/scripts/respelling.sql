@@ -46,5 +46,5 @@ DROP TABLE entry, transaction CASCADE
 -- An operator with its schema.
 SELECT 'a' OPERATOR(pg_catalog.||) 1 + 2, 'a' operator(pg_catalog.~) 'b', 'operator(pg_catalog.||)'
 > ?column? text | ?column? bool | ?column? text
-> a3 | false | operator(pg_catalog.\|\|)
+> a3 | f | operator(pg_catalog.\|\|)
 refused 0AL01: SELECT 1 + 2 OPERATOR(pg_catalog.*) 3

@@ -164,7 +164,7 @@ DO $$ DECLARE k int; t timestamptz := now(); u uuid := gen_random_uuid(); v visi
   k := v.doc->>'n'; v.tags[k] := 'b'; RAISE NOTICE '% %', v, v.doc;
   INSERT INTO visit (id) VALUES (v.id) ON CONFLICT (id) DO UPDATE SET tags = v.tags, price = visit.price / k; END $$
 SELECT id, price, tags FROM visit
-> id int4 | price numeric | tags text[]
+> id serial | price numeric | tags _text
 > 1 | 1.67 | {a,b}
 DO $$ DECLARE index int := 1; count int := 2; date date := '2026-01-31'; year int; value text := 'v'; key text := 'k'; "Mixed" int := 3; BEGIN
   year := extract(year FROM date) + index * count + "Mixed"; ASSERT year = 2031 AND key || value = 'kv'; END $$

@@ -20,7 +20,7 @@ fails 22P02: CALL pay('x', 1, NULL)
 fails 42883: CALL missing(1)
 fails 42809: SELECT pay(1, 1)
 SELECT * FROM account ORDER BY id
-> id int4 | name text | balance numeric | opened date
+> id int4 | name varchar | balance numeric | opened date
 > 1 | ann | 87.66 | 2026-01-31
 > 2 | bob | 4.50 | NULL
 > 3 | cy | 0.00 | 2025-12-01
@@ -47,10 +47,10 @@ CREATE FUNCTION split(n int, OUT half int, INOUT tag text, OUT odd boolean) LANG
   BEGIN half := n / 2; odd := n % 2 = 1; tag := tag || $1; END $$
 SELECT * FROM split(7, 'n')
 > half int4 | tag text | odd bool
-> 3 | n7 | true
+> 3 | n7 | t
 SELECT s.odd, h FROM split(8, NULL) s (h)
 > odd bool | h int4
-> false | 4
+> f | 4
 refused 0AL01: SELECT split(7, 'n')
 CREATE PROCEDURE swap(INOUT a int, INOUT b int) LANGUAGE sql AS 'SELECT b, a'
 CREATE FUNCTION nested() RETURNS text LANGUAGE plpgsql AS $$
@@ -78,7 +78,7 @@ DO $$ DECLARE x int := 1; BEGIN
   x := CASE x WHEN 3 THEN noted(6) WHEN noted(4) THEN noted(7) ELSE noted(8) END;
   PERFORM noted(x + 2); END $$
 SELECT * FROM note ORDER BY id
-> id int4 | n int4
+> id serial | n int4
 > 1 | 2
 > 2 | NULL
 > 3 | 4
@@ -101,20 +101,20 @@ SELECT count(*) FROM note
 CREATE FUNCTION rich(least_balance numeric) RETURNS SETOF account LANGUAGE sql AS
   'SELECT * FROM account WHERE balance >= least_balance ORDER BY id'
 SELECT * FROM rich(1)
-> id int4 | name text | balance numeric | opened date
+> id int4 | name varchar | balance numeric | opened date
 > 1 | ann | 87.65 | 2026-01-31
 > 2 | bob | 4.50 | NULL
 SELECT name, id FROM rich(0)
-> name text | id int4
+> name varchar | id int4
 > ann | 1
 > bob | 2
 > cy | 3
 CREATE FUNCTION by_id(id int) RETURNS account LANGUAGE sql AS 'SELECT * FROM account WHERE id = by_id.id'
 SELECT * FROM by_id(2)
-> id int4 | name text | balance numeric | opened date
+> id int4 | name varchar | balance numeric | opened date
 > 2 | bob | 4.50 | NULL
 SELECT * FROM by_id(9)
-> id int4 | name text | balance numeric | opened date
+> id int4 | name varchar | balance numeric | opened date
 > NULL | NULL | NULL | NULL
 CREATE FUNCTION listed(top int) RETURNS TABLE (k int, label text) LANGUAGE plpgsql AS $$
   DECLARE a account; BEGIN
@@ -143,10 +143,10 @@ CREATE FUNCTION copied(source int) RETURNS account LANGUAGE plpgsql AS $$
   b := a; b.id := b.id + 10; m := a.name || 'copy'; b.name := m;
   ASSERT a IS DISTINCT FROM b; INSERT INTO account VALUES (b.*); RETURN b; END $$
 SELECT * FROM copied(1)
-> id int4 | name text | balance numeric | opened date
+> id int4 | name varchar | balance numeric | opened date
 > 11 | anncopy | 87.65 | 2026-01-31
 SELECT * FROM copied(9)
-> id int4 | name text | balance numeric | opened date
+> id int4 | name varchar | balance numeric | opened date
 > NULL | NULL | NULL | NULL
 fails 22001: SELECT * FROM copied(11)
 fails P0003: DO $$ DECLARE r record; BEGIN SELECT * INTO STRICT r FROM rich(0); END $$
@@ -159,8 +159,8 @@ CREATE FUNCTION typed(INOUT m mood, INOUT p positive, INOUT j jsonb, INOUT a int
   IF m < 'fine' THEN m := 'fine'; END IF; p := p - 1; j := j || jsonb_build_object('k', j->>'a');
   a[2] := a[1] + 1; a := a || 7; a[1] := 0; t := t + INTERVAL '1 day'; b := b || b; f := f / 2; END $$
 SELECT * FROM typed('sad', 2, '{"a": 1}', ARRAY[4], 'A0EEBC999C0B4EF8BB6D6BB9BD380A11', '2026-01-31 10:00', '\x01', 3)
-> m mood | p int4 | j jsonb | a int4[] | u uuid | t timestamp | b bytea | f float8
-> fine | 1 | {"a": 1, "k": "1"} | {0,5,7} | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | 2026-02-01 10:00:00 | bytes 0101 | 1.5
+> m mood | p int4 | j jsonb | a _int4 | u uuid | t timestamp | b bytea | f float8
+> fine | 1 | {"a": 1, "k": "1"} | {0,5,7} | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | 2026-02-01 10:00:00 | \\x0101 | 1.5
 fails 23514: SELECT * FROM typed('sad', 1, NULL, NULL, NULL, NULL, NULL, NULL)
 fails 22P02: SELECT * FROM typed('glad', 2, NULL, NULL, NULL, NULL, NULL, NULL)
 CREATE SEQUENCE ticket

@@ -13,7 +13,7 @@ CREATE FUNCTION touch() RETURNS trigger AS 'BEGIN NEW.note = ''$$;''; RETURN NEW
 SELECT routine_name, routine_type, data_type, type_udt_name, external_language, is_deterministic,
   is_null_call, security_type FROM information_schema.routines WHERE routine_schema = 'public'
   ORDER BY 1
-> routine_name text | routine_type text | data_type text | type_udt_name text | external_language text | is_deterministic text | is_null_call text | security_type text
+> routine_name name | routine_type varchar | data_type varchar | type_udt_name name | external_language varchar | is_deterministic varchar | is_null_call varchar | security_type varchar
 > half | FUNCTION | double precision | float8 | SQL | NO | NO | INVOKER
 > items | FUNCTION | USER-DEFINED | item | SQL | NO | NO | INVOKER
 > names | FUNCTION | record | record | SQL | NO | NO | INVOKER
@@ -23,7 +23,7 @@ SELECT routine_name, routine_type, data_type, type_udt_name, external_language, 
 SELECT routine_name, ordinal_position, parameter_mode, parameter_name, p.data_type, p.udt_name,
   parameter_default FROM information_schema.routines r JOIN information_schema.parameters p
   ON p.specific_name = r.specific_name WHERE routine_schema = 'public' ORDER BY 1, 2
-> routine_name text | ordinal_position int4 | parameter_mode text | parameter_name text | data_type text | udt_name text | parameter_default text
+> routine_name name | ordinal_position int4 | parameter_mode varchar | parameter_name name | data_type varchar | udt_name name | parameter_default varchar
 > half | 1 | IN | NULL | double precision | float8 | NULL
 > names | 1 | IN | m | USER-DEFINED | mood | NULL
 > names | 2 | IN | ids | ARRAY | _int8 | NULL
@@ -35,10 +35,10 @@ SELECT routine_name, ordinal_position, parameter_mode, parameter_name, p.data_ty
 > plus | 1 | IN | a | integer | int4 | NULL
 > plus | 2 | IN | b | integer | int4 | 1
 SELECT routine_definition FROM information_schema.routines WHERE routine_name = 'touch'
-> routine_definition text
+> routine_definition varchar
 > BEGIN NEW.note = '$$;'; RETURN NEW; END
 SELECT table_name FROM information_schema.tables WHERE table_schema = 'public'
-> table_name text
+> table_name name
 > item
 fails 42723: CREATE FUNCTION plus(int4, int) RETURNS int RETURN 1
 refused 0AL01: CREATE FUNCTION lower(int) RETURNS int RETURN 1
@@ -72,7 +72,7 @@ COMMENT ON FUNCTION added(a int, b int) IS 'It''s a sum'
 REVOKE ALL ON FUNCTION added(int, int), half FROM PUBLIC
 GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA public TO PUBLIC
 SELECT is_deterministic, security_type FROM information_schema.routines WHERE routine_name = 'added'
-> is_deterministic text | security_type text
+> is_deterministic varchar | security_type varchar
 > YES | DEFINER
 fails 42883: DROP FUNCTION plus
 fails 42883: DROP FUNCTION added(int)
@@ -129,7 +129,7 @@ INSERT INTO article (id, cost) VALUES (2, 1), (3, 0) RETURNING note
 fails 42704: ALTER TABLE article DISABLE TRIGGER missing
 SELECT trigger_name, event_manipulation, event_object_table, action_order, action_statement,
   action_timing FROM information_schema.triggers ORDER BY 3, 2
-> trigger_name text | event_manipulation text | event_object_table text | action_order int4 | action_statement text | action_timing text
+> trigger_name name | event_manipulation varchar | event_object_table name | action_order int4 | action_statement varchar | action_timing varchar
 > t | INSERT | article | 1 | EXECUTE FUNCTION stamp() | BEFORE
 > t | UPDATE | article | 1 | EXECUTE FUNCTION stamp() | BEFORE
 > U | UPDATE | other | 1 | EXECUTE FUNCTION stamp('b') | AFTER
@@ -144,10 +144,10 @@ CREATE TRIGGER t BEFORE INSERT ON article FOR EACH ROW EXECUTE FUNCTION stamp()
 fails 2BP01: DROP TABLE article
 DROP TABLE article CASCADE
 SELECT trigger_name FROM information_schema.triggers
-> trigger_name text
+> trigger_name name
 > U
 DROP FUNCTION stamp CASCADE
 SELECT trigger_name FROM information_schema.triggers
-> trigger_name text
+> trigger_name name
 SELECT routine_name FROM information_schema.routines WHERE routine_schema = 'public'
-> routine_name text
+> routine_name name

@@ -11,7 +11,7 @@ INSERT INTO public.item VALUES (1, 'pen', true), (2, 'public.ink', false)
 > 2 changed
 SELECT "public"."item"."id", public.item.* FROM "public"."item" WHERE public ORDER BY 1
 > id int4 | id int4 | name text | public bool
-> 1 | 1 | pen | true
+> 1 | 1 | pen | t
 SELECT public.id, pg_catalog.upper(name) FROM public.item public, (SELECT 1 AS id) x ORDER BY 1
 > id int4 | upper text
 > 1 | PEN
@@ -34,8 +34,8 @@ SELECT 2 ^ 3 ^ 2, -2 ^ 2, 2 * 3 ^ 2
 > 64 | 4 | 18
 SELECT name ~~ 'p_n', name !~~* 'P' || '_N' FROM item ORDER BY id
 > ?column? bool | ?column? text
-> true | true_N
-> false | true_N
+> t | true_N
+> f | true_N
 SELECT id FROM item WHERE name = ANY (ARRAY['pen', 'a];b']) AND id <> ALL (ARRAY[2, 3])
 > id int4
 > 1

@@ -45,7 +45,7 @@ SELECT * FROM kept ORDER BY id
 > 3 | 7.50
 > 4 | 9.00
 SELECT ARRAY(SELECT id FROM orders WHERE customer_id = c.id + 1 ORDER BY id DESC) FROM customer c ORDER BY id
-> array int4[]
+> array _int4
 > {4,3}
 > {}
 -- Conflicts.
@@ -53,7 +53,7 @@ INSERT INTO orders SELECT id, id FROM customer ON CONFLICT ON CONSTRAINT orders_
 > 0 changed
 INSERT INTO customer AS c (id, name) OVERRIDING SYSTEM VALUE VALUES (9, 'ann')
   ON CONFLICT ON CONSTRAINT customer_name_key DO UPDATE SET name = c.name || '!' RETURNING c.*
-> id int4 | name text
+> id serial | name text
 > 1 | ann!
 ALTER TABLE kept ADD CONSTRAINT one_id UNIQUE (id)
 INSERT INTO kept SELECT id, total FROM orders ON CONFLICT ON CONSTRAINT one_id DO NOTHING
@@ -74,10 +74,10 @@ WITH n AS (SELECT id, gen_random_uuid() u FROM customer) SELECT count(DISTINCT u
 CREATE VIEW drawn AS SELECT random() r FROM orders LIMIT 4
 SELECT r = r FROM drawn
 > ?column? bool
-> true
-> true
-> true
-> true
+> t
+> t
+> t
+> t
 SELECT count(*) FROM (VALUES (random()), (random())) v (r) WHERE r = r
 > count int8
 > 2

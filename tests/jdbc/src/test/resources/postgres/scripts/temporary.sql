@@ -39,7 +39,7 @@ SELECT count(*) FROM ids
 COMMIT
 fails 42P01: SELECT * FROM "Chosen"
 SELECT * FROM picked ORDER BY id
-> id text | note text
+> id text | note varchar
 > 2 | n
 > 3 | n
 SELECT id, qty FROM orders ORDER BY id
@@ -54,7 +54,7 @@ CREATE LOCAL TEMPORARY TABLE a (id SERIAL PRIMARY KEY, b INT) ON COMMIT DROP
 CREATE TABLE pg_temp.b (id INT PRIMARY KEY, a INT REFERENCES pg_temp.a ON DELETE RESTRICT) ON COMMIT DROP
 ALTER TABLE a ADD FOREIGN KEY (b) REFERENCES b ON DELETE RESTRICT
 INSERT INTO pg_temp.a (b) VALUES (NULL), (NULL) RETURNING id
-> id int4
+> id serial
 > 1
 > 2
 INSERT INTO b VALUES (7, 1)
@@ -98,7 +98,7 @@ INSERT INTO numbered (m) VALUES ('glad'), ('sad')
 > 2 changed
 ALTER TABLE numbered RENAME TO renamed
 SELECT n FROM renamed ORDER BY m
-> n int4
+> n serial
 > 2
 > 1
 COMMIT

@@ -47,28 +47,33 @@ record Answer(String outcome, List<Column> columns, List<List<String>> rows, Str
   }
 
   static Answer of(Connection connection, String sql) {
+    return of(connection, sql, Reading.OBJECTS);
+  }
+
+  private static Answer of(Connection connection, String sql, Reading reading) {
     try (Statement statement = connection.createStatement()) {
-      return read(statement, sql, statement.execute(sql));
+      return read(statement, sql, statement.execute(sql), reading);
     } catch (SQLException e) {
       return failure(String.valueOf(e.getSQLState()), e.getMessage());
     }
   }
 
-  static Answer of(Connection connection, Case asked) {
+  static Answer of(Connection connection, Case asked, Reading reading) {
     if (!asked.parameters().isEmpty()) {
       try (PreparedStatement statement = connection.prepareStatement(asked.sql())) {
         for (int i = 0; i < asked.parameters().size(); i++) {
           asked.parameters().get(i).bind(statement, i + 1);
         }
-        return read(statement, asked.sql(), statement.execute()).inOrderOf(asked);
+        return read(statement, asked.sql(), statement.execute(), reading).inOrderOf(asked);
       } catch (SQLException e) {
         return failure(String.valueOf(e.getSQLState()), e.getMessage());
       }
     }
-    return of(connection, asked.sql()).inOrderOf(asked);
+    return of(connection, asked.sql(), reading).inOrderOf(asked);
   }
 
-  private static Answer read(Statement statement, String sql, boolean hasRows) throws SQLException {
+  private static Answer read(Statement statement, String sql, boolean hasRows, Reading reading)
+      throws SQLException {
     List<Column> columns = new ArrayList<>();
     List<List<String>> rows = new ArrayList<>();
     String outcome = DONE;
@@ -77,11 +82,11 @@ record Answer(String outcome, List<Column> columns, List<List<String>> rows, Str
       ResultSet result = statement.getResultSet();
       ResultSetMetaData described = result.getMetaData();
       for (int i = 1; i <= described.getColumnCount(); i++) {
-        String type = Values.typeName(described.getColumnTypeName(i));
+        String type = reading.type(described, i);
         columns.add(new Column(Values.text(described.getColumnLabel(i)), type, new TreeSet<>()));
       }
       while (result.next()) {
-        rows.add(readRow(result, columns));
+        rows.add(readRow(result, columns, reading));
       }
     } else if (CHANGE.matcher(sql).lookingAt()) {
       outcome = statement.getUpdateCount() + CHANGED;
@@ -90,22 +95,41 @@ record Answer(String outcome, List<Column> columns, List<List<String>> rows, Str
     return new Answer(outcome, columns, rows, warning == null ? "" : warning.getMessage());
   }
 
-  private static List<String> readRow(ResultSet result, List<Column> columns) throws SQLException {
+  private static List<String> readRow(ResultSet result, List<Column> columns, Reading reading)
+      throws SQLException {
     List<String> row = new ArrayList<>();
     for (Column column : columns) {
-      // PostgreSQL's driver would spell an interval otherwise than the server does.
       int place = row.size() + 1;
-      Object value =
-          column.type().equals("interval") ? result.getString(place) : result.getObject(place);
+      Object value = result.getObject(place);
       if (value != null) {
         column.classes().add(Values.className(value));
       }
-      row.add(Values.text(value));
+      row.add(reading.value(result, place, column.type()));
     }
     return row;
   }
 
-  private Answer inOrderOf(Case asked) {
+  /** Converts a record to what {@link Reading#OBJECTS} would have read. */
+  Answer asObjects() {
+    return new Answer(
+        outcome,
+        columns.stream()
+            .map(
+                each ->
+                    new Column(
+                        each.label, Values.typeName(each.type.split("/", -1)[0]), each.classes))
+            .toList(),
+        rows.stream()
+            .map(
+                row ->
+                    IntStream.range(0, row.size())
+                        .mapToObj(i -> Values.asObject(columns.get(i).type, row.get(i)))
+                        .toList())
+            .toList(),
+        message);
+  }
+
+  Answer inOrderOf(Case asked) {
     if (!asked.prefix().equals("unordered")) {
       return this;
     }

@@ -49,7 +49,7 @@ final class GeneratedRoutinesIT {
   private static void define(String script, Connection... connections) {
     for (Script.Case each : new Script("generated", script.lines().toList()).cases()) {
       for (Connection connection : connections) {
-        Answer answer = Answer.of(connection, each);
+        Answer answer = Answer.of(connection, each, Reading.OBJECTS);
         assertThat(answer.failed()).as("%s%n%s", each.sql(), answer).isFalse();
       }
     }

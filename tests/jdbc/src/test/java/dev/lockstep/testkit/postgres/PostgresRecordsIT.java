@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -44,13 +46,16 @@ final class PostgresRecordsIT {
   @ParameterizedTest
   @MethodSource("dev.lockstep.testkit.postgres.Script#chosen")
   void recordsAreTheAnswersOfPostgres(Script script) throws Exception {
-    Script renewed;
-    try (Connection postgres = server.connect();
-        Statement reset = postgres.createStatement()) {
-      reset.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public; SET TIME ZONE 'UTC'");
-      renewed = script.withRecords(asked -> answer(postgres, asked));
+    Map<Zone, List<Answer>> answers = new EnumMap<>(Zone.class);
+    for (Zone zone : Zone.values()) {
+      zone.enter();
+      try (Connection postgres = server.connect();
+          Statement reset = postgres.createStatement()) {
+        reset.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+        answers.put(zone, script.cases().stream().map(asked -> answer(postgres, asked)).toList());
+      }
     }
-
+    Script renewed = script.withRecords(answers);
     if (Boolean.getBoolean("renew")) {
       Files.write(Script.fileOf(script.name()), renewed.lines());
     }
@@ -62,8 +67,9 @@ final class PostgresRecordsIT {
   }
 
   private Answer answer(Connection postgres, Case asked) {
-    Answer expected = asked.expected();
-    Answer answer = asked.prefix().equals("refused") ? expected : Answer.of(postgres, asked);
+    Answer expected = asked.recordIn(Zone.UTC);
+    Answer answer =
+        asked.prefix().equals("refused") ? expected : Answer.of(postgres, asked, Reading.EXACT);
     if ((answer.failed() || expected.failed()) && !answer.outcome().equals(expected.outcome())) {
       wrongPrefixes.add("line %s, %s%n  %s".formatted(asked.end(), asked.title(), answer));
     }

@@ -24,7 +24,7 @@ final class ReleaseRecorder {
     ReleaseRecorder recorder = new ReleaseRecorder();
     try (ScriptNode node = new ScriptNode(Path.of(arguments[0]))) {
       for (Script script : Script.all()) {
-        node.run(script, recorder::add);
+        node.run(script, ScriptNode.WITHOUT_DIALECT, recorder::add);
       }
     }
     Files.write(KnownDifferences.RELEASED, recorder.lines);

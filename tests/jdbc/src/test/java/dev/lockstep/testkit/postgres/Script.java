@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>Indented lines continue a statement. Each line with {@code ?} is a {@link BoundValue}. The
- * lines with {@code >} are the record: labels and types and then the rows, or an update count. A
- * statement may have one prefix:
+ * lines with {@code >} are the record: labels and types and then the rows, or an update count. It
+ * is made in UTC. Where another {@link Zone} gives another answer, its record follows. A statement
+ * may have one prefix:
  *
  * <ul>
  *   <li>{@code fails 23505:} both systems fail with this SQLSTATE
@@ -37,7 +38,6 @@ import java.util.stream.Stream;
 record Script(String name, List<String> lines) {
   static final Path FILES = Path.of("src/test/resources/postgres");
 
-  private static final String RECORD = "> ";
   private static final String PARAMETER = "? ";
   private static final int TITLE_CHARACTERS_MAX = 72;
   private static final Pattern PREFIX =
@@ -49,6 +49,7 @@ record Script(String name, List<String> lines) {
    * @param title names the case in the {@link KnownDifferences}
    * @param end the index of the line after the statement and its parameters
    * @param prefix the first word of the prefix, or empty
+   * @param records the answer in UTC, and those in other zones that differ from it
    */
   record Case(
       String title,
@@ -56,7 +57,16 @@ record Script(String name, List<String> lines) {
       String prefix,
       String sql,
       List<BoundValue> parameters,
-      Answer expected) {}
+      Map<Zone, Answer> records) {
+    Answer recordIn(Zone zone) {
+      return records.getOrDefault(zone, records.get(Zone.UTC));
+    }
+
+    /** Returns the record in UTC as {@link Reading#OBJECTS} reads it. */
+    Answer expected() {
+      return recordIn(Zone.UTC).asObjects().inOrderOf(this);
+    }
+  }
 
   /** Reads all scripts, or those that {@code -Dlockstep.scripts=enums,json} names. */
   static List<Script> chosen() throws IOException {
@@ -95,8 +105,15 @@ record Script(String name, List<String> lines) {
       List<String> rest = linesWith(" ", next);
       List<String> parameters = linesWith(PARAMETER, next + rest.size());
       int end = next + rest.size() + parameters.size();
-      List<String> record = linesWith(RECORD, end);
-      next = end + record.size();
+      Map<Zone, Answer> records = new EnumMap<>(Zone.class);
+      next = end;
+      for (Zone zone : Zone.values()) {
+        List<String> record = linesWith(zone.mark, next);
+        next += record.size();
+        if (zone == Zone.UTC || !record.isEmpty()) {
+          records.put(zone, Answer.parse(record));
+        }
+      }
 
       String text = rest.isEmpty() ? first : first + "\n " + String.join("\n ", rest);
       Matcher prefix = PREFIX.matcher(text);
@@ -112,7 +129,7 @@ record Script(String name, List<String> lines) {
               hasPrefix ? prefix.group(state == null ? 3 : 1) : "",
               sql,
               parameters.stream().map(BoundValue::parse).toList(),
-              state == null ? Answer.parse(record) : Answer.failure(state, "")));
+              state == null ? records : Map.of(Zone.UTC, Answer.failure(state, ""))));
     }
     return cases;
   }
@@ -131,18 +148,37 @@ record Script(String name, List<String> lines) {
     return name + ": " + new String(start, 0, start.length).strip();
   }
 
-  /** Returns a copy with other records. Asks for the answers in the order of the cases. */
-  Script withRecords(Function<Case, Answer> answers) {
-    Map<Integer, Answer> byEnd = new HashMap<>();
-    cases().forEach(each -> byEnd.put(each.end(), answers.apply(each)));
+  /** Returns UTC, and the zones in which PostgreSQL answers otherwise. */
+  List<Zone> zones() {
+    return cases().stream()
+        .flatMap(each -> each.records().keySet().stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns a copy with other records, given the answers in the order of the cases. */
+  Script withRecords(Map<Zone, List<Answer>> answers) {
+    Map<Integer, List<String>> byEnd = new HashMap<>();
+    for (Case each : cases()) {
+      int index = byEnd.size();
+      List<String> inUtc = answers.get(Zone.UTC).get(index).record();
+      List<String> records = new ArrayList<>();
+      for (Zone zone : Zone.values()) {
+        List<String> record = answers.get(zone).get(index).record();
+        if (zone == Zone.UTC || !record.equals(inUtc)) {
+          record.forEach(line -> records.add(zone.mark + line));
+        }
+      }
+      byEnd.put(each.end(), records);
+    }
     List<String> renewed = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
-      if (!lines.get(i).startsWith(RECORD)) {
-        renewed.add(lines.get(i));
+      String line = lines.get(i);
+      if (Stream.of(Zone.values()).noneMatch(zone -> line.startsWith(zone.mark))) {
+        renewed.add(line);
       }
-      if (byEnd.containsKey(i + 1)) {
-        byEnd.get(i + 1).record().forEach(line -> renewed.add(RECORD + line));
-      }
+      renewed.addAll(byEnd.getOrDefault(i + 1, List.of()));
     }
     return new Script(name, renewed);
   }

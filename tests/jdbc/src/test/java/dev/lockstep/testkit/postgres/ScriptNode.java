@@ -11,22 +11,26 @@ import java.util.function.BiConsumer;
 
 /** One node, which gives each script an empty database in the standard mode. */
 final class ScriptNode implements AutoCloseable {
-  private static final String OPTIONS =
-      "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+  static final String WITH_DIALECT = "dialect=postgresql";
+  static final String WITHOUT_DIALECT = "sqlMode=standard";
+  private static final String PATIENCE = "&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
 
   private final LocalCluster cluster;
+  private int databases;
 
   ScriptNode(Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
   }
 
-  void run(Script script, BiConsumer<Case, Answer> answers) throws SQLException {
-    String database = script.name().replace('-', '_');
+  void run(Script script, String property, BiConsumer<Case, Answer> answers) throws SQLException {
+    String options = "?" + property + PATIENCE;
+    Reading reading = property.equals(WITH_DIALECT) ? Reading.EXACT : Reading.OBJECTS;
+    String database = script.name().replace('-', '_') + "_" + ++databases;
     String url = cluster.createDatabase(database);
-    try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + OPTIONS);
+    try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + options);
         Statement administration = first.createStatement()) {
-      try (Connection connection = DriverManager.getConnection(url + OPTIONS)) {
-        script.cases().forEach(each -> answers.accept(each, Answer.of(connection, each)));
+      try (Connection connection = DriverManager.getConnection(url + options)) {
+        script.cases().forEach(each -> answers.accept(each, Answer.of(connection, each, reading)));
       }
       administration.execute("DROP DATABASE \"" + database + "\"");
     }

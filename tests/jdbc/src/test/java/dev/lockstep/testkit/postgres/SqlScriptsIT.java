@@ -2,12 +2,13 @@ package dev.lockstep.testkit.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.testkit.postgres.Script.Case;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -17,19 +18,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each {@link Script} on Lockstep. The answers must be PostgreSQL's recorded ones, apart from
- * the {@link KnownDifferences}. All that is unexpected goes to {@code target/sql-differences.txt}.
+ * Runs each {@link Script} under {@code dialect=postgresql}. The answers must be pgjdbc's recorded
+ * ones, apart from the {@link PublishedDifferences}. All that is unexpected goes to {@code
+ * target/sql-differences.txt}.
+ *
+ * <p>A script runs in the zones that change PostgreSQL's answers, or with {@code
+ * -Dlockstep.zones=all} in all zones.
  */
 @ExtendWith(InUtc.class)
 final class SqlScriptsIT {
   private static final List<String> REPORT = new ArrayList<>();
 
-  private static KnownDifferences known;
+  private static PublishedDifferences known;
   private static ScriptNode node;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    known = KnownDifferences.read();
+    known = PublishedDifferences.read();
     node = new ScriptNode(directory);
   }
 
@@ -45,19 +50,27 @@ final class SqlScriptsIT {
   @MethodSource("dev.lockstep.testkit.postgres.Script#chosen")
   void answersAreTheRecordedOnes(Script script) throws Exception {
     List<String> unexpected = new ArrayList<>();
-    node.run(script, (asked, answer) -> unexpected.addAll(known.unexpected(asked, answer)));
+    boolean inAll = "all".equals(System.getProperty("lockstep.zones"));
+    for (Zone zone : inAll ? List.of(Zone.values()) : script.zones()) {
+      zone.enter();
+      node.run(
+          script,
+          ScriptNode.WITH_DIALECT,
+          (asked, answer) -> unexpected.addAll(known.unexpected(asked, zone, answer)));
+    }
     REPORT.addAll(unexpected);
 
     assertThat(String.join("\n", unexpected)).as("unexpected answers").isEmpty();
   }
 
   @Test
-  void differencesFromPostgresOnlyShrink() throws IOException {
-    List<Case> cases = Script.all().stream().flatMap(script -> script.cases().stream()).toList();
-
-    assertThat(known.faults(cases)).isEmpty();
-    assertThat(Files.readString(KnownDifferences.CHANGED).split("\\R\\R", -1))
-        .as("paragraphs, which begin with their reasons")
-        .allMatch(paragraph -> paragraph.startsWith("-- "));
+  void everyDifferenceHasItsCaseAndIsInTheManual() throws IOException {
+    Set<String> unused = new TreeSet<>(known.listed().keySet());
+    Script.all().forEach(script -> script.cases().forEach(each -> unused.remove(each.title())));
+    assertThat(unused).as("entries without a case").isEmpty();
+    String manual = Files.readString(Path.of("../../docs/POSTGRESQL.md"));
+    assertThat(PublishedDifferences.kinds())
+        .as("kinds that the manual lacks")
+        .allMatch(kind -> manual.contains("| " + kind + " |"));
   }
 }

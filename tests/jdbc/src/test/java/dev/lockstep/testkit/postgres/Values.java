@@ -11,14 +11,35 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Writes the values and types of both drivers alike. The JVM's time zone must be UTC. */
+/** Writes the values and types of both drivers alike. */
 final class Values {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?(E[-+]\\d+)?");
   private static final Pattern FRACTION_OF_SECOND = Pattern.compile(".*:\\d\\d\\.\\d+");
   private static final Pattern NEEDS_QUOTES = Pattern.compile("|NULL|[ '].*|.* ");
   private static final int PLAIN_DIGITS_MAX = 20;
 
+  /** Stands between a value's string and its object, if that is not the usual one. */
+  static final String OBJECT = " => ";
+
+  private static final Pattern UNUSUAL_OBJECT = Pattern.compile(OBJECT + "\\w* .*");
+
   private Values() {}
+
+  /** Returns the {@link #text} of the object that pgjdbc makes of a value with this string. */
+  static String asObject(String type, String recorded) {
+    if (recorded.equals("NULL") || type.equals("text") || type.equals("varchar")) {
+      return recorded;
+    }
+    String text = UNUSUAL_OBJECT.matcher(recorded).replaceFirst("");
+    return switch (type) {
+      case "bool" -> String.valueOf(text.equals("t"));
+      case "float4", "float8" -> text(Double.valueOf(text));
+      case "bytea" -> "bytes " + text.replace("\\\\x", "");
+      case "time" -> text.replaceFirst("\\..*", "");
+      case "timestamptz" -> text.replaceFirst("[+-][\\d:]+$", "");
+      default -> text;
+    };
+  }
 
   /** Writes a value on one line, and a decimal with its scale. */
   static String text(Object value) {
