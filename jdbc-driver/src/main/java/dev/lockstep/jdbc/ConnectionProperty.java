@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.link.SslMode;
+import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.WireTransactionMode;
@@ -265,6 +266,15 @@ final class ConnectionProperty<T> {
           text("a name"),
           "For an embedded node: the database to use. Empty: the first one.");
 
+  /** Whether the dialect is PostgreSQL's. */
+  static final ConnectionProperty<Boolean> DIALECT =
+      new ConnectionProperty<>(
+          Dialects.PROPERTY,
+          "lockstep",
+          choice(Map.entry("lockstep", false), Map.entry(Dialects.POSTGRESQL, true)),
+          "postgresql: the connection behaves as one of pgjdbc to PostgreSQL 15. Changes the"
+              + " defaults of sqlMode, isolation, requireRollback and databaseProductName.");
+
   static final ConnectionProperty<String> DATABASE_PRODUCT_NAME =
       new ConnectionProperty<>(
           "databaseProductName",
@@ -409,6 +419,7 @@ final class ConnectionProperty<T> {
           READ_ONLY,
           APPLICATION_NAME,
           DATABASE,
+          DIALECT,
           DATABASE_PRODUCT_NAME,
           SQL_MODE,
           TIME_ZONE,

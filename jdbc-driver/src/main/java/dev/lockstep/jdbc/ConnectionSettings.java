@@ -8,6 +8,7 @@ import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.jdbc.link.SslMode;
 import dev.lockstep.jdbc.link.TlsClient;
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
+import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SqlModes;
@@ -24,6 +25,14 @@ import java.util.Set;
 /** The parsed configuration of a connection: nodes, database and properties. */
 final class ConnectionSettings {
   private static final String MILLIS = "Millis";
+
+  /** The defaults that {@code dialect=postgresql} changes. */
+  private static final Map<ConnectionProperty<?>, String> POSTGRESQL_DEFAULTS =
+      Map.ofEntries(
+          Map.entry(ConnectionProperty.SQL_MODE, "standard"),
+          Map.entry(ConnectionProperty.ISOLATION, "readCommitted"),
+          Map.entry(ConnectionProperty.REQUIRE_ROLLBACK, "true"),
+          Map.entry(ConnectionProperty.DATABASE_PRODUCT_NAME, "PostgreSQL"));
 
   private final String url;
   private final List<NodeAddress> nodes;
@@ -108,15 +117,34 @@ final class ConnectionSettings {
     }
   }
 
+  /** Whether the connection has {@code dialect=postgresql}. */
+  boolean isPostgresql() {
+    return Boolean.TRUE.equals(values.get(ConnectionProperty.DIALECT.name()));
+  }
+
+  /** Whether the application has given this property a value. */
+  boolean isSet(ConnectionProperty<?> property) {
+    return texts.containsKey(property.name());
+  }
+
   @SuppressWarnings("unchecked") // The value came from this property's parser, so it is a T.
   <T> T get(ConnectionProperty<T> property) {
     Object value = values.get(property.name());
-    return value == null ? property.defaultValue() : (T) value;
+    if (value != null) {
+      return (T) value;
+    }
+    return hasDefaultOfDialect(property) ? property.parse(text(property)) : property.defaultValue();
+  }
+
+  private boolean hasDefaultOfDialect(ConnectionProperty<?> property) {
+    return isPostgresql() && POSTGRESQL_DEFAULTS.containsKey(property);
   }
 
   /** Returns the property's unparsed value, or its default if it was not set. */
   String text(ConnectionProperty<?> property) {
-    return texts.getOrDefault(property.name(), property.defaultText());
+    return texts.getOrDefault(
+        property.name(),
+        hasDefaultOfDialect(property) ? POSTGRESQL_DEFAULTS.get(property) : property.defaultText());
   }
 
   /** Records a warning about an ignored setting, for {@code Connection.getWarnings()}. */
@@ -171,6 +199,9 @@ final class ConnectionSettings {
     Map<String, String> properties = new HashMap<>();
     properties.put("driver", DriverVersion.NAME + " " + DriverVersion.TEXT);
     properties.put(SqlModes.SUPPORTS_STANDARD, String.valueOf(momentFormat().suitsStandardMode()));
+    if (isPostgresql()) {
+      properties.put(Dialects.PROPERTY, Dialects.POSTGRESQL);
+    }
     String application = get(ConnectionProperty.APPLICATION_NAME);
     if (!application.isEmpty()) {
       properties.put(ConnectionProperty.APPLICATION_NAME.name(), application);
@@ -223,8 +254,7 @@ final class ConnectionSettings {
   }
 
   private ReadConsistency readConsistency() {
-    return get(ConnectionProperty.REPLICA).isEmpty()
-            || texts.containsKey(ConnectionProperty.READ_CONSISTENCY.name())
+    return get(ConnectionProperty.REPLICA).isEmpty() || isSet(ConnectionProperty.READ_CONSISTENCY)
         ? get(ConnectionProperty.READ_CONSISTENCY)
         : ReadConsistency.PROCESS;
   }
@@ -239,7 +269,7 @@ final class ConnectionSettings {
             ? new ConnectionSettings(url, nodes, database)
             : new ConnectionSettings(url, place);
     for (ConnectionProperty<?> property : kept) {
-      if (texts.containsKey(property.name())) {
+      if (isSet(property)) {
         copy.set(property.name(), text(property));
       }
     }
@@ -254,7 +284,7 @@ final class ConnectionSettings {
   private Credentials credentials(ScramPassword nodeSecret) throws SQLException {
     String rootCertificate = get(ConnectionProperty.SSL_ROOT_CERT);
     SslMode mode =
-        rootCertificate.isEmpty() || texts.containsKey(ConnectionProperty.SSL_MODE.name())
+        rootCertificate.isEmpty() || isSet(ConnectionProperty.SSL_MODE)
             ? get(ConnectionProperty.SSL_MODE)
             : SslMode.VERIFY_FULL;
     return new Credentials(

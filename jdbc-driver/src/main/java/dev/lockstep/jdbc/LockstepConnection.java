@@ -102,6 +102,11 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     return client.welcome().standardMode();
   }
 
+  /** Whether the connection has {@code dialect=postgresql}. */
+  boolean isPostgresql() {
+    return settings.isPostgresql();
+  }
+
   ClusterClient client() {
     return client;
   }

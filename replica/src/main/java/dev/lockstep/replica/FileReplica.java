@@ -3,6 +3,7 @@ package dev.lockstep.replica;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
+import dev.lockstep.sql.catalog.ClientDialect;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -78,7 +79,9 @@ final class FileReplica implements LocalReplica {
     if (readers == null || readers.isStandardMode() != requirements.standardMode()) {
       throw new RemoteReadException(RemoteReason.NOT_READY);
     }
-    LocalQuery query = readers.plan(sql);
+    LocalQuery query =
+        readers.plan(
+            sql, requirements.postgresql() ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP);
     confirmations.require(requirements);
     return query;
   }

@@ -2,6 +2,7 @@ package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.sql.analysis.StatementCompiler;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import java.nio.file.Path;
@@ -9,7 +10,9 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -38,7 +41,8 @@ final class ReplicaReader {
   private static final int OPERATIONS_PER_TIME_CHECK = 1_000;
 
   private final SqliteReader sqlite;
-  private StatementCompiler compiler;
+  private final Map<ClientDialect, StatementCompiler> compilers =
+      new EnumMap<>(ClientDialect.class);
   private long pinnedVersion = CHANGING;
   private boolean closed;
   private boolean querying;
@@ -110,12 +114,13 @@ final class ReplicaReader {
     }
   }
 
-  synchronized Optional<LocalQuery> compile(String sql) throws SQLException, RemoteReadException {
+  synchronized Optional<LocalQuery> compile(String sql, ClientDialect dialect)
+      throws SQLException, RemoteReadException {
     checkOpen();
-    if (compiler == null) {
-      compiler = new StatementCompiler(sqlite.connection());
+    if (!compilers.containsKey(dialect)) {
+      compilers.put(dialect, new StatementCompiler(sqlite.connection(), dialect));
     }
-    return LocalQuery.compile(sql, sqlite.connection(), compiler);
+    return LocalQuery.compile(sql, sqlite.connection(), compilers.get(dialect));
   }
 
   synchronized List<Object[]> read(LocalQuery query, Object[] parameters, long rowsMax)

@@ -1,6 +1,7 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.rows.TableUse;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -40,11 +41,13 @@ final class ReplicaReaders {
 
   private static final AtomicLong LAST_SCHEMA_ID = new AtomicLong();
 
+  private record Text(String sql, ClientDialect dialect) {}
+
   private final long schemaId = LAST_SCHEMA_ID.incrementAndGet();
   private final Path file;
   private final Set<String> tables;
   private final boolean standardMode;
-  private final Map<String, Optional<LocalQuery>> plans = new ConcurrentHashMap<>();
+  private final Map<Text, Optional<LocalQuery>> plans = new ConcurrentHashMap<>();
 
   // The connections that are not borrowed. Guarded by {@code this}.
   private final Deque<ReplicaReader> idle = new ArrayDeque<>();
@@ -88,24 +91,26 @@ final class ReplicaReaders {
     return contentIndex;
   }
 
-  LocalQuery plan(String sql) throws RemoteReadException {
+  LocalQuery plan(String sql, ClientDialect dialect) throws RemoteReadException {
+    Text text = new Text(sql, dialect);
     Optional<LocalQuery> plan =
-        sql.length() > TableUse.CHARACTERS_MAX ? Optional.empty() : plans.get(sql);
+        sql.length() > TableUse.CHARACTERS_MAX ? Optional.empty() : plans.get(text);
     if (plan == null) {
-      plan = LocalQuery.isCandidate(sql, tables) ? compile(sql) : Optional.empty();
+      plan = LocalQuery.isCandidate(sql, tables) ? compile(sql, dialect) : Optional.empty();
       if (plans.size() >= PLANS_MAX) {
         plans.clear();
       }
-      plans.put(sql, plan);
+      plans.put(text, plan);
     }
     return plan.orElseThrow(() -> new RemoteReadException(RemoteReason.UNSUPPORTED));
   }
 
-  private Optional<LocalQuery> compile(String sql) throws RemoteReadException {
+  private Optional<LocalQuery> compile(String sql, ClientDialect dialect)
+      throws RemoteReadException {
     try {
       ReplicaReader reader = borrow();
       try {
-        return reader.compile(sql);
+        return reader.compile(sql, dialect);
       } finally {
         giveBack(reader);
       }

@@ -7,6 +7,7 @@ import dev.lockstep.jdbc.spi.LocalReplica.Requirements;
 import dev.lockstep.jdbc.spi.LocalReplica.Snapshot;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage.Described;
@@ -43,6 +44,7 @@ final class ReplicaReads {
   private final LocalReplica replica;
   private final ReadConsistency consistency;
   private final boolean supportsStandardMode;
+  private final boolean isPostgresql;
 
   /**
    * The Raft log index that the local replica must have reached before it may answer this
@@ -59,6 +61,7 @@ final class ReplicaReads {
     this.consistency = client.options().consistency();
     this.supportsStandardMode =
         Boolean.parseBoolean(client.options().properties().get(SqlModes.SUPPORTS_STANDARD));
+    this.isPostgresql = Dialects.isPostgresql(client.options().properties());
     this.shared = SharedReplica.acquire(client.cluster(), client.welcome().clusterId(), options);
     this.replica = shared.replica();
     state.replicaFloor = shared.floor();
@@ -152,11 +155,12 @@ final class ReplicaReads {
     boolean atNode =
         consistency == ReadConsistency.LINEARIZABLE || (state.transaction != null && local == null);
     long schemaId = atNode ? 0 : replica.schemaId(sql, requirements(floor()));
-    Described description = shared.description(sql, schemaId);
+    SharedReplica.Text text = new SharedReplica.Text(sql, isPostgresql);
+    Described description = shared.description(text, schemaId);
     if (description == null) {
       description = client.describeAtNode(sql, 0, readOnly);
       if (schemaId != 0) {
-        shared.cacheDescription(sql, schemaId, description);
+        shared.cacheDescription(text, schemaId, description);
       }
     }
     return description;
@@ -209,7 +213,7 @@ final class ReplicaReads {
             ? Long.MAX_VALUE
             : TimeUnit.MILLISECONDS.toNanos(client.options().maxStalenessMillis());
     return new Requirements(
-        floor, ageNanosMax, supportsStandardMode && client.welcome().standardMode());
+        floor, ageNanosMax, supportsStandardMode && client.welcome().standardMode(), isPostgresql);
   }
 
   /** Releases the replica. Call once, from any thread. */

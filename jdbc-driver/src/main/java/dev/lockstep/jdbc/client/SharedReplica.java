@@ -33,6 +33,9 @@ final class SharedReplica {
 
   private record Key(Cluster cluster, String user, Path directory, String feed) {}
 
+  /** A query as a connection of one dialect has sent it. */
+  record Text(String sql, boolean isPostgresql) {}
+
   private record CachedDescription(Described description, long schemaId, long sinceNanos) {}
 
   private final Key key;
@@ -46,7 +49,7 @@ final class SharedReplica {
 
   private final MovedTransactions moves = new MovedTransactions();
 
-  private final Map<String, CachedDescription> descriptions = new ConcurrentHashMap<>();
+  private final Map<Text, CachedDescription> descriptions = new ConcurrentHashMap<>();
 
   /**
    * The options with which the replica reconnects to the cluster. They come from the application's
@@ -136,8 +139,8 @@ final class SharedReplica {
    * Returns the cached parameter and column types of a query. Returns null if there is no entry, or
    * if the entry has expired or belongs to another schema version.
    */
-  Described description(String sql, long schemaId) {
-    CachedDescription cached = descriptions.get(sql);
+  Described description(Text text, long schemaId) {
+    CachedDescription cached = descriptions.get(text);
     return cached != null
             && cached.schemaId() == schemaId
             && System.nanoTime() - cached.sinceNanos() < DESCRIPTION_NANOS
@@ -145,10 +148,10 @@ final class SharedReplica {
         : null;
   }
 
-  void cacheDescription(String sql, long schemaId, Described description) {
+  void cacheDescription(Text text, long schemaId, Described description) {
     if (descriptions.size() >= TEXTS_MAX) {
       descriptions.clear();
     }
-    descriptions.put(sql, new CachedDescription(description, schemaId, System.nanoTime()));
+    descriptions.put(text, new CachedDescription(description, schemaId, System.nanoTime()));
   }
 }

@@ -3,9 +3,11 @@ package dev.lockstep.jdbc.link;
 import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ServerMessage.Failure;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -180,12 +182,30 @@ public final class NodeFinder {
     }
     try {
       cluster.greeted(address, link.welcome());
-      return link;
     } catch (IOException e) {
       link.close();
       cluster.unreachable(address);
       redirection = " (" + e.getMessage() + ")";
       throw e;
+    }
+    requireDialect(link);
+    return link;
+  }
+
+  /** Closes a link to a node that would ignore the dialect, and so give other results. */
+  private void requireDialect(Link link) throws HandshakeRefusedException {
+    if (Dialects.isPostgresql(options.properties())
+        && link.welcome().version() < Dialects.VERSION) {
+      link.close();
+      HandshakeRefusedException refused =
+          new HandshakeRefusedException(
+              link.address(),
+              new Failure(
+                  FailureKind.PROTOCOL,
+                  DriverSqlState.CONNECTION_NOT_ESTABLISHED.code(),
+                  "dialect=postgresql needs newer nodes: upgrade them"));
+      redirection = " (" + refused.getMessage() + ")";
+      throw refused;
     }
   }
 

@@ -56,8 +56,10 @@ public interface LocalReplica extends AutoCloseable {
    * @param ageNanosMax the maximum time since the cluster last confirmed that the replica was up to
    *     date
    * @param standardMode whether the driver has converted the parameters for the standard SQL mode
+   * @param postgresql whether the connection has {@code dialect=postgresql}
    */
-  record Requirements(long logIndexMin, long ageNanosMax, boolean standardMode) {}
+  record Requirements(
+      long logIndexMin, long ageNanosMax, boolean standardMode, boolean postgresql) {}
 
   /**
    * A result column. {@code table} and {@code declaredType} are empty strings if they do not apply,

@@ -147,7 +147,7 @@ final class Calls {
     this.permissions = permissions;
     this.traits = traits;
     this.cursors = new Cursors(database.limits().cursorsPerConnectionMax());
-    this.statements = new Statements(database, permissions, freshness);
+    this.statements = new Statements(database, permissions, freshness, traits);
     QueryRunner runner =
         new QueryRunner(database, shared.system(), statements, permissions, traits);
     this.reads =

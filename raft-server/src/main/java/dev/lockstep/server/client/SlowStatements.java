@@ -8,6 +8,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.SlowRequests;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Request;
@@ -108,7 +109,7 @@ final class SlowStatements {
     String client = database.options().nodeId() + "/" + connection;
     String application = hello.properties().getOrDefault("ApplicationName", "");
     String text = execute == null ? "COMMIT" : text(execute);
-    String plan = execute == null ? "" : plan(execute);
+    String plan = execute == null ? "" : plan(execute, hello);
     Failure failure = AnsweredRequests.failure(request.given());
     long endedMillis =
         System.currentTimeMillis() - millis(System.nanoTime() - request.arrivedNanos() - nanos);
@@ -215,11 +216,12 @@ final class SlowStatements {
   }
 
   /** Returns SQLite's current query plan, or an empty string if it is unavailable. */
-  private String plan(Execute execute) {
+  private String plan(Execute execute, Hello hello) {
     List<String> steps = new ArrayList<>();
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
       for (StatementCall call : execute.calls()) {
-        Analysis analysis = database.analyzer().cached(call.sql());
+        Analysis analysis =
+            database.analyzer().in(ClientTraits.dialectOf(hello)).cached(call.sql());
         if (analysis == null || steps.size() >= STATEMENTS_MAX) {
           break;
         }

@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.text.StatementKind;
@@ -26,12 +25,12 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
     List<Analysis> analyze(List<String> texts) throws StatementException, SQLException, A, B;
   }
 
-  private final ServedDatabase database;
+  private final ClientTraits traits;
   private final Permissions permissions;
   private final Analyzer<A, B> analyzer;
 
-  public BatchAnalysis(ServedDatabase database, Permissions permissions, Analyzer<A, B> analyzer) {
-    this.database = database;
+  public BatchAnalysis(ClientTraits traits, Permissions permissions, Analyzer<A, B> analyzer) {
+    this.traits = traits;
     this.permissions = permissions;
     this.analyzer = analyzer;
   }
@@ -58,7 +57,7 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
   }
 
   private Analysis analyzeAlone(String text, int call) throws RefusedException, SQLException, A, B {
-    if (database.analyzer().cached(text) == null) {
+    if (traits.analyzer().cached(text) == null) {
       permissions.checkMayDefine(text, call);
     }
     try {

@@ -1,6 +1,7 @@
 package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.server.request.Failures;
@@ -22,8 +23,12 @@ public final class ClientMode {
       Failures.unavailable(
           "the database is not in the standard SQL mode yet; that needs all members running with"
               + " --sql-mode standard");
+  private static final Failure DIALECT_PENDING =
+      Failures.formatNotAgreed(
+          "dialect=postgresql is available when all members run a version that has it");
 
   private final ServedDatabase database;
+  private final boolean hasDialect;
   private final boolean welcomedAsStandard;
   private final boolean learnsMode;
 
@@ -38,6 +43,7 @@ public final class ClientMode {
     String supports = hello.properties().get(SqlModes.SUPPORTS_STANDARD);
     boolean isOld = hello.versionMax() < SqlModes.VERSION;
     this.database = database;
+    this.hasDialect = Dialects.isPostgresql(hello.properties());
     this.awaitsSwitch = awaitsSwitch;
     this.welcomedAsStandard = !isOld && isStandard();
     this.learnsMode = !isOld && supports != null;
@@ -63,13 +69,17 @@ public final class ClientMode {
   /**
    * Checks whether the database has switched to the standard SQL mode since this client connected,
    * or is about to. If so, returns a failure that makes the driver reconnect and learn the new
-   * mode. Returns null if no reconnect is needed.
+   * mode. The client must also wait until the cluster can serve its dialect. Otherwise returns
+   * null.
    */
   Failure reconnection(ClientMessage message) {
     boolean hasSql =
         message instanceof ClientMessage.Execute || message instanceof ClientMessage.Describe;
     if (hasSql && awaitsSwitch.getAsBoolean()) {
       return SWITCH_PENDING;
+    }
+    if (hasSql && hasDialect && database.replica().format() < Dialects.FORMAT) {
+      return DIALECT_PENDING;
     }
     return hasSql && learnsMode && !welcomedAsStandard && isStandard() ? RECONNECT : null;
   }

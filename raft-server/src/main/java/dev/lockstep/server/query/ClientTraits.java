@@ -1,6 +1,7 @@
 package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SqlModes;
@@ -8,16 +9,20 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What a client's greeting means for its statements: its time zone, and which errors it retries.
+ * What a client's greeting means for its statements: its dialect, its time zone, and which errors
+ * it retries.
  */
 public final class ClientTraits {
   private final ServedDatabase database;
+  private final ClientDialect dialect;
   private final ZoneOffsets offsets;
 
   /** Whether the client resends a statement after {@link SqlModes#SCHEMA_CHANGED}. */
@@ -29,8 +34,24 @@ public final class ClientTraits {
   public ClientTraits(ServedDatabase database, Hello hello) {
     String text = hello.properties().get(ZoneOffsets.PROPERTY);
     this.database = database;
+    this.dialect = dialectOf(hello);
     this.offsets = text == null ? null : ZoneOffsets.parse(text);
     this.resends = hello.versionMax() >= SqlModes.VERSION;
+  }
+
+  public static ClientDialect dialectOf(Hello hello) {
+    return Dialects.isPostgresql(hello.properties())
+        ? ClientDialect.POSTGRESQL
+        : ClientDialect.LOCKSTEP;
+  }
+
+  public ClientDialect dialect() {
+    return dialect;
+  }
+
+  /** Returns the analyzer for the texts that this client sends. */
+  public StatementAnalyzer analyzer() {
+    return database.analyzer().in(dialect);
   }
 
   /** Converts a plan of this client to the form that is stored in a log entry. */

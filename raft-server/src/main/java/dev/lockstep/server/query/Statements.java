@@ -27,8 +27,11 @@ public final class Statements {
   private final ServedDatabase database;
   private final Permissions permissions;
   private final Freshness freshness;
+  private final ClientTraits traits;
 
-  public Statements(ServedDatabase database, Permissions permissions, Freshness freshness) {
+  public Statements(
+      ServedDatabase database, Permissions permissions, Freshness freshness, ClientTraits traits) {
+    this.traits = traits;
     this.database = database;
     this.permissions = permissions;
     this.freshness = freshness;
@@ -42,7 +45,7 @@ public final class Statements {
   public Plan knownPlan(Execute execute) {
     List<Analysis> analyses = new ArrayList<>(execute.calls().size());
     for (StatementCall call : execute.calls()) {
-      Analysis analysis = database.analyzer().cached(call.sql());
+      Analysis analysis = traits.analyzer().cached(call.sql());
       if (analysis == null) {
         return null;
       }
@@ -145,7 +148,7 @@ public final class Statements {
       throws RefusedException, SQLException {
     BatchAnalysis<RuntimeException, RuntimeException> batch =
         new BatchAnalysis<>(
-            database, permissions, texts -> database.analyzer().analyzeBatch(texts, patience));
+            traits, permissions, texts -> traits.analyzer().analyzeBatch(texts, patience));
     return Plan.of(execute, batch.of(execute.calls()), purpose);
   }
 
@@ -183,7 +186,7 @@ public final class Statements {
   private Analysis under(int schemaVersion, SqliteReader reader, String sql)
       throws StatementException, SQLException {
     try {
-      Analysis present = database.analyzer().analyze(sql);
+      Analysis present = traits.analyzer().analyze(sql);
       if (present.schemaVersion() == schemaVersion || reader.showsSystem()) {
         return present;
       }
@@ -194,7 +197,7 @@ public final class Statements {
       // The statement is invalid in the latest schema, but may be valid in the snapshot's older
       // schema, which is tried below.
     }
-    return database.analyzer().analyzeIn(reader, sql);
+    return traits.analyzer().analyzeIn(reader, sql);
   }
 
   /**
@@ -207,9 +210,9 @@ public final class Statements {
     try {
       Analysis analysis = under(schemaVersion, reader, describe.sql());
       return Descriptions.of(
-          analysis.schemaVersion() == database.analyzer().schemaVersion() || reader.showsSystem()
-              ? database.analyzer().describe(describe.sql(), describe.statement())
-              : database.analyzer().describeIn(reader, describe.sql(), describe.statement()));
+          analysis.schemaVersion() == traits.analyzer().schemaVersion() || reader.showsSystem()
+              ? traits.analyzer().describe(describe.sql(), describe.statement())
+              : traits.analyzer().describeIn(reader, describe.sql(), describe.statement()));
     } catch (StatementException e) {
       throw new RefusedException(Failures.ofAnalysis(e, 0));
     }
@@ -219,7 +222,7 @@ public final class Statements {
       throws RefusedException, SQLException {
     try {
       return Descriptions.of(
-          database.analyzer().describe(describe.sql(), describe.statement(), patience));
+          traits.analyzer().describe(describe.sql(), describe.statement(), patience));
     } catch (StatementException e) {
       throw new RefusedException(Failures.ofAnalysis(e, 0));
     }

@@ -6,6 +6,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.query.BatchAnalysis;
+import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.RefusedException;
@@ -36,8 +37,10 @@ import java.util.Objects;
 final class StepPlanner {
   private final ServedDatabase database;
   private final Permissions permissions;
+  private final ClientTraits traits;
 
-  StepPlanner(ServedDatabase database, Permissions permissions) {
+  StepPlanner(ServedDatabase database, Permissions permissions, ClientTraits traits) {
+    this.traits = traits;
     this.database = database;
     this.permissions = permissions;
   }
@@ -46,14 +49,14 @@ final class StepPlanner {
   Plan plan(Execute execute, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     TransactionSchema schema = transaction.active().schema();
-    StatementAnalyzer analyzer = database.analyzer();
+    StatementAnalyzer analyzer = traits.analyzer();
     Translation.Translator translator = other -> translate(execute, other);
     int version = schema.beginPlan(analyzer);
     List<Analysis> analyses;
     try {
       BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> own =
           texts -> schema.analyze(analyzer, texts);
-      analyses = new BatchAnalysis<>(database, permissions, own).of(execute.calls());
+      analyses = new BatchAnalysis<>(traits, permissions, own).of(execute.calls());
     } catch (RefusedException e) {
       // The refusal may become a step, because the client learns about the schema from it.
       schema.planQueries(analyzer, translator, version, translationOf(e));
@@ -78,7 +81,7 @@ final class StepPlanner {
     BatchAnalysis.Analyzer<RuntimeException, RuntimeException> other = analyzer::analyze;
     try {
       return translationOf(
-          planOf(execute, new BatchAnalysis<>(database, permissions, other).of(execute.calls())));
+          planOf(execute, new BatchAnalysis<>(traits, permissions, other).of(execute.calls())));
     } catch (RefusedException e) {
       return translationOf(e);
     }
@@ -90,13 +93,13 @@ final class StepPlanner {
 
   private Translation translationOf(Plan plan) {
     List<StatementCall> calls = new ArrayList<>(plan.statements().size());
-    int traits = 0;
+    int hash = 0;
     for (Plan.Statement statement : plan.statements()) {
       AnalyzedStatement analyzed = statement.analyzed();
       calls.add(statement.call());
-      traits =
+      hash =
           Objects.hash(
-              traits,
+              hash,
               analyzed.kind(),
               analyzed.writes(),
               analyzed.columns(),
@@ -106,7 +109,7 @@ final class StepPlanner {
               analyzed.lock(),
               analyzed.cost().loops() == Loops.RECURSIVE);
     }
-    return new Translation(calls, traits, plan.guard(database.replica().format()));
+    return new Translation(calls, hash, plan.guard(database.replica().format()));
   }
 
   private Plan planOf(Execute execute, List<Analysis> analyses) throws RefusedException {
@@ -126,7 +129,7 @@ final class StepPlanner {
    */
   EarlyPlan planEarly(Request request, Execute execute, ActiveTransaction active) {
     String text = execute.calls().get(0).sql();
-    StatementAnalyzer analyzer = database.analyzer();
+    StatementAnalyzer analyzer = traits.analyzer();
     boolean isNew = analyzer.cached(text) == null;
     if (execute.calls().size() > 1
         || text.length() > RowAccesses.CHARACTERS_MAX

@@ -66,7 +66,7 @@ public final class StepRequests {
     this.writes = writes;
     this.permissions = permissions;
     this.traits = traits;
-    this.planner = new StepPlanner(database, permissions);
+    this.planner = new StepPlanner(database, permissions, traits);
     this.attempts = new StepAttempts(database, planner, freshness, writes, traits);
   }
 
@@ -187,9 +187,7 @@ public final class StepRequests {
         () -> {
           try {
             return Descriptions.of(
-                active
-                    .schema()
-                    .describe(database.analyzer(), describe.sql(), describe.statement()));
+                active.schema().describe(traits.analyzer(), describe.sql(), describe.statement()));
           } catch (StatementException e) {
             return Failures.statement(e.error(), 0);
           }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.FlooredInsert;
@@ -25,6 +26,7 @@ import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +63,12 @@ final class AnalysisConnection implements AutoCloseable {
   private ReusableStatement begin;
   private ReusableStatement end;
   private ReusableStatement readSchemaVersion;
+  private final Map<ClientDialect, StatementCompiler> compilers =
+      new EnumMap<>(ClientDialect.class);
+
+  /** The compiler that was used last. It still has the bytecode of what it has analysed. */
   private StatementCompiler compiler;
+
   private StatementDescriber describer;
   private AccessSchema accessSchema;
 
@@ -122,12 +129,22 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  Analysis analyze(String text) throws StatementException, SQLException {
+  private void useCompilerOf(ClientDialect dialect) throws SQLException {
+    if (!compilers.containsKey(dialect)) {
+      compilers.put(dialect, new StatementCompiler(connection, warnings, dialect));
+    }
+    compiler = compilers.get(dialect);
+  }
+
+  Analysis analyze(String text, ClientDialect dialect) throws StatementException, SQLException {
+    useCompilerOf(dialect);
     return TextAnalysis.of(text, connection, compiler, cancellationHandler.cancellation())
         .withSchemaVersion(compilerSchemaVersion);
   }
 
-  List<Analysis> analyzeBatch(List<String> texts) throws StatementException, SQLException {
+  List<Analysis> analyzeBatch(List<String> texts, ClientDialect dialect)
+      throws StatementException, SQLException {
+    useCompilerOf(dialect);
     return TextAnalysis.ofBatch(texts, connection, compiler, cancellationHandler.cancellation())
         .stream()
         .map(analysis -> analysis.withSchemaVersion(compilerSchemaVersion))
@@ -139,8 +156,9 @@ final class AnalysisConnection implements AutoCloseable {
    *
    * @param number the statement's 0-based index
    */
-  DescribedStatement describe(String text, int number) throws StatementException, SQLException {
-    Analysis analysis = analyze(text);
+  DescribedStatement describe(String text, int number, ClientDialect dialect)
+      throws StatementException, SQLException {
+    Analysis analysis = analyze(text, dialect);
     if (describer == null) {
       describer = new StatementDescriber(connection, compiler.mode().catalog());
     }
@@ -210,7 +228,8 @@ final class AnalysisConnection implements AutoCloseable {
   private int readSchema() throws SQLException {
     int version = schemaVersion();
     if (compiler == null || compilerSchemaVersion != version) {
-      compiler = new StatementCompiler(connection, warnings);
+      compilers.clear();
+      useCompilerOf(compiler == null ? ClientDialect.LOCKSTEP : compiler.dialect());
       compilerSchemaVersion = version;
       schema = null;
       closeCopies();

@@ -2,6 +2,7 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.bind.SchemaViews;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.ddl.mode.TypedDefinitions;
@@ -50,8 +51,9 @@ final class DatabaseMode {
   /** The cached {@link TableDigests}, or null. */
   private Map<String, Integer> tableDigests;
 
-  DatabaseMode(Connection connection, ModeWarnings warnings) throws SQLException {
-    this.catalog = new Catalog(connection);
+  DatabaseMode(Connection connection, ModeWarnings warnings, ClientDialect dialect)
+      throws SQLException {
+    this.catalog = new Catalog(connection, dialect);
     this.connection = connection;
 
     this.warnings = warnings;

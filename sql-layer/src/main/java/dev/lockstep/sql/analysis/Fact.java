@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
@@ -29,8 +30,6 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
 
   static final long UNCACHED = -1;
 
-  static final Fact<Analysis> ANALYSIS =
-      new Fact<>("analysis", false, (text, analysis) -> weighAnalysis(analysis));
   static final Fact<RequiredRights> RIGHTS = new Fact<>("rights", false, Fact::weighRights);
   static final Fact<StatementRanges> RANGES = new Fact<>("ranges", false, Fact::weighRanges);
   static final Fact<TableUse> TABLES =
@@ -53,9 +52,14 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
   /** A rewritten INSERT counts as this many copies of its text. */
   private static final long INSERT_COPIES = 8;
 
+  /** Returns the fact for the translation of a text. */
+  static Fact<Analysis> analysis(ClientDialect dialect) {
+    return new Fact<>("analysis " + dialect, false, (text, analysis) -> weighAnalysis(analysis));
+  }
+
   /** Returns the fact for the types of the statement with this 0-based index in its text. */
-  static Fact<DescribedStatement> description(int number) {
-    return new Fact<>("description " + number, false, DESCRIPTION);
+  static Fact<DescribedStatement> description(ClientDialect dialect, int number) {
+    return new Fact<>("description " + dialect + number, false, DESCRIPTION);
   }
 
   /** A statement such as CREATE USER may contain a password, so its text is never kept. */

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -26,7 +27,7 @@ final class MissingParent {
    * missing parent table.
    */
   static List<AnalyzedStatement> analyze(
-      StatementShape shape, SqlError error, Connection connection)
+      StatementShape shape, SqlError error, Connection connection, ClientDialect dialect)
       throws StatementException, SQLException {
     if (!error.message().startsWith(NO_SUCH_TABLE)
         || !isEnforcedParent(error.message().substring(NO_SUCH_TABLE.length()), connection)) {
@@ -34,7 +35,7 @@ final class MissingParent {
     }
     try (SchemaCopy copy = SchemaCopy.of(connection)) {
       copy.execute("PRAGMA foreign_keys = OFF");
-      return copy.compiler().analyze(shape.sql());
+      return copy.compiler(dialect).analyze(shape.sql());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.runtime.connection.Cancellation;
@@ -266,13 +267,13 @@ final class SchemaCopy implements AutoCloseable {
     return connection;
   }
 
-  StatementCompiler compiler() throws SQLException {
-    return compiler(new ModeWarnings());
+  StatementCompiler compiler(ClientDialect dialect) throws SQLException {
+    return compiler(new ModeWarnings(), dialect);
   }
 
-  StatementCompiler compiler(ModeWarnings warnings) throws SQLException {
+  StatementCompiler compiler(ModeWarnings warnings, ClientDialect dialect) throws SQLException {
     list();
-    return new StatementCompiler(connection, warnings);
+    return new StatementCompiler(connection, warnings, dialect);
   }
 
   @Override

@@ -164,7 +164,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   public String compileAnew(String table, String createTable)
       throws StatementException, SQLException {
     try (SchemaCopy others = SchemaCopy.ofOtherTables(schema(), table)) {
-      return others.compiler().analyze(createTable).get(0).sql();
+      return others.compiler(present.dialect()).analyze(createTable).get(0).sql();
     }
   }
 
@@ -177,7 +177,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
 
   /** Refuses a routine that has just been added, if no call could run it. */
   void checkBody(Routine routine) throws StatementException, SQLException {
-    new CallCompiler(new StatementCompiler(schema())).check(routine);
+    new CallCompiler(new StatementCompiler(schema(), present.dialect())).check(routine);
   }
 
   /** Executes the added DDL on the copy. */
@@ -199,7 +199,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   private void define(List<AnalyzedStatement> definition) throws StatementException, SQLException {
     if (copy == null) {
       copy = SchemaCopy.of(connection, cancellation);
-      compiler = copy.compiler(present.mode().warnings());
+      compiler = copy.compiler(present.mode().warnings(), present.dialect());
     }
     boolean known = true;
     for (AnalyzedStatement statement : definition) {
@@ -212,7 +212,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     }
     if (!known) {
       earlierCatalogReads += compiler.mode().catalogReads();
-      compiler = copy.compiler(compiler.mode().warnings());
+      compiler = copy.compiler(compiler.mode().warnings(), present.dialect());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.analysis.AnalysisConnection.Task;
 import dev.lockstep.sql.analysis.AnalysisConnection.Versioned;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.FlooredInsert;
 import dev.lockstep.sql.rows.KeyRange;
@@ -31,48 +32,78 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Determines what statements do, and refuses statements that cannot be replicated. Each statement
  * is compiled with EXPLAIN on a read-only connection to the database file, and the resulting SQLite
- * bytecode is inspected. Results are cached by schema version and SQL string.
+ * bytecode is inspected. Results are cached by schema version, dialect and SQL string.
  *
  * <p>Safe for use by any number of threads.
  */
 public final class StatementAnalyzer implements AutoCloseable {
-  private final AnalysisPool pool = new AnalysisPool();
-  private volatile AnalysisCache cache;
+  /** What the analyzers of all dialects have in common. */
+  private static final class Shared {
+    final AnalysisPool pool = new AnalysisPool();
+    final Map<ClientDialect, StatementAnalyzer> analyzers = new EnumMap<>(ClientDialect.class);
+    volatile AnalysisCache cache;
+  }
 
-  private StatementAnalyzer() {}
+  private final Shared shared;
+  private final AnalysisPool pool;
+  private final ClientDialect dialect;
+  private final Fact<Analysis> translation;
+
+  private StatementAnalyzer(Shared shared, ClientDialect dialect) {
+    this.shared = shared;
+    this.pool = shared.pool;
+    this.dialect = dialect;
+    this.translation = Fact.analysis(dialect);
+  }
 
   /** Opens read-only connections to the file, which must exist and be in WAL mode. */
   public static StatementAnalyzer open(Path file) throws SQLException {
-    StatementAnalyzer analyzer = new StatementAnalyzer();
+    Shared shared = new Shared();
+    for (ClientDialect dialect : ClientDialect.values()) {
+      shared.analyzers.put(dialect, new StatementAnalyzer(shared, dialect));
+    }
+    StatementAnalyzer analyzer = shared.analyzers.get(ClientDialect.LOCKSTEP);
     analyzer.connect(file);
     return analyzer;
   }
 
+  /**
+   * Returns the analyzer for the texts of a client with this dialect. It shares its connections and
+   * its lifetime with this one. Facts about translated SQL are the same in all dialects.
+   */
+  public StatementAnalyzer in(ClientDialect other) {
+    return shared.analyzers.get(other);
+  }
+
   private void connect(Path file) throws SQLException {
-    AnalysisCache before = cache;
+    AnalysisCache before = shared.cache;
     int opened = pool.open(file);
-    synchronized (this) {
+    synchronized (shared) {
       // DDL may have been applied to the file since its version was read.
-      cache = new AnalysisCache(cache == before ? opened : Math.max(opened, cache.schemaVersion()));
+      shared.cache =
+          new AnalysisCache(
+              shared.cache == before ? opened : Math.max(opened, shared.cache.schemaVersion()));
     }
   }
 
   /** Returns the schema version that the cached results are valid for. */
   public int schemaVersion() {
-    return cache.schemaVersion();
+    return shared.cache.schemaVersion();
   }
 
   /**
    * Returns the cached analysis for the current schema, or null. Lock-free, so safe on event loops.
    */
   public Analysis cached(String sql) {
-    return cache.get(Fact.ANALYSIS, sql);
+    return shared.cache.get(translation, sql);
   }
 
   /** Like {@link #analyze(String, Cancellation)}, but cannot be cancelled. */
@@ -91,7 +122,12 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public Analysis analyze(String sql, Cancellation cancellation)
       throws StatementException, SQLException {
-    return find(cache, Fact.ANALYSIS, sql, cancellation, connection -> connection.analyze(sql))
+    return find(
+            shared.cache,
+            translation,
+            sql,
+            cancellation,
+            connection -> connection.analyze(sql, dialect))
         .result();
   }
 
@@ -105,13 +141,14 @@ public final class StatementAnalyzer implements AutoCloseable {
       return List.of(analyze(texts.get(0), cancellation));
     }
     int length = texts.stream().mapToInt(String::length).sum();
-    return read(length, cancellation, connection -> connection.analyzeBatch(texts)).result();
+    return read(length, cancellation, connection -> connection.analyzeBatch(texts, dialect))
+        .result();
   }
 
   /** Returns the statement's required privileges if cached, or null. Safe on event loops. */
   public RequiredRights requiredIfKnown(AnalyzedStatement statement) {
     return statement.program() == null
-        ? cache.get(Fact.RIGHTS, rightsKey(statement))
+        ? shared.cache.get(Fact.RIGHTS, rightsKey(statement))
         : statement.program().required(this::requiredIfKnown);
   }
 
@@ -128,7 +165,7 @@ public final class StatementAnalyzer implements AutoCloseable {
       return statement.program().<StatementException, SQLException>required(this::required);
     }
     return find(
-            cache,
+            shared.cache,
             Fact.RIGHTS,
             rightsKey(statement),
             Cancellation.ENDLESS,
@@ -169,7 +206,7 @@ public final class StatementAnalyzer implements AutoCloseable {
             && !statement.ofTheNode()
             && statement.program() == null
             && statement.sql().length() <= RowAccesses.CHARACTERS_MAX;
-    return ofRowsAlone ? cache.get(Fact.ROW_ACCESS, statement.sql()) : RowAccess.UNKNOWN;
+    return ofRowsAlone ? shared.cache.get(Fact.ROW_ACCESS, statement.sql()) : RowAccess.UNKNOWN;
   }
 
   /**
@@ -183,7 +220,7 @@ public final class StatementAnalyzer implements AutoCloseable {
     return known != null
         ? known
         : findOrElse(
-            cache,
+            shared.cache,
             Fact.ROW_ACCESS,
             statement.sql(),
             connection -> connection.rowAccess(statement),
@@ -192,7 +229,7 @@ public final class StatementAnalyzer implements AutoCloseable {
 
   /** Whether the result of {@link #floored} is cached. Does not block. */
   public boolean knowsFloored(AnalyzedStatement statement) {
-    return cache.get(Fact.FLOORED, statement.sql()) != null;
+    return shared.cache.get(Fact.FLOORED, statement.sql()) != null;
   }
 
   /**
@@ -206,18 +243,18 @@ public final class StatementAnalyzer implements AutoCloseable {
     Optional<FlooredInsert> insert =
         mayBlock
             ? findOrElse(
-                cache,
+                shared.cache,
                 Fact.FLOORED,
                 statement.sql(),
                 connection -> Optional.ofNullable(connection.floored(statement)),
                 Optional.empty())
-            : cache.get(Fact.FLOORED, statement.sql());
+            : shared.cache.get(Fact.FLOORED, statement.sql());
     return insert == null ? null : insert.orElse(null);
   }
 
   /** Returns the statement's key ranges if cached, or null. Safe on event loops. */
   public StatementRanges rangesIfKnown(String sql) {
-    return cache.get(Fact.RANGES, sql);
+    return shared.cache.get(Fact.RANGES, sql);
   }
 
   /**
@@ -229,12 +266,16 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public StatementRanges ranges(String sql) throws SQLException {
     return findOrElse(
-        cache, Fact.RANGES, sql, connection -> connection.ranges(sql), StatementRanges.OPAQUE);
+        shared.cache,
+        Fact.RANGES,
+        sql,
+        connection -> connection.ranges(sql),
+        StatementRanges.OPAQUE);
   }
 
   /** Returns the tables that a statement uses if cached, or null. Does not block. */
   public TableUse tableUseIfKnown(String sql) {
-    return cache.get(Fact.TABLES, sql);
+    return shared.cache.get(Fact.TABLES, sql);
   }
 
   /**
@@ -247,7 +288,7 @@ public final class StatementAnalyzer implements AutoCloseable {
    * @throws SQLException on a fault of this node
    */
   public TableUse tableUse(String sql, int schemaVersion) throws SQLException {
-    AnalysisCache present = cache;
+    AnalysisCache present = shared.cache;
     if (present.schemaVersion() != schemaVersion
         || (sql.length() > TableUse.CHARACTERS_MAX && !RoutineProgram.isProgram(sql))) {
       return TableUse.UNKNOWN;
@@ -346,7 +387,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   public List<Analysis> analyzeBatchOn(Connection connection, List<String> texts)
       throws StatementException, SQLException {
     if (!hasSystemTables(connection)) {
-      StatementCompiler compiler = new StatementCompiler(connection, pool.warnings);
+      StatementCompiler compiler = new StatementCompiler(connection, pool.warnings, dialect);
       return TextAnalysis.ofBatch(texts, connection, compiler, Cancellation.ENDLESS);
     }
     // Attached system tables would pass for the user's tables.
@@ -375,7 +416,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   public Analysis analyzeIn(SqliteReader reader, String sql)
       throws StatementException, SQLException {
     int schemaVersion = reader.begin();
-    StatementCompiler compiler = new StatementCompiler(reader.connection(), pool.warnings);
+    StatementCompiler compiler = new StatementCompiler(reader.connection(), pool.warnings, dialect);
     Analysis analysis = TextAnalysis.of(sql, reader.connection(), compiler);
     return analysis.withSchemaVersion(schemaVersion);
   }
@@ -396,7 +437,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   public RequiredRights requiredIn(
       SqliteReader reader, int schemaVersion, AnalyzedStatement statement)
       throws StatementException, SQLException {
-    if (cache.schemaVersion() == schemaVersion || reader.showsSystem()) {
+    if (shared.cache.schemaVersion() == schemaVersion || reader.showsSystem()) {
       return required(statement);
     }
     try (AccessSchema schema = AccessSchema.of(reader.connection())) {
@@ -422,11 +463,11 @@ public final class StatementAnalyzer implements AutoCloseable {
   public DescribedStatement describe(String sql, int number, Cancellation cancellation)
       throws StatementException, SQLException {
     return find(
-            cache,
-            Fact.description(number),
+            shared.cache,
+            Fact.description(dialect, number),
             sql,
             cancellation,
-            connection -> connection.describe(sql, number))
+            connection -> connection.describe(sql, number, dialect))
         .result();
   }
 
@@ -446,9 +487,9 @@ public final class StatementAnalyzer implements AutoCloseable {
    * SqliteWriter#schemaVersion()}.
    */
   public void schemaChanged(int schemaVersion) {
-    synchronized (this) {
-      if (cache.schemaVersion() != schemaVersion) {
-        cache = new AnalysisCache(schemaVersion);
+    synchronized (shared) {
+      if (shared.cache.schemaVersion() != schemaVersion) {
+        shared.cache = new AnalysisCache(schemaVersion);
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -32,14 +33,15 @@ public final class StatementCompiler {
   /** Whether the connection has the system tables. */
   private boolean hasSystem;
 
-  public StatementCompiler(Connection connection) throws SQLException {
-    this(connection, new ModeWarnings());
+  public StatementCompiler(Connection connection, ClientDialect dialect) throws SQLException {
+    this(connection, new ModeWarnings(), dialect);
   }
 
-  StatementCompiler(Connection connection, ModeWarnings warnings) throws SQLException {
+  StatementCompiler(Connection connection, ModeWarnings warnings, ClientDialect dialect)
+      throws SQLException {
     this.connection = connection;
     this.sqlite = new SqliteCompiler(connection);
-    this.mode = new DatabaseMode(connection, warnings);
+    this.mode = new DatabaseMode(connection, warnings, dialect);
     DefinitionCompiler definitions = new DefinitionCompiler(this);
     LockingCompiler locks =
         new LockingCompiler(connection, sql -> analyzeSql(StatementShape.of(sql)).get(0));
@@ -55,6 +57,10 @@ public final class StatementCompiler {
 
   DatabaseMode mode() {
     return mode;
+  }
+
+  ClientDialect dialect() {
+    return mode.catalog().dialect();
   }
 
   SqliteCompiler sqlite() {
@@ -124,9 +130,10 @@ public final class StatementCompiler {
     if (hasSystem) {
       throw failure.withoutProbe();
     } else if (SystemStatements.isMeantBy(failure.error())) {
-      return List.of(SystemStatements.analyze(connection, shape));
+      return List.of(SystemStatements.analyze(connection, shape, dialect()));
     }
-    List<AnalyzedStatement> withoutKeys = MissingParent.analyze(shape, failure.error(), connection);
+    List<AnalyzedStatement> withoutKeys =
+        MissingParent.analyze(shape, failure.error(), connection, dialect());
     if (withoutKeys == null) {
       throw failure;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
@@ -53,11 +54,12 @@ final class SystemStatements {
    * @param connection supplies the database's schema and is not modified
    * @throws StatementException if the statement is invalid or writes
    */
-  static AnalyzedStatement analyze(Connection connection, StatementShape shape)
+  static AnalyzedStatement analyze(
+      Connection connection, StatementShape shape, ClientDialect dialect)
       throws StatementException, SQLException {
     try (SchemaCopy copy = SchemaCopy.of(connection)) {
       SystemSchema.attach(copy.connection(), null);
-      return copy.compiler().analyzeWithSystem(shape);
+      return copy.compiler(dialect).analyzeWithSystem(shape);
     }
   }
 

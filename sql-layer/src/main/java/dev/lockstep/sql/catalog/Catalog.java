@@ -58,16 +58,28 @@ public final class Catalog {
   private final Connection connection;
   private final Map<String, CatalogTable> tables = new HashMap<>();
   private final boolean standard;
+  private final ClientDialect dialect;
 
   private final UserTypes types;
   private final Routines routines;
 
+  /** Creates a catalog for work that no client's dialect affects. */
   public Catalog(Connection connection) throws SQLException {
+    this(connection, ClientDialect.LOCKSTEP);
+  }
+
+  public Catalog(Connection connection, ClientDialect dialect) throws SQLException {
     this.connection = connection;
+    this.dialect = dialect;
     this.standard = SqlMode.isStandard(connection);
     List<String> views = standard ? internalViews() : List.of();
     this.types = new UserTypes(views.stream().filter(UserTypes::isView).toList());
     this.routines = new Routines(views);
+  }
+
+  /** Returns the dialect of the client whose statements are translated with this catalog. */
+  public ClientDialect dialect() {
+    return dialect;
   }
 
   private List<String> internalViews() throws SQLException {

@@ -2,6 +2,7 @@ package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.analysis.StatementCompiler;
 import dev.lockstep.sql.analysis.TextAnalysis;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -101,7 +102,10 @@ public final class ForeignFile {
       writer.offerAllFunctions();
       for (String sql : definitions) {
         try {
-          TextAnalysis.of(sql, writer.connection(), new StatementCompiler(writer.connection()));
+          TextAnalysis.of(
+              sql,
+              writer.connection(),
+              new StatementCompiler(writer.connection(), ClientDialect.LOCKSTEP));
           writer.execute(sql);
         } catch (StatementException e) {
           problems.add(e.error().message() + ": " + sql);

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
 
 /**
  * Where an expression stands, as far as that matters for its meaning.
@@ -26,6 +27,10 @@ public record Site(
 
   public Site withClockFraction(boolean hasFraction) {
     return new Site(catalog, destination, isStored, hasFraction);
+  }
+
+  public ClientDialect dialect() {
+    return catalog.dialect();
   }
 
   public boolean isTable() {

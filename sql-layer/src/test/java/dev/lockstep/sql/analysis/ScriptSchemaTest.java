@@ -2,6 +2,7 @@ package dev.lockstep.sql.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -35,7 +36,10 @@ class ScriptSchemaTest {
     try (Connection empty = Connections.memory();
         SchemaCopy database = SchemaCopy.ofOnly(empty, SCHEMA);
         ScriptSchema script =
-            new ScriptSchema(database.connection(), database.compiler(), Cancellation.ENDLESS)) {
+            new ScriptSchema(
+                database.connection(),
+                database.compiler(ClientDialect.LOCKSTEP),
+                Cancellation.ENDLESS)) {
       Set<StoredDefinition> before = Set.copyOf(script.objects());
       script.add(script.compile(ddl));
       Set<StoredDefinition> after = Set.copyOf(script.objects());

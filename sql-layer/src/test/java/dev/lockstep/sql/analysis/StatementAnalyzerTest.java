@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -454,8 +455,10 @@ final class StatementAnalyzerTest {
     AnalysisCache cache = new AnalysisCache(1);
     Analysis answer = new Analysis(List.of());
     for (int i = 0; i < 5 * AnalysisCache.ANSWERS_MAX; i++) {
-      cache.put(Fact.ANALYSIS, "SELECT " + i, answer);
-      assertThat(cache.get(Fact.ANALYSIS, "SELECT 0")).as("kept because it is used").isNotNull();
+      cache.put(Fact.analysis(ClientDialect.LOCKSTEP), "SELECT " + i, answer);
+      assertThat(cache.get(Fact.analysis(ClientDialect.LOCKSTEP), "SELECT 0"))
+          .as("kept because it is used")
+          .isNotNull();
     }
 
     assertThat(cache.size()).isLessThanOrEqualTo(2 * AnalysisCache.ANSWERS_MAX + 2);
