@@ -7,6 +7,7 @@ import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.compute.PackedRows;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.ArrayDeque;
@@ -19,12 +20,14 @@ final class CallFrame {
 
   /** Rows that were read in advance. */
   static final class Cursor {
+    private final RowBatch rows;
     private final WireReader in;
     private final int width;
     private final int bytes;
     private int left;
 
     Cursor(RowBatch rows, int width) {
+      this.rows = rows;
       this.in = rows.reader();
       this.width = width;
       this.bytes = rows.byteCount();
@@ -38,6 +41,16 @@ final class CallFrame {
       }
       left--;
       return Values.readRow(in, width);
+    }
+
+    /** Returns all rows as one text. */
+    String packed() {
+      PackedRows packed = new PackedRows();
+      WireReader all = rows.reader();
+      for (int i = 0; i < rows.rowCount(); i++) {
+        packed.add(Values.readRow(all, width));
+      }
+      return packed.text();
     }
   }
 
@@ -86,6 +99,11 @@ final class CallFrame {
       throw malformed();
     }
     return value;
+  }
+
+  /** Returns a register as the value of a statement's parameter. */
+  Object argument(int register) throws StatementRefused {
+    return get(register) instanceof Cursor cursor ? cursor.packed() : value(register);
   }
 
   Object[] values(List<Integer> from) throws StatementRefused {

@@ -189,7 +189,7 @@ final class Interpreter {
       if (index >= bound.length) {
         throw CallFrame.malformed();
       }
-      values[i] = index < 0 ? frame.value(operand) : bound[index];
+      values[i] = index < 0 ? frame.argument(operand) : bound[index];
     }
     return values;
   }

@@ -7,24 +7,31 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.program.TableNames;
 import dev.lockstep.sql.routine.procedure.ClientCall;
 import dev.lockstep.sql.routine.procedure.NarrowRows;
 import dev.lockstep.sql.routine.procedure.Probes;
 import dev.lockstep.sql.routine.procedure.ProgramCompiler;
 import dev.lockstep.sql.routine.procedure.StatementTranslator;
+import dev.lockstep.sql.routine.procedure.TableAccess;
 import dev.lockstep.sql.routine.procedure.TriggeredWrite;
+import dev.lockstep.sql.routine.procedure.WritingCommonTables;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.WritingWith;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Recognises the statements that become programs, and lends the pipeline to their compiler. */
@@ -39,6 +46,8 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
         && shape.isSymbol(2, '(')
         && !shape.word(1).equals("NEXTVAL")) {
       return List.of(calls().call(shape.sql()));
+    } else if (WritingWith.isMeantBy(shape)) {
+      return List.of(WritingCommonTables.translate(shape.sql(), compiler.mode().catalog(), this));
     } else if (routines.isEmpty() || !namesRoutine(shape, routines)) {
       return compiler.analyzeSql(shape);
     }
@@ -155,5 +164,18 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
   @Override
   public List<String> probes(AnalyzedStatement statement) throws SQLException {
     return new Probes(compiler.connection(), compiler.mode().catalog()).of(statement);
+  }
+
+  @Override
+  public TableAccess tables(AnalyzedStatement statement) throws SQLException {
+    Program bytecode = compiler.sqlite().programs().of(statement.sql());
+    return new TableAccess(names(bytecode.readRoots()), names(bytecode.writtenRoots()));
+  }
+
+  private Set<String> names(Set<Integer> roots) throws SQLException {
+    return TableNames.of(compiler.connection(), roots, List.of()).stream()
+        .map(SqlNames::lower)
+        .filter(name -> !name.startsWith("sqlite_"))
+        .collect(Collectors.toSet());
   }
 }

@@ -9,6 +9,8 @@ import static dev.lockstep.sql.function.TextParameters.VALUE;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.compute.PackedRows;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType;
@@ -24,6 +26,11 @@ final class UnlistedFunctions {
               .with(takes(ANY, ANY, ANY).optional(1).returns(UnlistedFunctions::convertedType)),
           internal("lockstep_convert(value, type, use, column)")
               .with(takes(ANY, ANY, ANY, ANY).returns(UnlistedFunctions::namedType)),
+          internal(PackedRows.CELL + "(row, column, sample)")
+              .with(
+                  takes(ANY, ANY, ANY)
+                      .returns(call -> call.argument(2).type())
+                      .loweredBy(UnlistedFunctions::cell)),
           internal("lockstep_in_message(value)")
               .with(takes(ANY).returns(SqlType.TEXT).loweredBy(Concatenations::inMessage)),
           asWritten("lockstep_fits(value, type[, column])", SqlType.DYNAMIC),
@@ -62,6 +69,11 @@ final class UnlistedFunctions {
   /** Returns an entry whose signature only limits the number of arguments. */
   private static SqlFunction asWritten(String signature, SqlType result) {
     return internal(signature).with(takes(VALUE).optional(1).variadic().returns(result));
+  }
+
+  /** The value has the stored form of the sample's type already, so nothing converts it. */
+  private static Operand cell(Call call) throws StatementException {
+    return call.result("%s(%s, %s)".formatted(PackedRows.CELL, call.sql(0), call.sql(1)));
   }
 
   private static SqlType namedType(Application call) {

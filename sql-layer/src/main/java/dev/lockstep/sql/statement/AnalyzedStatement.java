@@ -221,7 +221,7 @@ public record AnalyzedStatement(
    * are.
    */
   public AnalyzedStatement withReturningAsKeys() {
-    boolean isWrite = kind == StatementKind.DML && (program == null || program.code().hasAnswer());
+    boolean isWrite = kind == StatementKind.DML && (program == null || program.answersWithChange());
     return isWrite && returnsRows() ? copy().returnsGeneratedKeys(true).build() : this;
   }
 

@@ -55,7 +55,7 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
         .build();
   }
 
-  /** Returns the statement that replaces a write, which is the program's {@link Op.Answer}. */
+  /** Returns the statement that replaces the client's, which is the program's {@link Op.Answer}. */
   public AnalyzedStatement inPlaceOf(AnalyzedStatement write) {
     return builder()
         .columns(write.columns())
@@ -64,9 +64,9 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
         .build();
   }
 
-  /** Returns the client's own write, or null if the program is a call. */
+  /** Returns the client's own write, if the program only runs it and its triggers; else null. */
   public AnalyzedStatement answer() {
-    if (!code.hasAnswer()) {
+    if (!code.hasAnswer() || code.routines().get(0).code().size() > 1) {
       return null;
     }
     String sql = code.statements().get(0).text();
@@ -75,6 +75,13 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
         .filter(each -> each.sql().equals(sql))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Whether the program's result is that of an INSERT, UPDATE or DELETE. */
+  boolean answersWithChange() {
+    return code.routines().get(0).code().stream()
+        .anyMatch(
+            op -> op instanceof Op.Answer answer && answer.sql().effect() == Op.Effect.CHANGE);
   }
 
   /** Returns the row locks of the routines' statements, by the SQL of those statements. */

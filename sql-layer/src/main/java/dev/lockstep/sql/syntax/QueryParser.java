@@ -183,7 +183,8 @@ final class QueryParser {
     QueryTree.Materialization hint = tokens.acceptOneOf(QueryTree.Materialization.values());
     if (tokens.isStandardMode() && Set.of("INSERT", "UPDATE", "DELETE").contains(tokens.peek(1))) {
       throw Refusal.unsupported(
-          "a common table cannot change rows; run the "
+          "a common table can only change rows in the WITH that begins a statement, and not in a"
+              + " routine, a definition or EXPLAIN; run the "
               + tokens.peek(1)
               + " of "
               + name

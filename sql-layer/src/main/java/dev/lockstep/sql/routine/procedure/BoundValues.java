@@ -3,12 +3,15 @@ package dev.lockstep.sql.routine.procedure;
 import dev.lockstep.sql.describe.Descriptions;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.metadata.StatementTypes.Parameter;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.statement.ModeEffects;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,8 +62,38 @@ final class BoundValues {
     coercions.put(number, coercion);
   }
 
+  private List<ParameterCoercion> conversions() {
+    return coercions.values().stream().filter(Objects::nonNull).toList();
+  }
+
+  /** Returns the effects of a statement that runs in pieces, of which the last gives the result. */
+  ModeEffects effectsOfPieces(String sql, List<Unit.Translated> pieces) {
+    List<Parameter> parameters = new ArrayList<>(StatementTypes.NONE.padded(0, count).parameters());
+    Set<String> warnings = new LinkedHashSet<>();
+    for (Unit.Translated piece : pieces) {
+      ModeEffects effects = piece.statement().mode();
+      List<Integer> registers = piece.arguments();
+      List<Parameter> described = effects.description().padded(0, registers.size()).parameters();
+      for (int i = 0; i < registers.size(); i++) {
+        if (registers.get(i) < count && described.get(i).type().isKnown()) {
+          parameters.set(registers.get(i), described.get(i));
+        }
+      }
+      warnings.addAll(effects.warnings());
+    }
+    ModeEffects last = pieces.get(pieces.size() - 1).statement().mode();
+    return new ModeEffects(
+        sql,
+        conversions(),
+        checks,
+        List.copyOf(warnings),
+        List.of(),
+        last.resultTypes(),
+        new StatementTypes(last.description().columns(), parameters));
+  }
+
   ModeEffects effects(String sql, List<Field> columns) {
-    List<ParameterCoercion> all = coercions.values().stream().filter(Objects::nonNull).toList();
+    List<ParameterCoercion> all = conversions();
     List<ColumnType> types = columns.stream().map(column -> column.type().column()).toList();
     return new ModeEffects(
         sql, all, checks, List.of(), List.of(), types, Descriptions.ofCall(types, all), Set.of());

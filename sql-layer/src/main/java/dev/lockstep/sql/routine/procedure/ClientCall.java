@@ -1,9 +1,7 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Dialect;
@@ -21,9 +19,6 @@ import java.util.List;
 
 /** Translates the statements with which a client runs a routine. */
 public record ClientCall(Catalog catalog, StatementTranslator translator) {
-
-  /** SQLite's limit, which other statements have too. */
-  private static final int PARAMETERS_MAX = 32_766;
 
   /** Whether a query only returns what one function gives. */
   public boolean isLoneCall(ParsedStatement query) {
@@ -49,14 +44,9 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
   /** Translates a CALL, or a query that one of the tests above accepts. */
   public AnalyzedStatement call(String written) throws StatementException, SQLException {
     Words words = new Words(written, ClientTokens.of(written));
-    EditedText text = new EditedText(written);
-    int parameters = RoutineCall.numberParameters(words, text, "");
-    String sql = RoutineCall.withPositionalArguments(text.current(), catalog.routines());
-    if (parameters > PARAMETERS_MAX
-        || ClientTokens.of(sql).stream().anyMatch(token -> sql.startsWith("?0", token.start()))) {
-      throw Refusal.of(Refusal.SYNTAX, "parameters must be numbered from 1 to " + PARAMETERS_MAX);
-    }
-    ProgramCompiler program = new ProgramCompiler(catalog, translator, parameters);
+    NumberedCall numbered = NumberedCall.of(written, catalog);
+    String sql = numbered.sql();
+    ProgramCompiler program = new ProgramCompiler(catalog, translator, numbered.parameters());
     try {
       List<Field> columns =
           words.are(0, "CALL")

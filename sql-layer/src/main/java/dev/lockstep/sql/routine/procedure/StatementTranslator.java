@@ -20,4 +20,7 @@ public interface StatementTranslator {
    * dry run can tell. Each takes the statement's parameters, and then a limit.
    */
   List<String> probes(AnalyzedStatement statement) throws SQLException;
+
+  /** Returns the user's tables that the bytecode of a translated statement opens. */
+  TableAccess tables(AnalyzedStatement statement) throws SQLException;
 }

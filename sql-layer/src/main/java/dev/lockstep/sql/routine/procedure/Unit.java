@@ -110,6 +110,12 @@ final class Unit {
     return cursor;
   }
 
+  /** Runs the statement whose result is the client's. */
+  void answer(Translated translated) throws StatementException, SQLException {
+    Op.Sql sql = admit(translated);
+    code.add(line -> new Op.Answer(line, sql));
+  }
+
   /** Makes a statement part of the program, and writes its probes. */
   private Op.Sql admit(Translated translated) throws StatementException, SQLException {
     AnalyzedStatement statement = translated.statement();

@@ -13,10 +13,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Finds the tables that a trigger function may use, also through views, calls and further triggers.
- * It reads only tokens, and so may find too many.
+ * Finds the tables that a trigger function or a statement may use, also through views, calls and
+ * further triggers. It reads only tokens, and so may find too many.
  */
-final class UsedTables {
+public final class UsedTables {
   private final Catalog catalog;
   private final Set<String> tables = new HashSet<>();
   private final Set<String> routines = new HashSet<>();
@@ -29,6 +29,13 @@ final class UsedTables {
   static Set<String> of(FunctionTrigger trigger, Catalog catalog) throws SQLException {
     UsedTables used = new UsedTables(catalog);
     used.addRoutine(trigger.function());
+    return used.tables;
+  }
+
+  /** Returns the lower-case names of the tables that a statement may use. */
+  public static Set<String> in(String sql, Catalog catalog) throws SQLException {
+    UsedTables used = new UsedTables(catalog);
+    used.scan(sql);
     return used.tables;
   }
 

@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.compute.DateFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.IntervalFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
+import dev.lockstep.sql.runtime.compute.PackedRows;
 import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.runtime.compute.StandardFunctions;
 import dev.lockstep.sql.runtime.format.TextFamily;
@@ -33,6 +34,7 @@ public final class FunctionFamilies {
           DateFamily.FUNCTIONS,
           IntervalFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,
+          PackedRows.FUNCTIONS,
           RaisedError.FUNCTIONS,
           RegexFamily.FUNCTIONS,
           StandardFunctions.PLACEHOLDERS,

@@ -7,7 +7,8 @@ import java.util.List;
  *
  * <p>Operands are numbers of registers, or the index of an instruction to go to. Each call of a
  * routine has its own registers, which begin as NULL. A register holds one of SQLite's values, a
- * cursor or a caught error. The last two may only be read by {@link Next} and {@link Reraise}.
+ * cursor or a caught error. The last two may only be read by {@link Next} and {@link Reraise}. From
+ * format 5 on, a cursor may also be an argument of {@link Sql}.
  */
 public sealed interface Op {
 
@@ -35,7 +36,8 @@ public sealed interface Op {
   /**
    * One statement in SQLite's dialect.
    *
-   * @param arguments the register for each parameter, beginning with {@code ?1}
+   * @param arguments the register for each parameter, beginning with {@code ?1}. A cursor is passed
+   *     as the {@code PackedRows} of all its rows
    * @param reactions its AFTER triggers, which fire when it has ended and count as part of it
    */
   record Sql(Effect effect, String text, List<Integer> arguments, List<Reaction> reactions) {
@@ -109,9 +111,9 @@ public sealed interface Op {
   record Open(int line, Sql sql, int cursor, int count) implements WithSql {}
 
   /**
-   * Executes the client's own write, which has triggers. Its update count and rows become the
-   * program's result. A program has at most one, outside loops and handlers, and then emits
-   * nothing.
+   * Executes the client's own statement, which has triggers or common tables that write. Its update
+   * count and rows become the program's result. A program has at most one, outside loops and
+   * handlers, and then emits nothing.
    */
   record Answer(int line, Sql sql) implements WithSql {}
 
