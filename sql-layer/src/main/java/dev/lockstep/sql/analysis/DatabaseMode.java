@@ -109,7 +109,7 @@ final class DatabaseMode {
 
   /** Binds and lowers a statement of the standard mode. */
   TranslatedStatement translate(ParsedStatement statement) throws StatementException, SQLException {
-    InformationSchema views = InformationSchema.of(statement, connection);
+    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
     if (views == null) {
       return translator.translate(statement);
     }
@@ -123,7 +123,7 @@ final class DatabaseMode {
   /** See {@link StandardTranslator#chooseOverloads}. */
   List<StoredCall> chooseOverloads(ParsedStatement statement, Map<String, SqlType> variables)
       throws StatementException, SQLException {
-    InformationSchema views = InformationSchema.of(statement, connection);
+    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
     return translator.chooseOverloads(
         statement, views == null ? SchemaViews.NONE : views, variables);
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.SetFunction;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree;
 import java.sql.SQLException;
@@ -15,6 +16,13 @@ public interface SchemaViews {
 
   /** Returns the query of a view in parentheses, or null for any other name. */
   default @Nullable String queryOf(QueryTree.Named name) throws StatementException, SQLException {
+    return null;
+  }
+
+  /**
+   * Returns the function that a call in FROM means for columns of a view, or null for the usual.
+   */
+  default @Nullable SetFunction functionOf(QueryTree.Named call) {
     return null;
   }
 

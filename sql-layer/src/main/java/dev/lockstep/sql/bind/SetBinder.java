@@ -54,7 +54,8 @@ final class SetBinder {
   /** Binds a call in FROM. */
   BoundJoin.Inlined inFrom(Join join, QueryTree.Named call)
       throws StatementException, SQLException {
-    SetFunction function = SetFunctions.find(call.name());
+    SetFunction ofCatalog = expressions.views().functionOf(call);
+    SetFunction function = ofCatalog == null ? SetFunctions.find(call.name()) : ofCatalog;
     if (function == null) {
       throw expressions.located(
           Refusal.unsupported(call.name() + " takes no WITH ORDINALITY; use row_number()"),

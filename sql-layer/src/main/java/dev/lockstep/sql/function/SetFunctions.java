@@ -32,6 +32,7 @@ public final class SetFunctions {
               JsonSets.all(),
               Stream.of(
                   new SetFunction("generate_series", List.of("generate_series"), SERIES),
+                  subscripts("$1", 1),
                   SetFunction.each(
                       "regexp_matches",
                       "lockstep_regexp_all_matches($*)",
@@ -48,6 +49,17 @@ public final class SetFunctions {
           .collect(Collectors.toMap(SetFunction::name, function -> function));
 
   private SetFunctions() {}
+
+  /** Defines {@code generate_subscripts} for an array whose first element has a given subscript. */
+  public static SetFunction subscripts(String array, int first) {
+    return new SetFunction(
+        "generate_subscripts",
+        List.of("generate_subscripts"),
+        ("SELECT CAST(lockstep_number - 1 + %s AS INTEGER) AS c1, CAST(lockstep_number AS BIGINT)"
+             + " AS ordinal FROM generate_series(1, array_length(%s, $2)) AS lockstep_numbers"
+             + " (lockstep_number)")
+            .formatted(first, array));
+  }
 
   /** Returns the function with this name, or null. */
   public static @Nullable SetFunction find(String name) {

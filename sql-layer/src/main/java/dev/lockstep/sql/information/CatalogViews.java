@@ -1,88 +1,158 @@
 package dev.lockstep.sql.information;
 
 import dev.lockstep.sql.catalog.Sequence;
-import dev.lockstep.sql.runtime.value.EnumType;
-import dev.lockstep.sql.syntax.Constraint;
-import dev.lockstep.sql.syntax.Definition.Event;
-import dev.lockstep.sql.syntax.routine.FunctionTrigger;
-import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/**
- * The views of {@code pg_catalog} that migrations ask before they change the schema. An object's
- * OID is its name as SQL spells it. So joins work, and a {@code regclass} reads as in PostgreSQL.
- */
+/** Lists the views of {@code pg_catalog} and {@code information_schema}. */
 final class CatalogViews {
   static final String NAME = "pg_catalog";
 
-  /** The OID that stands for no object. */
-  static final String NO_OID = "0";
-
-  /** A relation or type, with PostgreSQL's letter for its kind. */
-  record Entry(String name, String kind) {
-    String oid() {
-      return Sequence.spelled(name);
-    }
-  }
-
-  private record Label(EnumType type, String text) {}
-
   private interface Source {
-    View<?> of(DescribedSchema schema) throws SQLException;
+    View<?> of(DescribedSchema schema) throws StatementException, SQLException;
   }
 
-  private static final Map<String, Source> VIEWS =
+  private static final Map<String, Source> OF_CATALOG =
       Map.ofEntries(
           Map.entry("pg_namespace", schema -> namespaces()),
-          Map.entry("pg_class", CatalogViews::classes),
-          Map.entry("pg_attribute", CatalogViews::attributes),
-          Map.entry("pg_constraint", CatalogViews::constraints),
-          Map.entry("pg_index", CatalogViews::indexKinds),
-          Map.entry("pg_indexes", CatalogViews::indexes),
-          Map.entry("pg_tables", schema -> names(schema, "r", "tablename")),
-          Map.entry("pg_views", schema -> names(schema, "v", "viewname")),
-          Map.entry("pg_sequences", schema -> names(schema, "S", "sequencename")),
-          Map.entry("pg_type", CatalogViews::typeNames),
-          Map.entry("pg_enum", CatalogViews::labels),
-          Map.entry("pg_trigger", CatalogViews::triggers),
-          Map.entry("pg_proc", CatalogViews::routines));
+          Map.entry("pg_database", schema -> database(schema)),
+          Map.entry("pg_class", ClassViews::classes),
+          Map.entry("pg_attribute", ClassViews::attributes),
+          Map.entry("pg_attrdef", ClassViews::defaults),
+          Map.entry("pg_tables", ClassViews::tables),
+          Map.entry("pg_views", ClassViews::views),
+          Map.entry("pg_rewrite", ClassViews::rules),
+          Map.entry("pg_description", Comments::view),
+          Map.entry("pg_depend", Dependencies::view),
+          Map.entry("pg_constraint", KeyViews::constraints),
+          Map.entry("pg_index", KeyViews::indexKeys),
+          Map.entry("pg_indexes", KeyViews::indexes),
+          Map.entry("pg_am", schema -> KeyViews.methods()),
+          Map.entry("pg_sequence", SequenceViews::parameters),
+          Map.entry("pg_sequences", SequenceViews::sequences),
+          Map.entry("pg_type", TypeViews::types),
+          Map.entry("pg_enum", TypeViews::labels),
+          Map.entry("pg_trigger", schema -> new RoutineViews(schema.catalog()).pgTrigger(schema)),
+          Map.entry("pg_proc", schema -> new RoutineViews(schema.catalog()).pgProc()),
+          // Tools ask for these objects too, which a user cannot create.
+          Map.entry(
+              "pg_cast",
+              schema -> View.empty().noOids("oid", "castsource", "casttarget", "castfunc")),
+          Map.entry(
+              "pg_extension",
+              schema ->
+                  View.empty()
+                      .noOids("oid", "extnamespace")
+                      .nulls("TEXT", "extname", "extversion")),
+          Map.entry(
+              "pg_inherits",
+              schema -> View.empty().noOids("inhrelid", "inhparent").nulls("INTEGER", "inhseqno")),
+          Map.entry(
+              "pg_matviews",
+              schema -> View.empty().nulls("TEXT", "schemaname", "matviewname", "definition")),
+          Map.entry("pg_opclass", schema -> View.empty().noOids("oid").nulls("TEXT", "opcname")),
+          Map.entry("pg_operator", schema -> View.empty().noOids("oid").nulls("TEXT", "oprname")),
+          Map.entry("pg_opfamily", schema -> View.empty().noOids("oid").nulls("TEXT", "opfname")),
+          Map.entry("pg_partitioned_table", schema -> View.empty().noOids("partrelid")));
+
+  private static final Map<String, Source> OF_INFORMATION_SCHEMA =
+      Map.ofEntries(
+          Map.entry("schemata", schema -> RelationViews.schemata()),
+          Map.entry("tables", RelationViews::tables),
+          Map.entry("views", RelationViews::views),
+          Map.entry("columns", RelationViews::columns),
+          Map.entry("column_column_usage", RelationViews::generatedFrom),
+          Map.entry("sequences", RelationViews::sequences),
+          Map.entry("domains", TypeViews::domains),
+          Map.entry("routines", schema -> new RoutineViews(schema.catalog()).routines()),
+          Map.entry("parameters", schema -> new RoutineViews(schema.catalog()).parameters()),
+          Map.entry("triggers", schema -> new RoutineViews(schema.catalog()).triggers()),
+          Map.entry("table_constraints", ConstraintViews::all),
+          Map.entry("key_column_usage", ConstraintViews::keyColumns),
+          Map.entry("referential_constraints", ConstraintViews::references),
+          Map.entry("constraint_column_usage", ConstraintViews::usedColumns),
+          Map.entry("check_constraints", ConstraintViews::checks));
+
+  /** One of these views. */
+  private record Name(String schema, String view) {}
+
+  private record OwnColumn(Name of, String name, int position, DescribedType type) {}
 
   private CatalogViews() {}
 
-  static boolean has(String name) {
-    return VIEWS.containsKey(SqlNames.lower(name));
+  static boolean has(String owner, String name) {
+    return viewsOf(owner).containsKey(SqlNames.lower(name));
   }
 
-  static View<?> named(String name, DescribedSchema schema) throws SQLException {
-    return VIEWS.get(SqlNames.lower(name)).of(schema);
+  private static Map<String, Source> viewsOf(String owner) {
+    return owner.equals(NAME) ? OF_CATALOG : OF_INFORMATION_SCHEMA;
   }
 
-  static List<Entry> relations(DescribedSchema schema) throws SQLException {
-    List<Entry> all = new ArrayList<>();
-    schema.tables().forEach(each -> all.add(new Entry(each.name(), each.isView() ? "v" : "r")));
-    DescribedIndex.all(schema).forEach(index -> all.add(new Entry(index.name(), "i")));
-    for (Sequence sequence : schema.catalog().sequences().all()) {
-      all.add(new Entry(SqlNames.lower(sequence.name()), "S"));
+  /** Returns the names of the views of {@code pg_catalog}. */
+  static Set<String> names() {
+    return OF_CATALOG.keySet();
+  }
+
+  /**
+   * Returns a view. For a client that expects PostgreSQL, the lists of tables and columns include
+   * these views themselves, because tools look there for what they may ask.
+   */
+  static View<?> named(String owner, String name, DescribedSchema schema)
+      throws StatementException, SQLException {
+    View<?> view = viewsOf(owner).get(name).of(schema);
+    if (!schema.catalog().dialect().isPostgresql()) {
+      return view;
     }
-    return all;
+    return switch (name) {
+      case "tables" -> view.followedBy(ownTables());
+      case "columns" -> view.followedBy(ownColumns(schema));
+      default -> view;
+    };
   }
 
-  /** Returns the built-in types by their internal names, and then those of the user. */
-  static List<Entry> types(DescribedSchema schema) {
-    List<Entry> all = new ArrayList<>();
-    DescribedType.BUILT_IN.forEach(name -> all.add(new Entry(name, "b")));
-    schema.catalog().types().enums().forEach(type -> all.add(new Entry(type.name(), "e")));
-    schema.catalog().types().domains().forEach(type -> all.add(new Entry(type.name(), "d")));
-    schema.tables().forEach(table -> all.add(new Entry(table.name(), "c")));
-    return all;
+  private static List<Name> all() {
+    return Stream.of(NAME, InformationSchema.NAME)
+        .flatMap(
+            owner -> viewsOf(owner).keySet().stream().sorted().map(view -> new Name(owner, view)))
+        .toList();
   }
 
-  static String typeOid(Entry type) {
-    return type.kind().equals("b") ? DescribedType.of(type.name()).oid() : type.oid();
+  private static View<?> ownTables() {
+    return new View<>(all())
+        .text("table_catalog", name -> View.CATALOG)
+        .text("table_schema", Name::schema)
+        .text("table_name", Name::view)
+        .text("table_type", name -> "VIEW")
+        .flag("is_insertable_into", name -> false)
+        .flag("is_typed", name -> false);
+  }
+
+  private static View<?> ownColumns(DescribedSchema schema)
+      throws StatementException, SQLException {
+    List<OwnColumn> columns = new ArrayList<>();
+    for (Name name : all()) {
+      int position = 0;
+      for (Map.Entry<String, String> column :
+          viewsOf(name.schema()).get(name.view()).of(schema).types().entrySet()) {
+        columns.add(
+            new OwnColumn(name, column.getKey(), ++position, DescribedType.of(column.getValue())));
+      }
+    }
+    return new View<>(columns)
+        .text("table_catalog", column -> View.CATALOG)
+        .text("table_schema", column -> column.of().schema())
+        .text("table_name", column -> column.of().view())
+        .text("column_name", OwnColumn::name)
+        .number("ordinal_position", OwnColumn::position)
+        .flag("is_nullable", column -> true)
+        .text("data_type", column -> column.type().name())
+        .text("udt_name", column -> column.type().internalName());
   }
 
   static List<String> schemas() {
@@ -90,132 +160,13 @@ final class CatalogViews {
   }
 
   private static View<?> namespaces() {
-    return new View<>(schemas()).text("oid", name -> name).text("nspname", name -> name);
+    return new View<>(schemas()).oid("oid", name -> name).text("nspname", name -> name);
   }
 
-  private static View<?> classes(DescribedSchema schema) throws SQLException {
-    return new View<>(relations(schema))
-        .text("oid", Entry::oid)
-        .text("relname", Entry::name)
-        .text("relnamespace", relation -> View.SCHEMA)
-        .text("relkind", Entry::kind)
-        .text("relpersistence", relation -> "p")
-        .bool("relispartition", relation -> false);
-  }
-
-  private static View<?> names(DescribedSchema schema, String kind, String column)
-      throws SQLException {
-    return new View<>(relations(schema).stream().filter(each -> each.kind().equals(kind)).toList())
-        .text("schemaname", relation -> View.SCHEMA)
-        .text(column, Entry::name);
-  }
-
-  private static View<?> attributes(DescribedSchema schema) throws SQLException {
-    return new View<>(schema.columns())
-        .text("attrelid", column -> oid(column.table()))
-        .text("attname", DescribedColumn::name)
-        .text("atttypid", column -> column.type().oid())
-        .number("attnum", DescribedColumn::position)
-        .bool("attnotnull", column -> !column.isNullable())
-        .bool("atthasdef", column -> column.defaultText() != null || column.generation() != null)
-        .bool("attisdropped", column -> false);
-  }
-
-  private static View<?> constraints(DescribedSchema schema) throws SQLException {
-    return new View<>(schema.constraints())
-        .text("oid", each -> oid(each.table()) + "." + Sequence.spelled(each.name()))
-        .text("conname", DescribedConstraint::name)
-        .text("connamespace", each -> View.SCHEMA)
-        .text("contype", each -> SqlNames.lower(each.type().substring(0, 1)))
-        .bool("condeferrable", each -> each.hasDeferral(Constraint.Deferral::deferrable))
-        .bool("condeferred", each -> each.hasDeferral(Constraint.Deferral::initiallyDeferred))
-        .text("conrelid", each -> oid(each.table()))
-        .text(
-            "confrelid",
-            each ->
-                each.foreignKey() == null
-                    ? NO_OID
-                    : oid(schema.table(each.foreignKey().parent().name())))
-        .text("confupdtype", each -> action(each, Event.UPDATE))
-        .text("confdeltype", each -> action(each, Event.DELETE));
-  }
-
-  private static String action(DescribedConstraint constraint, Event event) {
-    if (constraint.foreignKey() == null) {
-      return " ";
-    }
-    return switch (constraint.action(event)) {
-      case "CASCADE" -> "c";
-      case "RESTRICT" -> "r";
-      case "SET NULL" -> "n";
-      case "SET DEFAULT" -> "d";
-      default -> "a";
-    };
-  }
-
-  private static View<?> indexKinds(DescribedSchema schema) throws SQLException {
-    return new View<>(DescribedIndex.all(schema))
-        .text("indexrelid", index -> Sequence.spelled(index.name()))
-        .text("indrelid", index -> oid(index.table()))
-        .bool("indisunique", DescribedIndex::unique)
-        .bool("indisprimary", DescribedIndex::primary)
-        .bool("indisvalid", index -> true);
-  }
-
-  private static View<?> indexes(DescribedSchema schema) throws SQLException {
-    return new View<>(DescribedIndex.all(schema))
-        .text("schemaname", index -> View.SCHEMA)
-        .text("tablename", index -> index.table().name())
-        .text("indexname", DescribedIndex::name);
-  }
-
-  private static View<?> typeNames(DescribedSchema schema) {
-    return new View<>(types(schema))
-        .text("oid", CatalogViews::typeOid)
-        .text("typname", Entry::name)
-        .text("typnamespace", type -> type.kind().equals("b") ? NAME : View.SCHEMA)
-        .text("typtype", Entry::kind);
-  }
-
-  private static View<?> labels(DescribedSchema schema) {
-    return new View<>(
-            schema.catalog().types().enums().stream()
-                .flatMap(type -> type.labels().stream().map(text -> new Label(type, text)))
-                .toList())
-        .text("enumtypid", label -> Sequence.spelled(label.type().name()))
-        .number("enumsortorder", label -> label.type().labels().indexOf(label.text()) + 1)
-        .text("enumlabel", Label::text);
-  }
-
-  private static View<?> triggers(DescribedSchema schema) {
-    return new View<>(schema.catalog().routines().triggers())
-        .text("tgrelid", trigger -> oid(schema.table(trigger.table())))
-        .text("tgname", FunctionTrigger::name)
-        .text(
-            "tgfoid",
-            trigger -> oid(schema.catalog().routines().withoutInputs(trigger.function()), schema))
-        .text("tgenabled", trigger -> trigger.isEnabled() ? "O" : "D")
-        .bool("tgisinternal", trigger -> false);
-  }
-
-  private static View<?> routines(DescribedSchema schema) {
-    return new View<>(schema.catalog().routines().all())
-        .text("oid", routine -> oid(routine, schema))
-        .text("proname", Routine::name)
-        .text("pronamespace", routine -> View.SCHEMA)
-        .text("prokind", routine -> routine.kind() == Routine.Kind.PROCEDURE ? "p" : "f")
-        .bool("prosecdef", Routine::isSecurityDefiner)
-        .number("pronargs", routine -> routine.inputs().size())
-        .text("prosrc", Routine::source);
-  }
-
-  private static String oid(Routine routine, DescribedSchema schema) {
-    return routine == null
-        ? NO_OID
-        : Sequence.spelled(schema.catalog().routines().specificName(routine));
-  }
-
-  private static String oid(DescribedTable table) {
-    return table == null ? NO_OID : Sequence.spelled(table.name());
+  private static View<?> database(DescribedSchema schema) throws SQLException {
+    return new View<>(List.of(schema.catalog().databaseName().orElse(View.CATALOG)))
+        .oid("oid", Sequence::spelled)
+        .text("datname", name -> name)
+        .bool("datistemplate", name -> false);
   }
 }

@@ -3,13 +3,18 @@ package dev.lockstep.sql.information;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A column of a table or view. A property that the column lacks is null.
  *
+ * @param type for a column of a domain, its base type
  * @param sequence the sequence that the column owns
  */
 record DescribedColumn(
@@ -17,6 +22,7 @@ record DescribedColumn(
     CatalogTable.Column stored,
     int position,
     DescribedType type,
+    String domain,
     Sequence sequence) {
   String name() {
     return table.folded(stored.name());
@@ -59,6 +65,30 @@ record DescribedColumn(
     return rule(Constraint.Generated.class)
         .map(given -> "(" + table.text(given.value().span()) + ")")
         .orElse(null);
+  }
+
+  /** Returns the columns from which this one is generated. */
+  List<String> sources() {
+    Set<String> names = new LinkedHashSet<>();
+    rule(Constraint.Generated.class).ifPresent(given -> addColumns(given.value(), names));
+    return List.copyOf(names);
+  }
+
+  private void addColumns(Expression node, Set<String> names) {
+    if (node.form() == Expression.Form.COLUMN && table.column(node.name()).isPresent()) {
+      names.add(table.folded(node.name()));
+    }
+    node.operands().forEach(operand -> addColumns(operand, names));
+  }
+
+  /** Returns PostgreSQL's letter for the kind of identity, or an empty text. */
+  String identityCode() {
+    return identity() == null ? "" : identity().equals("ALWAYS") ? "a" : "d";
+  }
+
+  /** Returns the default or the expression that generates the column. */
+  String expression() {
+    return generation() == null ? defaultText() : generation();
   }
 
   String collation() {

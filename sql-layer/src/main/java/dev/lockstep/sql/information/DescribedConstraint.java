@@ -1,5 +1,6 @@
 package dev.lockstep.sql.information;
 
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.text.SqlNames;
@@ -21,6 +22,32 @@ record DescribedConstraint(
       return "UNIQUE";
     }
     return isCheck() ? "CHECK" : "FOREIGN KEY";
+  }
+
+  String oid() {
+    return Oids.of(table) + "." + Sequence.spelled(name);
+  }
+
+  /** Returns the constraint as {@code pg_get_constraintdef} spells it. */
+  String definition(DescribedSchema schema, List<DescribedConstraint> all) {
+    if (isCheck()) {
+      return "CHECK ((" + table.condition(name) + "))";
+    }
+    StringBuilder sql = new StringBuilder(type() + " (" + table.spelled(columns) + ")");
+    if (foreignKey() != null) {
+      DescribedTable parent = schema.table(foreignKey().parent().name());
+      sql.append(" REFERENCES ")
+          .append(
+              parent == null
+                  ? Sequence.spelled(foreignKey().parent().name())
+                  : Oids.of(parent) + "(" + parent.spelled(parentColumns(all)) + ")");
+      for (Definition.Event event : List.of(Definition.Event.UPDATE, Definition.Event.DELETE)) {
+        sql.append(action(event).equals("NO ACTION") ? "" : " ON " + event + " " + action(event));
+      }
+    }
+    return sql.append(hasDeferral(Constraint.Deferral::deferrable) ? " DEFERRABLE" : "")
+        .append(hasDeferral(Constraint.Deferral::initiallyDeferred) ? " INITIALLY DEFERRED" : "")
+        .toString();
   }
 
   boolean isCheck() {

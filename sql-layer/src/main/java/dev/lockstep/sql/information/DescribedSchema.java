@@ -2,6 +2,8 @@ package dev.lockstep.sql.information;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Sequence;
@@ -32,9 +34,15 @@ final class DescribedSchema {
   private final Catalog catalog;
   private final Map<String, DescribedTable> tables = new TreeMap<>(SqlNames.ORDER);
 
-  DescribedSchema(Connection connection) throws StatementException, SQLException {
+  /** Null until a view needs them. */
+  private List<DescribedColumn> columns;
+
+  private List<DescribedConstraint> constraints;
+
+  DescribedSchema(Connection connection, ClientDialect dialect)
+      throws StatementException, SQLException {
     this.connection = connection;
-    this.catalog = new Catalog(connection);
+    this.catalog = new Catalog(connection, dialect);
     List<String> temporary = TemporaryObjects.names(connection);
     for (StoredDefinition each : StoredDefinition.ofTypes(connection, "table", "view")) {
       if (isOfTheUser(each) && !temporary.contains(SqlNames.lower(each.name()))) {
@@ -65,6 +73,11 @@ final class DescribedSchema {
     return StoredDefinition.ofTypes(connection, "index");
   }
 
+  /** Returns a stored object's text as it was written, if that is known. */
+  ParsedStatement written(StoredDefinition object) throws StatementException, SQLException {
+    return DescribedTable.parse(WrittenTexts.find(connection, object.sql()), object);
+  }
+
   /** Returns an index's name as PostgreSQL has it: in lower case, unless it is quoted. */
   static String nameOf(StoredDefinition index) {
     boolean quoted = index.sql().contains(SqlNames.quoted(index.name()));
@@ -75,12 +88,23 @@ final class DescribedSchema {
     return List.copyOf(tables.values());
   }
 
+  List<DescribedTable> views() {
+    return tables.values().stream().filter(DescribedTable::isView).toList();
+  }
+
   /** Returns a table or view, or null. */
   DescribedTable table(String name) {
     return tables.get(name);
   }
 
   List<DescribedColumn> columns() throws SQLException {
+    if (columns == null) {
+      columns = readColumns();
+    }
+    return columns;
+  }
+
+  private List<DescribedColumn> readColumns() throws SQLException {
     List<DescribedColumn> all = new ArrayList<>();
     for (DescribedTable table : tables.values()) {
       // A view has no columns while one of its tables is missing.
@@ -93,17 +117,29 @@ final class DescribedSchema {
 
   private List<DescribedColumn> columnsOf(DescribedTable table) throws SQLException {
     List<ColumnType> inferred = table.isView() ? inferredTypes(table) : List.of();
-    List<DescribedColumn> columns = new ArrayList<>();
+    List<DescribedColumn> own = new ArrayList<>();
     for (CatalogTable.Column column : catalog.columnsOf(table.name())) {
       if (!column.hidden()) {
-        int index = columns.size();
+        int index = own.size();
         String type =
             index < inferred.size() ? ofView(column, inferred.get(index)) : ofTable(column, table);
         Sequence owned = catalog.sequences().ownedBy(table.name(), column.name());
-        columns.add(new DescribedColumn(table, column, index + 1, DescribedType.of(type), owned));
+        own.add(
+            new DescribedColumn(
+                table, column, index + 1, DescribedType.of(type), domainOf(column, table), owned));
       }
     }
-    return columns;
+    return own;
+  }
+
+  private String domainOf(CatalogTable.Column column, DescribedTable table) {
+    return table
+        .column(column.name())
+        .map(written -> Words.of(written.type().text()))
+        .filter(type -> type.size() == 1)
+        .map(type -> catalog.types().domain(type.unquoted(0)))
+        .map(Domain::name)
+        .orElse(null);
   }
 
   /** The stored form declares every rowid INTEGER, even that of a BIGSERIAL. */
@@ -148,6 +184,13 @@ final class DescribedSchema {
   }
 
   List<DescribedConstraint> constraints() throws SQLException {
+    if (constraints == null) {
+      constraints = readConstraints();
+    }
+    return constraints;
+  }
+
+  private List<DescribedConstraint> readConstraints() throws SQLException {
     List<DescribedConstraint> all = new ArrayList<>();
     tables.values().forEach(table -> all.addAll(table.constraints()));
     for (StoredDefinition index : storedIndexes()) {

@@ -2,6 +2,7 @@ package dev.lockstep.sql.information;
 
 import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -9,6 +10,8 @@ import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
@@ -17,10 +20,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A table or view. Its stored form says what exists, and its written text how that is spelled. */
 final class DescribedTable {
+  private static final String COMMENT = " COMMENT ";
+
   private final StoredDefinition stored;
   private final ParsedStatement written;
 
@@ -51,8 +60,7 @@ final class DescribedTable {
             : SqlNames.lower(stored.name());
   }
 
-  private static ParsedStatement parse(String text, StoredDefinition stored)
-      throws StatementException {
+  static ParsedStatement parse(String text, StoredDefinition stored) throws StatementException {
     try {
       return text == null
           ? ParsedStatement.of(stored.sql(), Dialect.SQLITE)
@@ -78,6 +86,66 @@ final class DescribedTable {
   /** Returns the query of a view. */
   String query() {
     return text(((Definition.CreateView) written.tree()).query().span());
+  }
+
+  /** Returns the names in the FROM clauses of a view. */
+  Set<String> sources() {
+    Set<String> names = new TreeSet<>(SqlNames.ORDER);
+    Set<String> commonTables = new TreeSet<>(SqlNames.ORDER);
+    new TreeWalker<RuntimeException>() {
+      @Override
+      protected void commonTable(QueryTree.CommonTable table) {
+        commonTables.add(table.name());
+        super.commonTable(table);
+      }
+
+      @Override
+      protected void join(QueryTree.Join join) {
+        if (join.source() instanceof QueryTree.Named named) {
+          names.add(named.name());
+        }
+        super.join(join);
+      }
+    }.statement(written.tree());
+    names.removeAll(commonTables);
+    return names;
+  }
+
+  /** Returns the numbers of a table's columns, from 1. A name of no column gets 0. */
+  List<Integer> positions(List<String> names) {
+    List<String> all =
+        written.tree() instanceof Definition.CreateTable table
+            ? table.columns().stream().map(column -> SqlNames.lower(column.name())).toList()
+            : List.of();
+    return names.stream().map(wanted -> all.indexOf(SqlNames.lower(wanted)) + 1).toList();
+  }
+
+  /** Returns columns as a list in SQL. */
+  String spelled(List<String> columns) {
+    return columns.stream()
+        .map(this::folded)
+        .map(Sequence::spelled)
+        .collect(Collectors.joining(", "));
+  }
+
+  /**
+   * Returns the text of COMMENT ON, or null. The stored form has it in an SQL comment.
+   *
+   * @param column null for the table or view itself
+   */
+  String comment(String column) {
+    String sql = stored.sql();
+    if (!sql.contains(COMMENT) || !(isView() || written.tree() instanceof Definition.CreateTable)) {
+      return null;
+    }
+    String before;
+    if (isView()) {
+      before = column == null ? "/\\*" : "/\\* COLUMN " + Pattern.quote(SqlNames.quoted(column));
+    } else {
+      before = column == null ? "\\( /\\*" : "(?<!\\w)" + Pattern.quote(column) + "[\"`\\]]? /\\*";
+    }
+    Matcher found = Pattern.compile("(?is)" + before + COMMENT + "(.*?) \\*/").matcher(sql);
+    return found.find() ? found.group(1) : null;
   }
 
   String text(Span span) {

@@ -10,27 +10,46 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A type in PostgreSQL's words. A size that the type lacks is null.
  *
  * @param internalName such as {@code int4}, or {@code _int4} for an array
+ * @param sizes the numbers in the declaration's parentheses
  */
-public record DescribedType(String internalName, ColumnType type) {
+public record DescribedType(String internalName, ColumnType type, List<Integer> sizes) {
   static final List<String> BUILT_IN =
       List.of(
           ("bool int2 int4 int8 float4 float8 numeric text varchar bpchar date time timestamp"
-                  + " timestamptz interval uuid json jsonb bytea")
+                  + " timestamptz interval uuid json jsonb bytea inet cidr macaddr xml")
               .split(" "));
 
   private static final String USER_DEFINED = "USER-DEFINED";
+  private static final Pattern SIZES = Pattern.compile("\\(\\s*(\\d{1,9})(?:\\s*,\\s*(\\d{1,9}))?");
+
+  /** PostgreSQL adds the size of a value's header to the modifier of a type of variable length. */
+  private static final int HEADER_BYTES = 4;
+
   private static final int FLOAT_BITS = 24;
   private static final int DOUBLE_BITS = 53;
 
   static DescribedType of(String declaration) {
     ColumnType type = ColumnType.of(declaration);
+    String shown = SqlNames.lower(StoredTypeName.shown(declaration));
+    Matcher sizes = SIZES.matcher(shown);
     return new DescribedType(
-        internalName(type, SqlNames.lower(StoredTypeName.shown(declaration))), type);
+        internalName(type, shown),
+        type,
+        sizes.find()
+            ? Stream.of(sizes.group(1), sizes.group(2))
+                .filter(Objects::nonNull)
+                .map(Integer::valueOf)
+                .toList()
+            : List.of());
   }
 
   /** Describes a type in a routine's signature, where it may also be a domain or a table's row. */
@@ -39,7 +58,7 @@ public record DescribedType(String internalName, ColumnType type) {
     String name = SqlNames.lower(words.unquoted(0));
     String dimension = written.endsWith("]") || words.are(words.size() - 1, "ARRAY") ? "_" : "";
     if (catalog.types().contains(name) || catalog.isUsed(name)) {
-      return new DescribedType(dimension + name, ColumnType.ANY);
+      return new DescribedType(dimension + name, ColumnType.ANY, List.of());
     }
     return of(written.replace("\"", "").replaceFirst("(?i)\\sARRAY\\b", "[]"));
   }
@@ -93,12 +112,12 @@ public record DescribedType(String internalName, ColumnType type) {
           "void",
           "tsvector" ->
           internalName;
-      default -> internalName.startsWith("_") ? "ARRAY" : USER_DEFINED;
+      default -> isArray() ? "ARRAY" : USER_DEFINED;
     };
   }
 
   String nameInCast() {
-    if (internalName.startsWith("_")) {
+    if (isArray()) {
       return element().nameInCast() + "[]";
     }
     return name().equals(USER_DEFINED) || internalName.equals("bpchar") ? internalName : name();
@@ -109,7 +128,41 @@ public record DescribedType(String internalName, ColumnType type) {
     if (type.custom() instanceof EnumType named) {
       return Sequence.spelled(named.name());
     }
+    if (isArray()) {
+      return element().oid() + "[]";
+    }
     return internalName.equals("bpchar") ? name() : nameInCast();
+  }
+
+  boolean isArray() {
+    return internalName.startsWith("_");
+  }
+
+  /** Returns the sizes in one number, as in {@code atttypmod}. It is -1 if there are none. */
+  int modifier() {
+    if (sizes.isEmpty()) {
+      return -1;
+    }
+    return switch (element().internalName) {
+      case "varchar", "bpchar" -> sizes.get(0) + HEADER_BYTES;
+      case "numeric" ->
+          (sizes.get(0) << Short.SIZE) + (sizes.size() > 1 ? sizes.get(1) : 0) + HEADER_BYTES;
+      case "time", "timestamp", "timestamptz" -> sizes.get(0);
+      default -> -1;
+    };
+  }
+
+  /** Returns PostgreSQL's letter for a built-in type's category. */
+  String category() {
+    return switch (internalName) {
+      case "bool" -> "B";
+      case "int2", "int4", "int8", "float4", "float8", "numeric" -> "N";
+      case "text", "varchar", "bpchar", "citext" -> "S";
+      case "date", "time", "timestamp", "timestamptz" -> "D";
+      case "interval" -> "T";
+      case "inet", "cidr" -> "I";
+      default -> "U";
+    };
   }
 
   String schema() {
@@ -117,7 +170,7 @@ public record DescribedType(String internalName, ColumnType type) {
   }
 
   private DescribedType element() {
-    return new DescribedType(internalName.replaceFirst("^_", ""), type);
+    return new DescribedType(internalName.replaceFirst("^_", ""), type, sizes);
   }
 
   Integer length() {

@@ -2,8 +2,10 @@ package dev.lockstep.sql.information;
 
 import dev.lockstep.sql.bind.SchemaViews;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.SetFunction;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -14,8 +16,10 @@ import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -29,38 +33,42 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   public static final String NAME = "information_schema";
 
   private static final Pattern MENTION =
-      Pattern.compile("(?i)pg_|reg(class|type|namespace)|" + NAME);
+      Pattern.compile("(?i)pg_|reg(class|type|namespace)|format_type|_description|" + NAME);
   private static final Set<String> SEQUENCE_CALLS = Set.of("nextval", "currval", "setval");
 
   private final Connection connection;
+  private final ClientDialect dialect;
   private final boolean isStored;
   private final Set<String> names = new TreeSet<>(SqlNames.ORDER);
   private final Set<Expression> lookups = Collections.newSetFromMap(new IdentityHashMap<>());
-  private boolean namesView;
+  private final Set<Expression> vectors = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final List<QueryTree.Named> views = new ArrayList<>();
   private boolean needsAllColumns;
 
   /** Null until a view or a lookup needs it. */
   private DescribedSchema described;
 
-  private InformationSchema(StatementTree tree, Connection connection) {
+  private InformationSchema(StatementTree tree, Connection connection, ClientDialect dialect) {
+    this.dialect = dialect;
     this.connection = connection;
     this.isStored = tree instanceof Definition && !(tree instanceof Definition.CreateTableAs);
     statement(tree);
   }
 
   /** Returns the views for one statement, or null if it names none. */
-  public static InformationSchema of(ParsedStatement statement, Connection connection) {
+  public static InformationSchema of(
+      ParsedStatement statement, Connection connection, ClientDialect dialect) {
     if (!MENTION.matcher(statement.sql()).find()) {
       return null;
     }
-    InformationSchema views = new InformationSchema(statement.tree(), connection);
-    return views.namesView || !views.lookups.isEmpty() ? views : null;
+    InformationSchema found = new InformationSchema(statement.tree(), connection, dialect);
+    return found.views.isEmpty() && found.lookups.isEmpty() ? null : found;
   }
 
   /** Whether a name in FROM means a view of either schema, unless the user has such a table. */
   public static boolean describes(QueryTree.Named table) {
     return SqlNames.same(NAME, table.schema())
-        || (CatalogViews.has(table.name())
+        || (CatalogViews.has(CatalogViews.NAME, table.name())
             && (table.schema() == null || SqlNames.same(CatalogViews.NAME, table.schema())));
   }
 
@@ -76,59 +84,86 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
         || (table.schema() == null && new Catalog(connection).isUsed(table.name()))) {
       return null;
     }
-    String owner = table.schema() == null ? CatalogViews.NAME : SqlNames.lower(table.schema());
+    String owner = ownerOf(table);
     if (isStored) {
       throw Refusal.unsupported("a view or trigger cannot read " + owner + "; query it directly")
           .at(table.span());
     }
-    View<?> view =
-        owner.equals(NAME)
-            ? view(table)
-            : CatalogViews.named(SqlNames.lower(table.name()), schema());
-    return view.subquery(
-        column -> needsAllColumns || names.contains(column),
-        schema().catalog().databaseName().orElse(View.CATALOG));
+    if (!CatalogViews.has(owner, table.name())) {
+      throw Refusal.unsupported(
+              NAME
+                  + "."
+                  + SqlNames.lower(table.name())
+                  + " is not supported; use sqlite_schema, or JDBC's metadata")
+          .at(table.span());
+    }
+    return view(table)
+        .subquery(
+            column -> needsAllColumns || names.contains(column),
+            schema().catalog().databaseName().orElse(View.CATALOG));
+  }
+
+  private static String ownerOf(QueryTree.Named table) {
+    return table.schema() == null ? CatalogViews.NAME : SqlNames.lower(table.schema());
   }
 
   private View<?> view(QueryTree.Named table) throws StatementException, SQLException {
-    DescribedSchema schema = schema();
-    String name = SqlNames.lower(table.name());
-    return switch (name) {
-      case "schemata" -> RelationViews.schemata();
-      case "tables" -> RelationViews.tables(schema);
-      case "views" -> RelationViews.views(schema);
-      case "columns" -> RelationViews.columns(schema);
-      case "sequences" -> RelationViews.sequences(schema);
-      case "routines" -> new RoutineViews(schema.catalog()).routines();
-      case "parameters" -> new RoutineViews(schema.catalog()).parameters();
-      case "triggers" -> new RoutineViews(schema.catalog()).triggers();
-      case "table_constraints" -> ConstraintViews.all(schema);
-      case "key_column_usage" -> ConstraintViews.keyColumns(schema);
-      case "referential_constraints" -> ConstraintViews.references(schema);
-      case "constraint_column_usage" -> ConstraintViews.usedColumns(schema);
-      case "check_constraints" -> ConstraintViews.checks(schema);
-      default ->
-          throw Refusal.unsupported(
-                  NAME + "." + name + " is not supported; use sqlite_schema, or JDBC's metadata")
-              .at(table.span());
-    };
+    return CatalogViews.named(ownerOf(table), SqlNames.lower(table.name()), schema());
   }
 
   @Override
   public String definitionOf(Expression node) throws StatementException, SQLException {
-    return lookups.contains(node) ? ObjectLookup.of(node).sql("?1", schema()) : null;
+    if (vectors.contains(node)) {
+      return views.isEmpty() ? null : Vectors.definitionOf(node);
+    } else if (!lookups.contains(node)) {
+      return null;
+    } else if (CatalogFunctions.isCall(node)) {
+      return CatalogFunctions.definitionOf(node, schema());
+    }
+    ObjectLookup lookup = ObjectLookup.of(node);
+    if (isOid(node.operand(0))) {
+      return lookup.nameOfOid(schema());
+    }
+    return lookup.needsOid() ? null : lookup.sql("?1", schema());
+  }
+
+  /** Whether a value is a column of OIDs in one of the statement's views. */
+  private boolean isOid(Expression value) throws StatementException, SQLException {
+    for (QueryTree.Named table : views) {
+      if (value.form() == Form.COLUMN
+          && CatalogViews.has(ownerOf(table), table.name())
+          && view(table).holdsOids(SqlNames.lower(value.name()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public SetFunction functionOf(QueryTree.Named call) {
+    return !views.isEmpty()
+            && SqlNames.same("generate_subscripts", call.name())
+            && call.arguments().stream().limit(1).anyMatch(Vectors::isVector)
+        ? Vectors.SUBSCRIPTS
+        : null;
   }
 
   private DescribedSchema schema() throws StatementException, SQLException {
     if (described == null) {
-      described = new DescribedSchema(connection);
+      described = new DescribedSchema(connection, dialect);
     }
     return described;
   }
 
   @Override
   protected void join(QueryTree.Join join) {
-    namesView |= join.source() instanceof QueryTree.Named named && describes(named);
+    if (join.source() instanceof QueryTree.Named named) {
+      if (describes(named)) {
+        views.add(named);
+      } else if (Vectors.ignoresSubscripts(named.name())) {
+        named.arguments().stream().filter(Vectors::isVector).forEach(vectors::add);
+      }
+    }
     needsAllColumns |= join.natural() || !join.columns().isEmpty();
     names.addAll(join.using());
     super.join(join);
@@ -138,9 +173,13 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   public void expression(Expression node) {
     super.expression(node);
     needsAllColumns |= node.form() == Form.STAR;
-    if (node.form() == Form.COLUMN) {
+    if (Vectors.takesArrays(node)) {
+      node.operands().stream().filter(Vectors::isVector).forEach(vectors::add);
+    } else if (Vectors.isElement(node)) {
+      vectors.add(node);
+    } else if (node.form() == Form.COLUMN) {
       names.add(node.name());
-    } else if (!isStored && ObjectLookup.of(node) != null) {
+    } else if (!isStored && (ObjectLookup.of(node) != null || CatalogFunctions.isCall(node))) {
       lookups.add(node);
     } else if (node.form() == Form.CALL && SEQUENCE_CALLS.contains(node.name())) {
       // These functions read the name in nextval('s'::regclass) themselves.

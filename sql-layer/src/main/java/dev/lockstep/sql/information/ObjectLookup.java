@@ -18,10 +18,11 @@ import java.util.TreeMap;
  * A cast such as {@code 't'::regclass}, or a call such as {@code to_regclass('t')}. Both find an
  * object's OID by its name. If there is no such object, the cast fails and the call gives NULL.
  *
- * @param type regclass, regtype or regnamespace
+ * @param type regclass, regtype, regnamespace or regprocedure
  */
 record ObjectLookup(Expression node, String type) {
-  private static final Set<String> TYPES = Set.of("regclass", "regtype", "regnamespace");
+  private static final Set<String> TYPES =
+      Set.of("regclass", "regtype", "regnamespace", "regprocedure");
 
   /** Returns null for any other expression. */
   static ObjectLookup of(Expression node) {
@@ -34,6 +35,20 @@ record ObjectLookup(Expression node, String type) {
     return TYPES.contains(type) && node.operands().size() == 1
         ? new ObjectLookup(node, type)
         : null;
+  }
+
+  /** Whether the type is one that only an OID of the catalog can be cast to. */
+  boolean needsOid() {
+    return type.equals("regprocedure");
+  }
+
+  /** Returns the SQL that gives the name of the object whose OID is {@code ?1}. */
+  String nameOfOid(DescribedSchema schema) throws SQLException {
+    String name =
+        needsOid()
+            ? "coalesce(" + CatalogFunctions.ofRoutine(schema, RoutineViews::signature) + ", ?1)"
+            : "?1";
+    return "CASE WHEN ?1 = '%s' THEN '-' ELSE %s END".formatted(Oids.NONE, name);
   }
 
   /** Returns the SQL that gives the OID, given that of the name. */
@@ -62,15 +77,20 @@ record ObjectLookup(Expression node, String type) {
             mustExist ? "lockstep_error(" + Words.string(failure) + ")" : "NULL", names, name);
   }
 
-  private Map<String, String> oidsByName(DescribedSchema schema) throws SQLException {
-    Map<String, String> oids = new TreeMap<>(Map.of(CatalogViews.NO_OID, "-"));
+  private Map<String, String> oidsByName(DescribedSchema schema)
+      throws StatementException, SQLException {
+    Map<String, String> oids = new TreeMap<>(Map.of(Oids.NONE, "-"));
     switch (type) {
-      case "regclass" ->
-          CatalogViews.relations(schema).forEach(each -> put(oids, each.name(), each.oid()));
+      case "regclass" -> {
+        for (String view : CatalogViews.names()) {
+          oids.putAll(Map.of(view, view, CatalogViews.NAME + "." + view, view));
+        }
+        ClassViews.relations(schema).forEach(each -> put(oids, each.name(), each.oid()));
+      }
       case "regtype" -> {
         oids.putAll(Map.of("int", "integer", "decimal", "numeric"));
-        for (CatalogViews.Entry each : CatalogViews.types(schema)) {
-          String oid = CatalogViews.typeOid(each);
+        for (TypeViews.Type each : TypeViews.scalars(schema)) {
+          String oid = each.oid();
           put(oids, each.name(), oid);
           put(oids, oid, oid);
           put(oids, oid + "[]", oid + "[]");

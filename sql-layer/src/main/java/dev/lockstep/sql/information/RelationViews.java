@@ -1,8 +1,6 @@
 package dev.lockstep.sql.information;
 
-import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -26,7 +24,7 @@ final class RelationViews {
   }
 
   static View<?> views(DescribedSchema schema) {
-    return new View<>(schema.tables().stream().filter(DescribedTable::isView).toList())
+    return new View<>(schema.views())
         .name("table", DescribedTable::name)
         .text("view_definition", DescribedTable::query)
         .text("check_option", view -> "NONE")
@@ -47,7 +45,9 @@ final class RelationViews {
         .number("numeric_precision_radix", column -> column.type().radix())
         .number("numeric_scale", column -> column.type().scale())
         .number("datetime_precision", column -> column.type().secondDigits())
+        .nulls("TEXT", "interval_type")
         .text("collation_name", DescribedColumn::collation)
+        .name("domain", DescribedColumn::domain)
         .text("udt_catalog", column -> View.CATALOG)
         .text("udt_schema", column -> column.type().schema())
         .text("udt_name", column -> column.type().internalName())
@@ -66,23 +66,21 @@ final class RelationViews {
         .number("numeric_precision_radix", sequence -> 2)
         .number("numeric_scale", sequence -> 0)
         .text("start_value", sequence -> String.valueOf(sequence.start()))
-        .computed(
-            "minimum_value",
-            sequence ->
-                "iif(%s > 0, '%s', '%s')"
-                    .formatted(increment(sequence), Math.min(1, sequence.start()), Long.MIN_VALUE))
-        .computed(
-            "maximum_value",
-            sequence ->
-                "iif(%s > 0, '%s', '%s')"
-                    .formatted(increment(sequence), Long.MAX_VALUE, Math.max(-1, sequence.start())))
-        .computed("increment", RelationViews::increment)
+        .computed("minimum_value", "TEXT", SequenceViews::minimum)
+        .computed("maximum_value", "TEXT", SequenceViews::maximum)
+        .computed("increment", "TEXT", SequenceViews::increment)
         .flag("cycle_option", sequence -> false);
   }
 
-  private static String increment(Sequence sequence) {
-    return sequence.isCounter()
-        ? "1"
-        : "(SELECT max(increment_by) FROM main." + Words.name(sequence.name()) + ")";
+  /** Lists the columns from which generated columns are computed. */
+  static View<?> generatedFrom(DescribedSchema schema) throws SQLException {
+    record Use(DescribedColumn generated, String source) {}
+    return new View<>(
+            schema.columns().stream()
+                .flatMap(column -> column.sources().stream().map(name -> new Use(column, name)))
+                .toList())
+        .name("table", use -> use.generated().table().name())
+        .text("column_name", Use::source)
+        .text("dependent_column", use -> use.generated().name());
   }
 }

@@ -3,13 +3,17 @@ package dev.lockstep.sql.information;
 import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.text.Words;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A view with one row for each of some objects. Its methods add columns, in their order. */
 final class View<T> {
@@ -18,29 +22,74 @@ final class View<T> {
 
   static final String SCHEMA = "public";
 
-  /** A column. If it is computed, its values are SQL expressions. */
-  private record Column<T>(String name, String type, boolean computed, Function<T, ?> value) {}
+  private enum Kind {
+    CONSTANT,
+    OID,
+    /** The values are SQL expressions. */
+    COMPUTED
+  }
+
+  /** A column, with its type in SQL and the value for each row's number. */
+  private record Column(String name, String type, Kind kind, IntFunction<?> value) {}
 
   private final List<T> objects;
-  private final List<Column<T>> columns = new ArrayList<>();
+  private final List<Column> columns = new ArrayList<>();
 
   View(List<T> objects) {
     this.objects = objects;
   }
 
-  View<T> text(String name, Function<T, String> value) {
-    columns.add(new Column<>(name, "TEXT", false, value));
+  /** Returns a view about things that Lockstep does not have. */
+  static View<Object> empty() {
+    return new View<>(List.of());
+  }
+
+  private View<T> add(String name, String type, Kind kind, Function<T, ?> value) {
+    columns.add(new Column(name, type, kind, row -> value.apply(objects.get(row))));
     return this;
+  }
+
+  View<T> text(String name, Function<T, String> value) {
+    return add(name, "TEXT", Kind.CONSTANT, value);
+  }
+
+  View<T> oid(String name, Function<T, String> value) {
+    return add(name, "TEXT", Kind.OID, value);
   }
 
   View<T> number(String name, Function<T, Integer> value) {
-    columns.add(new Column<>(name, "INTEGER", false, value));
+    return add(name, "INTEGER", Kind.CONSTANT, value);
+  }
+
+  /** Adds an array whose elements need no quotes. */
+  View<T> array(String name, String elementType, Function<T, List<?>> value) {
+    return add(
+        name,
+        elementType + "[]",
+        Kind.CONSTANT,
+        value.andThen(
+            all ->
+                all == null
+                    ? null
+                    : all.stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(",", "{", "}"))));
+  }
+
+  /** Adds a value that is not part of the schema, and so is read when the query runs. */
+  View<T> computed(String name, String type, Function<T, String> expression) {
+    return add(name, type, Kind.COMPUTED, expression);
+  }
+
+  /** Adds columns that are NULL in all rows. */
+  View<T> nulls(String type, String... names) {
+    Stream.of(names).forEach(name -> add(name, type, Kind.CONSTANT, object -> null));
     return this;
   }
 
-  /** Adds a text that is not part of the schema, and so is read when the query runs. */
-  View<T> computed(String name, Function<T, String> expression) {
-    columns.add(new Column<>(name, "TEXT", true, expression));
+  /** Adds columns of OIDs that refer to nothing. */
+  View<T> noOids(String... names) {
+    Stream.of(names).forEach(name -> oid(name, object -> Oids.NONE));
     return this;
   }
 
@@ -49,8 +98,7 @@ final class View<T> {
   }
 
   View<T> bool(String name, Predicate<T> value) {
-    columns.add(new Column<>(name, "BOOLEAN", false, value::test));
-    return this;
+    return add(name, "BOOLEAN", Kind.CONSTANT, value::test);
   }
 
   /** Adds the three parts of a name, such as table_catalog, table_schema and table_name. */
@@ -60,6 +108,42 @@ final class View<T> {
         .text(prefix + "_name", name);
   }
 
+  /** Returns the types of the columns by their names, in their order. */
+  Map<String, String> types() {
+    Map<String, String> types = new LinkedHashMap<>();
+    columns.forEach(column -> types.put(column.name(), column.type()));
+    return types;
+  }
+
+  boolean holdsOids(String name) {
+    return columns.stream().anyMatch(each -> each.kind() == Kind.OID && each.name().equals(name));
+  }
+
+  /** Appends another view's rows. They have NULL in the columns that it lacks. */
+  View<?> followedBy(View<?> other) {
+    int own = objects.size();
+    View<Integer> both =
+        new View<>(IntStream.range(0, own + other.objects.size()).boxed().toList());
+    for (Column column : columns) {
+      IntFunction<?> further = other.valueOf(column.name());
+      both.add(
+          column.name(),
+          column.type(),
+          column.kind(),
+          row -> row < own ? column.value().apply(row) : further.apply(row - own));
+    }
+    return both;
+  }
+
+  private IntFunction<?> valueOf(String name) {
+    for (Column column : columns) {
+      if (column.name().equals(name)) {
+        return column.value();
+      }
+    }
+    return row -> null;
+  }
+
   /**
    * Returns the rows with the wanted columns. They travel as one JSON text, which is far cheaper to
    * translate than VALUES. A column with one value stays out of that text.
@@ -67,10 +151,10 @@ final class View<T> {
   String subquery(Predicate<String> wanted, String database) {
     List<String> outputs = new ArrayList<>();
     List<List<String>> varying = new ArrayList<>();
-    for (Column<T> column : columns.stream().filter(each -> wanted.test(each.name())).toList()) {
+    for (Column column : columns.stream().filter(each -> wanted.test(each.name())).toList()) {
       List<String> values =
-          objects.stream()
-              .map(object -> Objects.toString(column.value().apply(object), null))
+          IntStream.range(0, objects.size())
+              .mapToObj(row -> Objects.toString(column.value().apply(row), null))
               .map(
                   value ->
                       CATALOG.equals(value) && column.name().contains("catalog") ? database : value)
@@ -78,7 +162,7 @@ final class View<T> {
       String sql;
       if (values.stream().allMatch(Objects::isNull)) {
         sql = "NULL";
-      } else if (column.computed()) {
+      } else if (column.kind() == Kind.COMPUTED) {
         sql =
             IntStream.range(0, values.size())
                 .mapToObj(i -> " WHEN " + i + " THEN " + values.get(i))

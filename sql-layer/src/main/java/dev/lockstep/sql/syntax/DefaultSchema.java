@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * built-in functions and types. This precedes parsing, so it holds for every kind of statement.
  */
 public final class DefaultSchema {
-  private static final Pattern MENTION = Pattern.compile("(?i)public|pg_catalog");
+  private static final Pattern MENTION = Pattern.compile("(?i)public|pg_catalog|_pg_");
 
   /** Leaves out operators such as + and =, whose precedence differs inside OPERATOR(…). */
   private static final Pattern OPERATOR =
@@ -65,6 +65,9 @@ public final class DefaultSchema {
   private String replacement(int index) {
     if (isPrefix(index, "public") && !qualifiers.contains(words.tokens().get(index).start())) {
       return commonTables.contains(SqlNames.lower(words.unquoted(index + 2))) ? "main" : "";
+    }
+    if (isPrefix(index, "information_schema") && words.isSymbol(index + 3, '(')) {
+      return "";
     }
     // The tables of PostgreSQL's catalog keep their schema.
     return isPrefix(index, "pg_catalog")
