@@ -89,7 +89,8 @@ final class BoundValues {
         List.copyOf(warnings),
         List.of(),
         last.resultTypes(),
-        new StatementTypes(last.description().columns(), parameters));
+        new StatementTypes(last.description().columns(), parameters),
+        Set.of());
   }
 
   ModeEffects effects(String sql, List<Field> columns) {
