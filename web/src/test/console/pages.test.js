@@ -154,7 +154,7 @@ test("Statements shows totals and slow requests, with plans and without literals
   await page.getByLabel("Filter statements").fill("sum(i)");
   await card(page, "Totals").getByRole("row").nth(2).waitFor({ state: "detached" });
   await card(page, "Totals").getByText(`LIMIT ?), "${MARKUP}"`).dispatchEvent("click");
-  await see(dialog.locator(".tree"), `SCAN ${MARKUP}`);
+  await see(dialog.locator(".tree"), `Seq Scan on ${MARKUP}`);
   await see(dialog, "without the parameters");
   await page.keyboard.press("Escape");
   await card(page, "Slow requests").getByRole("button").first().dispatchEvent("click");

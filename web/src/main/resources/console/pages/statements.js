@@ -70,7 +70,7 @@ function totalsTable(rows, sortButton) {
   return table(
     rows,
     [
-      ["Statement", (row) => statementButton(row, showCurrentPlan), "wide"],
+      ["Statement", (row) => statementButton(row, showStatement), "wide"],
       [
         sortButton("Total time", "total_millis"),
         (row) => [
@@ -111,7 +111,7 @@ function slowTable(rows) {
   return table(
     rows,
     [
-      ["Statement", (row) => statementButton(row, showRecordedPlan), "wide"],
+      ["Statement", (row) => statementButton(row, showSlowRequest), "wide"],
       ["Ended (UTC)", (row) => row.ended.replace(/\.\d+$/, "")],
       ["Time", (row) => h("b", duration(row.millis)), "number"],
       ["Waiting", (row) => duration(row.waiting_millis), "number"],
@@ -136,19 +136,20 @@ function statementButton(row, showDetails) {
 }
 
 /** @param {Row} row */
-async function showCurrentPlan({ text }) {
+async function showStatement({ text }) {
   const plans = await Promise.all(
     (await split(text)).map((sql) => planTree(sql).catch(errorNotice)),
   );
   return dialog("Statement and plan", [h("pre", text), ...plans]);
 }
 
-/** @param {Row} row */
-function showRecordedPlan({ text, plan, connection_id, application }) {
-  return dialog(`Slow request of ${connection_id} ${application}`, [
-    h("pre", text),
-    plan &&
-      h("p", "This plan was made afterwards, without the parameters. Another one may have run."),
-    plan && h("pre", plan),
-  ]);
+/**
+ * For a request without a readable plan, such as a call, shows the plans that the node has noted.
+ * @param {Row} row
+ */
+async function showSlowRequest({ text, plan, connection_id, application }) {
+  const plans = await split(text)
+    .then((statements) => Promise.all(statements.map(planTree)))
+    .catch(() => [plan && h("pre", plan)]);
+  return dialog(`Slow request of ${connection_id} ${application}`, [h("pre", text), ...plans]);
 }

@@ -14,12 +14,15 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.StepCost;
+import dev.lockstep.sql.analysis.PlanReport;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.PairwiseCalls;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.runtime.connection.QueryMemory;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.SqlMode;
@@ -37,6 +40,7 @@ import dev.lockstep.sql.syntax.DatabaseCommand;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementSplitter;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -81,6 +85,19 @@ public record Plan(
    */
   public record Statement(
       StatementCall call, AnalyzedStatement analyzed, int tableDigest, List<String> textUpdates) {
+    /**
+     * Returns the call whose rows answer this query. For a readable plan, makes the report first.
+     *
+     * @param notes lines for the end of such a report
+     */
+    StatementCall toRun(SqliteReader reader, QueryMemory room, List<String> notes)
+        throws SQLException {
+      return analyzed.planRequest() == null
+          ? call
+          : new StatementCall(
+              PlanReport.query(reader, room, analyzed, call.parameterRows().get(0), notes));
+    }
+
     private Statement withPortableCasts() {
       // DDL would store the replacement, and a row lock has SQL of its own.
       if (analyzed.kind() == StatementKind.DDL || analyzed.lock() != null) {

@@ -81,7 +81,7 @@ public final class QueryRunner {
     for (Plan.Statement statement : plan.statements()) {
       permissions.check(statement.analyzed(), results.statement(), reader, state.schemaVersion());
       showSystem(statement.analyzed().systemRead(), lease);
-      StatementCall call = statement.call();
+      StatementCall call = statement.toRun(reader, results.room(), List.of());
       Tick tick = clock == null ? null : clock.next(call.parameterRows().size());
       if (statement.analyzed().program() != null) {
         results.add(runProgram(execute, call, reader, results, tick));

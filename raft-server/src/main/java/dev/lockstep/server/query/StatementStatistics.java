@@ -63,7 +63,7 @@ public final class StatementStatistics {
 
   /** Keywords that form a prefix of another statement, as in {@code EXPLAIN QUERY PLAN SELECT}. */
   private static final Set<String> BEFORE_STATEMENT =
-      Set.of("EXPLAIN", "QUERY", "PLAN", "LOCKSTEP");
+      Set.of("EXPLAIN", "QUERY", "PLAN", "LOCKSTEP", "ANALYZE", "VERBOSE");
 
   private static final StatementCall COMMIT = new StatementCall("COMMIT");
 

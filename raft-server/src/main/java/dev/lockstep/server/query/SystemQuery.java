@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.execute.RowEncoder;
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class SystemQuery {
   private static final Logger LOG = LoggerFactory.getLogger(SystemQuery.class);
+
+  private static final String COMMITTED_ONLY = "Note: The plan sees only what is committed.";
 
   private final ServedDatabase database;
   private final SystemContent system;
@@ -94,11 +97,12 @@ public final class SystemQuery {
     try {
       PinnedState state = PinnedState.of(database, reader, 0);
       traits.useZone(reader);
+      StatementCall call = statement.toRun(reader, transaction.room(), List.of(COMMITTED_ONLY));
       StatementResult result =
           reader.within(
               transaction.room(),
-              List.of(statement.call().sql()),
-              () -> read(reader, statement, maxRows, transaction.resultBytesMax()));
+              List.of(call.sql()),
+              () -> read(reader, call, maxRows, transaction.resultBytesMax()));
       return new ServerMessage.Executed(state.index(), false, List.of(result));
     } catch (SQLException e) {
       throw refusal(e);
@@ -153,10 +157,10 @@ public final class SystemQuery {
   }
 
   private static StatementResult read(
-      SqliteReader reader, Plan.Statement statement, long maxRows, int bytesMax)
+      SqliteReader reader, StatementCall call, long maxRows, int bytesMax)
       throws SQLException, RefusedException {
-    PreparedStatement query = reader.prepare(statement.call().sql());
-    boolean onRow = Stepping.start(query, statement.call().parameterRows().get(0));
+    PreparedStatement query = reader.prepare(call.sql());
+    boolean onRow = Stepping.start(query, call.parameterRows().get(0));
     try {
       List<Column> columns =
           ResultColumns.of(query).stream()

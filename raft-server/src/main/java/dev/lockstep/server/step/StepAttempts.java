@@ -233,6 +233,7 @@ final class StepAttempts {
    */
   private static boolean isSystemQuery(Plan plan, ActiveTransaction active) {
     return plan.systemRead() != null
+        || (plan.isOfTheNode() && plan.statements().get(0).analyzed().planRequest() != null)
         || (plan.nodeValues() == NodeValues.FUNCTION && !plan.usesSession())
         || (plan.isOfTheNode() && active.isConfinedToSnapshot());
   }

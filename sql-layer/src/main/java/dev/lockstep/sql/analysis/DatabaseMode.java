@@ -1,6 +1,7 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.bind.SchemaViews;
+import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
@@ -118,6 +119,11 @@ final class DatabaseMode {
     } finally {
       catalogReads += views.wasRead() ? 1 : 0;
     }
+  }
+
+  BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
+    InformationSchema views = InformationSchema.of(statement, connection);
+    return translator.bind(statement, views == null ? SchemaViews.NONE : views);
   }
 
   /** See {@link StandardTranslator#chooseOverloads}. */

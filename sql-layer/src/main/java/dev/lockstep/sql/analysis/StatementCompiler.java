@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.explain.ExplainClause;
 import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
@@ -82,7 +83,11 @@ public final class StatementCompiler {
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape shape = StatementShape.of(sql);
+    ExplainClause explain = ExplainClause.of(shape, dialect().isPostgresql());
     try {
+      if (explain != null) {
+        return List.of(new ExplainPlan(this).analyze(shape, explain));
+      }
       return mode.isStandard() ? new CallCompiler(this).analyze(shape) : analyzeSql(shape);
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();

@@ -118,6 +118,12 @@ public final class StandardTranslator {
     return translate(ParsedStatement.of(sql, Dialect.UNAMBIGUOUS_SQLITE));
   }
 
+  /** Binds a statement without lowering it. */
+  public BoundStatement bind(ParsedStatement statement, SchemaViews views)
+      throws StatementException, SQLException {
+    return binder.bind(statement, views);
+  }
+
   /** See {@link Binder#chooseOverloads}. */
   public List<StoredCall> chooseOverloads(
       ParsedStatement statement, SchemaViews views, Map<String, SqlType> variables)

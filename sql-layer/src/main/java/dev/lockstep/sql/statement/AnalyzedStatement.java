@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * @param insertTarget the table of an INSERT or REPLACE without RETURNING, or null
  * @param systemRead its use of the {@code lockstep} schema, or null
  * @param explanation the result of EXPLAIN LOCKSTEP, or null
+ * @param planRequest what an EXPLAIN needs to show a readable plan, or null
  * @param access the change to users or privileges, or null
  * @param lock the row lock requested by FOR UPDATE, or null
  * @param sharesLock whether it has FOR SHARE or is a LOCK TABLE. Neither locks anything, so the
@@ -51,6 +52,7 @@ public record AnalyzedStatement(
     InsertTarget insertTarget,
     SystemRead systemRead,
     Explanation explanation,
+    PlanRequest planRequest,
     AccessChange access,
     RowLock lock,
     boolean sharesLock,
@@ -148,6 +150,14 @@ public record AnalyzedStatement(
         .nodeValues(NodeValues.ALONE)
         .columns(List.of(new ColumnInfo("item", "", "TEXT"), new ColumnInfo("value", "", "TEXT")))
         .explanation(explanation)
+        .build();
+  }
+
+  /** Returns a copy of an EXPLAIN QUERY PLAN that answers with the lines of a readable plan. */
+  public AnalyzedStatement withPlanRequest(PlanRequest request) {
+    return copy()
+        .planRequest(request)
+        .columns(List.of(new ColumnInfo(PlanRequest.LABEL, "", "TEXT")))
         .build();
   }
 

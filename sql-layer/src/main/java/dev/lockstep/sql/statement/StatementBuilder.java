@@ -21,6 +21,7 @@ public final class StatementBuilder {
   private InsertTarget insertTarget;
   private SystemRead systemRead;
   private Explanation explanation;
+  private PlanRequest planRequest;
   private AccessChange access;
   private RowLock lock;
   private boolean sharesLock;
@@ -51,6 +52,7 @@ public final class StatementBuilder {
     insertTarget = original.insertTarget();
     systemRead = original.systemRead();
     explanation = original.explanation();
+    planRequest = original.planRequest();
     access = original.access();
     lock = original.lock();
     sharesLock = original.sharesLock();
@@ -122,6 +124,11 @@ public final class StatementBuilder {
     return this;
   }
 
+  StatementBuilder planRequest(PlanRequest value) {
+    planRequest = value;
+    return this;
+  }
+
   StatementBuilder access(AccessChange value) {
     access = value;
     return this;
@@ -182,6 +189,7 @@ public final class StatementBuilder {
         insertTarget,
         systemRead,
         explanation,
+        planRequest,
         access,
         lock,
         sharesLock,

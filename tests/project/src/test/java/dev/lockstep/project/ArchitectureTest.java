@@ -115,6 +115,7 @@ final class ArchitectureTest {
       "routine.procedure",
       "routine.block",
       // What drives the stages.
+      "explain",
       "analysis",
       "file"
     };

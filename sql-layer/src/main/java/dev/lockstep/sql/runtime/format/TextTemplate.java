@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Implements {@code format()}, and the quoting of names and literals. */
-final class TextTemplate {
+public final class TextTemplate {
   private static final Pattern SPECIFIER =
       Pattern.compile(
           "%(?:%|(?:(?<position>[1-9]\\d{0,5})\\$)?(?<left>-*+)(?<width>\\d{1,9})?(?<type>[sIL]))?");
@@ -84,7 +84,7 @@ final class TextTemplate {
     return identifier(text(value));
   }
 
-  static String identifier(String name) {
+  public static String identifier(String name) {
     return PLAIN_NAME.matcher(name).matches() && !KEYWORDS.contains(name)
         ? name
         : SqlNames.quoted(name);
