@@ -37,7 +37,10 @@ final class ConnectionMetaDataSource implements MetaDataSource {
 
   @Override
   public String url() {
-    return connection.settings().url();
+    ConnectionSettings settings = connection.settings();
+    return settings.isPostgresql()
+        ? ConnectionUrl.forPgjdbc(settings.nodes(), database())
+        : settings.url();
   }
 
   @Override

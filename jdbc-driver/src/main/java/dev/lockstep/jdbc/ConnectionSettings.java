@@ -16,6 +16,7 @@ import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.protocol.scram.ScramPassword;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,6 +48,8 @@ final class ConnectionSettings {
   private final Map<String, String> texts = new HashMap<>();
   private final Map<String, Object> values = new HashMap<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final List<String> openingStatements = new ArrayList<>();
+  private String searchPath = "";
 
   ConnectionSettings(String url, List<NodeAddress> nodes, String database) {
     this.url = url;
@@ -145,6 +148,24 @@ final class ConnectionSettings {
     return texts.getOrDefault(
         property.name(),
         hasDefaultOfDialect(property) ? POSTGRESQL_DEFAULTS.get(property) : property.defaultText());
+  }
+
+  /** Returns the schemas of pgjdbc's property {@code currentSchema}, or an empty text. */
+  String searchPath() {
+    return searchPath;
+  }
+
+  void setSearchPath(String schemas) {
+    searchPath = schemas;
+  }
+
+  /** Returns the statements with which a session begins. */
+  List<String> openingStatements() {
+    return List.copyOf(openingStatements);
+  }
+
+  void addOpeningStatement(String sql) {
+    openingStatements.add(sql);
   }
 
   /** Records a warning about an ignored setting, for {@code Connection.getWarnings()}. */

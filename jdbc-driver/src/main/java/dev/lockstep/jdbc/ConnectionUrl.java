@@ -2,6 +2,8 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.NodeAddress;
+import dev.lockstep.protocol.Dialects;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -9,8 +11,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
  * Parses the driver's two URL forms, {@code
@@ -32,6 +34,9 @@ final class ConnectionUrl {
    */
   private static final String ALIAS = "sqlite:";
 
+  /** Like {@link #ALIAS}, for tools that look for PostgreSQL. It implies that dialect. */
+  private static final String POSTGRESQL = Dialects.POSTGRESQL + ":";
+
   /**
    * The URL segment after {@link #PREFIX} that selects an embedded database, as in {@code
    * jdbc:lockstep:embedded:data}.
@@ -39,6 +44,14 @@ final class ConnectionUrl {
   private static final String EMBEDDED = "embedded:";
 
   private static final int HOSTS_MAX = 64;
+
+  /**
+   * A property as the application has given it.
+   *
+   * @param before how messages call what precedes it in the URL; null if it is not from the URL
+   * @param mayBeQuoted false if the name could be the rest of a password with an ampersand
+   */
+  private record Given(String name, String value, String before, boolean mayBeQuoted) {}
 
   private ConnectionUrl() {}
 
@@ -55,10 +68,15 @@ final class ConnectionUrl {
    */
   static ConnectionSettings parse(String url, Properties properties) throws SQLException {
     String rest = url.substring(PREFIX.length());
+    String implied = "";
     if (rest.startsWith(ALIAS)) {
       rest = rest.substring(ALIAS.length());
+    } else if (rest.startsWith(POSTGRESQL)) {
+      rest = rest.substring(POSTGRESQL.length());
+      implied = Dialects.PROPERTY + "=" + Dialects.POSTGRESQL + "&";
     }
     int query = rest.indexOf('?');
+    String listed = implied + (query < 0 ? "" : rest.substring(query + 1));
     String shown = query < 0 ? url : url.substring(0, url.indexOf('?'));
     if (rest.startsWith(EMBEDDED)) {
       String place =
@@ -66,10 +84,7 @@ final class ConnectionUrl {
       if (place.isBlank() || place.equals("memory:")) {
         throw malformed("a directory, or memory: and a name, is expected after 'embedded:'");
       }
-      return withProperties(
-          new ConnectionSettings(shown, place),
-          query < 0 ? "" : rest.substring(query + 1),
-          properties);
+      return withProperties(new ConnectionSettings(shown, place), given(listed), properties);
     }
     if (!rest.startsWith("//")) {
       throw malformed("'//' and the nodes are expected after 'jdbc:lockstep:'");
@@ -91,17 +106,67 @@ final class ConnectionUrl {
     }
     return withProperties(
         new ConnectionSettings(shown, nodes(path.substring(0, slash)), database),
-        query < 0 ? "" : rest.substring(query + 1),
+        given(listed),
         properties);
   }
 
   private static ConnectionSettings withProperties(
-      ConnectionSettings settings, String query, Properties properties) throws SQLException {
-    setAll(settings, query);
-    for (Map.Entry<Object, Object> property : allOf(properties).entrySet()) {
-      settings.set(property.getKey().toString(), property.getValue().toString());
+      ConnectionSettings settings, List<Given> given, Properties properties) throws SQLException {
+    allOf(properties)
+        .forEach(
+            (name, value) -> given.add(new Given(name.toString(), value.toString(), null, true)));
+    // The dialect decides what the other properties mean, wherever it stands.
+    for (Given property : given) {
+      if (property.name().equals(ConnectionProperty.DIALECT.name())) {
+        settings.set(property.name(), property.value());
+      }
+    }
+    for (Given property : given) {
+      if (!property.name().equals(ConnectionProperty.DIALECT.name())) {
+        set(settings, property);
+      }
     }
     return settings;
+  }
+
+  private static void set(ConnectionSettings settings, Given property) throws SQLException {
+    String name = property.name();
+    if (settings.isPostgresql() && PgjdbcProperties.take(settings, name, property.value())) {
+      return;
+    }
+    boolean isKnown = ConnectionSettings.isProperty(name);
+    if (!isKnown && settings.isPostgresql() && !ConnectionProperty.resemblesOne(name)) {
+      String shown =
+          property.mayBeQuoted() ? "the property '" + name + "'" : "a property after the password";
+      PgjdbcProperties.ignore(settings, name, property.value(), shown);
+    } else if (isKnown || property.before() == null) {
+      settings.set(name, property.value());
+    } else {
+      String unknown =
+          ConnectionProperty.resemblesOne(name)
+              ? "property '" + name + "'"
+              : "such property as the one after " + property.before();
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "there is no "
+              + unknown
+              + "; was "
+              + ConnectionProperty.nearestName(name)
+              + " meant? Write '&' in a value as %26");
+    }
+  }
+
+  /**
+   * Returns the URL that pgjdbc would report, by which libraries recognise PostgreSQL. It always
+   * has the ports, so it cannot lead pgjdbc to a PostgreSQL server on the same host.
+   *
+   * @param nodes empty for an embedded node
+   */
+  static String forPgjdbc(List<NodeAddress> nodes, String database) {
+    String hosts = nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
+    return "jdbc:postgresql://"
+        + (nodes.isEmpty() ? "embedded.invalid" : hosts)
+        + "/"
+        + URLEncoder.encode(database, StandardCharsets.UTF_8);
   }
 
   /** Copies the properties including their defaults, which {@code entrySet()} omits. */
@@ -175,8 +240,10 @@ final class ConnectionUrl {
     throw malformed("a port is a number from 1 to 65535, and that of " + which + " is not");
   }
 
-  private static void setAll(ConnectionSettings settings, String query) throws SQLException {
+  private static List<Given> given(String query) throws SQLException {
+    List<Given> given = new ArrayList<>();
     String before = "'?'";
+    boolean followsPassword = false;
     for (String property : query.split("&", -1)) {
       if (property.isEmpty()) {
         continue;
@@ -186,21 +253,14 @@ final class ConnectionUrl {
         throw malformed("name=value is expected after " + before + "; write '&' in a value as %26");
       }
       String name = decode(property.substring(0, equals), "a property's name after " + before);
-      if (!ConnectionSettings.isProperty(name)) {
-        String unknown =
-            ConnectionProperty.resemblesOne(name)
-                ? "property '" + name + "'"
-                : "such property as the one after " + before;
-        throw DriverSqlState.INVALID_ARGUMENT.exception(
-            "there is no "
-                + unknown
-                + "; was "
-                + ConnectionProperty.nearestName(name)
-                + " meant? Write '&' in a value as %26");
-      }
-      settings.set(name, decode(property.substring(equals + 1), "property " + name));
-      before = "property " + name;
+      String place =
+          ConnectionSettings.isProperty(name) ? "property " + name : "an unknown property";
+      given.add(
+          new Given(name, decode(property.substring(equals + 1), place), before, !followsPassword));
+      before = place;
+      followsPassword |= name.equals(ConnectionProperty.PASSWORD.name());
     }
+    return given;
   }
 
   /**

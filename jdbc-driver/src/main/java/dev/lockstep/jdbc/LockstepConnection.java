@@ -7,6 +7,7 @@ import dev.lockstep.jdbc.client.ReplicaOptions;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.metadata.LockstepDatabaseMetaData;
+import dev.lockstep.jdbc.metadata.PostgresMetaData;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
@@ -51,6 +52,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   private final ConnectionIsolation isolation;
   private final Savepoints savepoints = new Savepoints(this);
   private final LazySideConnection side = new LazySideConnection(this);
+  private final ConnectionSchema schema = new ConnectionSchema(this);
   private final ClientInfo clientInfo;
   private volatile boolean autoCommit = true;
   private volatile boolean readOnly;
@@ -88,6 +90,8 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
         connection.client.useReplica(replica);
       }
       RequestedMode.establish(connection);
+      connection.schema.establish(settings.searchPath());
+      connection.runOpeningStatements();
       return connection;
     } catch (SQLException | RuntimeException | Error e) {
       connection.close();
@@ -123,7 +127,17 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     readOnly = settings.get(ConnectionProperty.READ_ONLY);
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
     clientInfo.reset();
+    schema.reset();
+    runOpeningStatements();
     warnings = null;
+  }
+
+  private void runOpeningStatements() throws SQLException {
+    for (String sql : settings.openingStatements()) {
+      try (Statement statement = createStatement()) {
+        statement.execute(sql);
+      }
+    }
   }
 
   ConnectionIsolation isolation() {
@@ -490,14 +504,25 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public DatabaseMetaData getMetaData() throws SQLException {
     checkOpen();
-    return new LockstepDatabaseMetaData(new ConnectionMetaDataSource(this));
+    ConnectionMetaDataSource source = new ConnectionMetaDataSource(this);
+    return hasPostgresCatalog()
+        ? new PostgresMetaData(source)
+        : new LockstepDatabaseMetaData(source);
   }
 
-  /** Returns null. Liquibase would take the database's name for a schema, and find no tables. */
+  /** With {@code sqlMode=any}, even PostgreSQL's dialect may meet a database in SQLite's mode. */
+  private boolean hasPostgresCatalog() {
+    return isPostgresql() && isStandardMode();
+  }
+
+  /**
+   * Returns the database in PostgreSQL's dialect. Otherwise returns null: in SQLite, Liquibase
+   * would take the database's name for a schema, and find no tables.
+   */
   @Override
   public String getCatalog() throws SQLException {
     checkOpen();
-    return null;
+    return hasPostgresCatalog() ? client.database() : null;
   }
 
   /** Refuses another database, whose writes would go to this one. Ignores all other names. */
@@ -513,16 +538,18 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public String getSchema() throws SQLException {
     checkOpen();
-    return SCHEMA;
+    return hasPostgresCatalog() ? schema.name() : SCHEMA;
   }
 
   @Override
-  public void setSchema(String schema) throws SQLException {
+  public void setSchema(String name) throws SQLException {
     checkOpen();
-    boolean isSynonym = "public".equalsIgnoreCase(schema) && isStandardMode();
-    if (schema != null && !schema.isEmpty() && !schema.equalsIgnoreCase(SCHEMA) && !isSynonym) {
+    boolean isSynonym = "public".equalsIgnoreCase(name) && isStandardMode();
+    if (hasPostgresCatalog()) {
+      schema.set(name);
+    } else if (name != null && !name.isEmpty() && !name.equalsIgnoreCase(SCHEMA) && !isSynonym) {
       throw DriverSqlState.INVALID_ARGUMENT.exception(
-          "there is no schema '" + schema + "': the only one is " + SCHEMA);
+          "there is no schema '" + name + "': the only one is " + SCHEMA);
     }
   }
 

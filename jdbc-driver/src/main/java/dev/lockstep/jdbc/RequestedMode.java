@@ -36,16 +36,20 @@ final class RequestedMode {
       throw DriverSqlState.WRONG_SQL_MODE.exception(
           "sqlMode=standard needs newer nodes: upgrade them");
     }
+    String property =
+        connection.settings().isSet(ConnectionProperty.SQL_MODE)
+            ? "sqlMode=standard"
+            : "dialect=postgresql needs the standard mode";
     try (Statement statement = connection.createStatement()) {
-      if (needsSwitch(statement)) {
-        switchMode(statement);
+      if (needsSwitch(statement, property)) {
+        switchMode(statement, property);
       }
     }
     // Refresh the connection's cached SQL mode before the application binds any parameter.
     connection.getClientInfo(ConnectionProperty.SQL_MODE.name());
   }
 
-  private static void switchMode(Statement statement) throws SQLException {
+  private static void switchMode(Statement statement, String property) throws SQLException {
     try {
       statement.execute(SWITCH);
     } catch (SQLException e) {
@@ -55,20 +59,22 @@ final class RequestedMode {
       throw DriverSqlState.exception(
           e.getSQLState(),
           e.getErrorCode(),
-          "sqlMode=standard, but the database is in SQLite's mode, and this user may not switch it."
+          property
+              + ", but the database is in SQLite's mode, and this user may not switch it."
               + " An administrator must run "
               + SWITCH,
           e);
     }
   }
 
-  private static boolean needsSwitch(Statement statement) throws SQLException {
+  private static boolean needsSwitch(Statement statement, String property) throws SQLException {
     try (ResultSet row = statement.executeQuery(MODE_AND_TABLES)) {
       row.next();
       boolean standard = row.getBoolean(1);
       if (!standard && row.getBoolean(2)) {
         throw DriverSqlState.WRONG_SQL_MODE.exception(
-            "sqlMode=standard, but the database has tables in SQLite's mode. Connect without the"
+            property
+                + ", but the database has tables in SQLite's mode. Connect without the"
                 + " property; to switch the database for good, an administrator must then run "
                 + SWITCH);
       }

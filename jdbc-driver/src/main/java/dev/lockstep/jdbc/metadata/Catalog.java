@@ -60,12 +60,12 @@ final class Catalog {
   record Table(String name, String type) {
     /**
      * Returns whether this is an internal table of SQLite, a virtual table's shadow table, or the
-     * view that stores an enum, a domain, a routine or a function trigger.
+     * view that stores an enum, a domain, a routine, a function trigger or the schema's name.
      */
     boolean isSystem() {
       return type.equals("shadow")
           || name.regionMatches(true, 0, "sqlite_", 0, 7)
-          || (isView() && name.matches("(?s)lockstep_(type|routine|trigger)_.*"));
+          || (isView() && name.matches("(?s)lockstep_((type|routine|trigger)_.*|schema)"));
     }
 
     boolean isView() {
@@ -444,7 +444,7 @@ final class Catalog {
    * Returns a LIKE pattern that matches exactly this name. As an exception, null and "%" yield a
    * pattern that matches all names.
    */
-  private static String exactly(String name) {
+  static String exactly(String name) {
     return name == null || name.equals("%")
         ? "%"
         : name.replace("\\", "\\\\").replace("%", "\\%").replace("_", "\\_");

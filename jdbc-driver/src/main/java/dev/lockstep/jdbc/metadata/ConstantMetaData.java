@@ -27,17 +27,17 @@ abstract class ConstantMetaData implements DatabaseMetaData {
   }
 
   @Override
-  public final boolean storesLowerCaseIdentifiers() {
+  public boolean storesLowerCaseIdentifiers() {
     return false;
   }
 
   @Override
-  public final boolean storesMixedCaseIdentifiers() {
+  public boolean storesMixedCaseIdentifiers() {
     return true;
   }
 
   @Override
-  public final boolean supportsMixedCaseQuotedIdentifiers() {
+  public boolean supportsMixedCaseQuotedIdentifiers() {
     return false;
   }
 
@@ -52,7 +52,7 @@ abstract class ConstantMetaData implements DatabaseMetaData {
   }
 
   @Override
-  public final boolean storesMixedCaseQuotedIdentifiers() {
+  public boolean storesMixedCaseQuotedIdentifiers() {
     return true;
   }
 
@@ -82,7 +82,7 @@ abstract class ConstantMetaData implements DatabaseMetaData {
   }
 
   @Override
-  public final String getCatalogTerm() {
+  public String getCatalogTerm() {
     return "catalog";
   }
 
@@ -102,7 +102,7 @@ abstract class ConstantMetaData implements DatabaseMetaData {
   }
 
   @Override
-  public final boolean supportsSchemasInProcedureCalls() {
+  public boolean supportsSchemasInProcedureCalls() {
     return false;
   }
 
@@ -346,7 +346,7 @@ abstract class ConstantMetaData implements DatabaseMetaData {
   }
 
   @Override
-  public final boolean supportsSelectForUpdate() {
+  public boolean supportsSelectForUpdate() {
     return false;
   }
 
@@ -372,6 +372,10 @@ abstract class ConstantMetaData implements DatabaseMetaData {
 
   // Limits. A value of 0 means unlimited or unknown.
 
+  int nameLengthMax() {
+    return 0;
+  }
+
   @Override
   public final int getMaxBinaryLiteralLength() {
     return 0;
@@ -384,7 +388,7 @@ abstract class ConstantMetaData implements DatabaseMetaData {
 
   @Override
   public final int getMaxColumnNameLength() {
-    return 0;
+    return nameLengthMax();
   }
 
   @Override
@@ -429,17 +433,17 @@ abstract class ConstantMetaData implements DatabaseMetaData {
 
   @Override
   public final int getMaxSchemaNameLength() {
-    return 0;
+    return nameLengthMax();
   }
 
   @Override
   public final int getMaxProcedureNameLength() {
-    return 0;
+    return nameLengthMax();
   }
 
   @Override
   public final int getMaxCatalogNameLength() {
-    return 0;
+    return nameLengthMax();
   }
 
   @Override
@@ -469,7 +473,7 @@ abstract class ConstantMetaData implements DatabaseMetaData {
 
   @Override
   public final int getMaxTableNameLength() {
-    return 0;
+    return nameLengthMax();
   }
 
   @Override
@@ -479,7 +483,7 @@ abstract class ConstantMetaData implements DatabaseMetaData {
 
   @Override
   public final int getMaxUserNameLength() {
-    return 0;
+    return nameLengthMax();
   }
 
   // Transactions.

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * Metadata of the database behind a connection (JDBC 4.3, chapter 7): one schema {@code main}, no
  * catalogs. Names are found without regard to case, as SQLite does.
  */
-public final class LockstepDatabaseMetaData extends ConstantMetaData {
+public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits PostgresMetaData {
   private static final String SCHEMA = "main";
   private static final String SYSTEM_TABLE = "SYSTEM TABLE";
 
@@ -347,7 +347,7 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
     return result(ResultShape.FOREIGN_KEYS, rows);
   }
 
-  private static Long rule(String action) {
+  static Long rule(String action) {
     return switch (action.toUpperCase(Locale.ROOT)) {
       case "CASCADE" -> (long) importedKeyCascade;
       case "RESTRICT" -> (long) importedKeyRestrict;
@@ -564,11 +564,11 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
     return result(ResultShape.ATTRIBUTES, List.of());
   }
 
-  private ResultSet result(List<Column> columns, List<Object[]> rows) throws SQLException {
+  final ResultSet result(List<Column> columns, List<Object[]> rows) throws SQLException {
     return source.resultOf(columns, rows);
   }
 
-  private static Object[] row(Object... values) {
+  static Object[] row(Object... values) {
     return values;
   }
 
@@ -595,7 +595,7 @@ public final class LockstepDatabaseMetaData extends ConstantMetaData {
   }
 
   /** Matches a LIKE pattern, ignoring the case of ASCII letters as SQLite does. */
-  private static boolean matches(String name, String pattern) {
+  static boolean matches(String name, String pattern) {
     StringBuilder regex = new StringBuilder();
     for (int i = 0; i < pattern.length(); i++) {
       char c = pattern.charAt(i);

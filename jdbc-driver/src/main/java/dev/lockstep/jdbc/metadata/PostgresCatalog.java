@@ -1,0 +1,218 @@
+package dev.lockstep.jdbc.metadata;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads {@code information_schema} and {@code pg_catalog}, which have PostgreSQL's names and types
+ * and leave out Lockstep's storage. Their rows have no index, so this class joins them itself.
+ * Patterns are JDBC's, and null matches everything.
+ */
+final class PostgresCatalog {
+  private static final String RELATIONS =
+      """
+      SELECT name, type FROM (
+        SELECT table_name AS name,
+          CASE table_type WHEN 'VIEW' THEN 'VIEW' ELSE 'TABLE' END AS type
+        FROM information_schema.tables
+        UNION ALL SELECT sequencename, 'SEQUENCE' FROM pg_catalog.pg_sequences
+        UNION ALL SELECT indexname, 'INDEX' FROM pg_catalog.pg_indexes) AS relation
+      WHERE name LIKE ? ORDER BY 2, 1
+      """;
+
+  private static final String COLUMNS =
+      """
+      SELECT table_name, column_name, ordinal_position, udt_name, data_type,
+        coalesce(character_maximum_length, numeric_precision),
+        coalesce(numeric_scale, datetime_precision),
+        is_nullable, column_default, is_identity, generation_expression
+      FROM information_schema.columns
+      WHERE table_name LIKE ? AND column_name LIKE ? ORDER BY 1, 3
+      """;
+
+  private static final String KEY_TYPES =
+      "SELECT table_name, constraint_name, constraint_type"
+          + " FROM information_schema.table_constraints";
+
+  private static final String KEY_COLUMNS =
+      "SELECT table_name, constraint_name, column_name FROM information_schema.key_column_usage"
+          + " ORDER BY table_name, constraint_name, ordinal_position";
+
+  private static final String ROUTINES =
+      """
+      SELECT routine_name, specific_name, remarks, returns_set, type_udt_name, data_type
+      FROM information_schema.routines
+      WHERE routine_type = ? AND routine_name LIKE ? ORDER BY 1, 2
+      """;
+
+  private static final String PARAMETERS =
+      """
+      SELECT specific_name, coalesce(parameter_name, '$' || ordinal_position), ordinal_position,
+        parameter_mode, udt_name, data_type
+      FROM information_schema.parameters ORDER BY 1, 3
+      """;
+
+  /** The types that count as user-defined because extensions bring them. */
+  private static final Set<String> OF_EXTENSIONS = Set.of("citext", "any");
+
+  /** A table, view, sequence or index. {@code type} is JDBC's word for it. */
+  record Relation(String name, String type) {}
+
+  /** A column. {@code expression} is its default, or what a generated column computes. */
+  record Column(
+      String table,
+      String name,
+      long position,
+      PostgresColumnType type,
+      boolean nullable,
+      String expression,
+      boolean identity,
+      boolean generated) {
+    boolean isSerial() {
+      return expression != null && expression.contains("nextval(");
+    }
+  }
+
+  /** A primary, unique or foreign key. */
+  record Key(String table, String name, String type, List<String> columns) {
+    boolean isPrimary() {
+      return type.equals("PRIMARY KEY");
+    }
+
+    boolean isForeign() {
+      return type.equals("FOREIGN KEY");
+    }
+  }
+
+  /** A procedure or function. {@code result} is null for a procedure. */
+  record Routine(
+      String name,
+      String specificName,
+      String remarks,
+      boolean returnsRows,
+      PostgresColumnType result) {}
+
+  /** A parameter, whose mode is IN, OUT or INOUT. */
+  record Parameter(
+      String specificName, String name, long position, String mode, PostgresColumnType type) {}
+
+  private final Catalog catalog;
+
+  PostgresCatalog(Catalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /** Returns {@code public}, and the other name that a migration may have given it. */
+  List<String> schemaNames() throws SQLException {
+    return names(
+        "SELECT schema_name FROM information_schema.schemata"
+            + " WHERE schema_name NOT IN ('information_schema', 'pg_catalog') ORDER BY 1");
+  }
+
+  List<String> enums() throws SQLException {
+    return names("SELECT typname FROM pg_catalog.pg_type WHERE typtype = 'e' ORDER BY 1");
+  }
+
+  private List<String> names(String query) throws SQLException {
+    return catalog.query(query, row -> row.getString(1));
+  }
+
+  List<Relation> relations(String pattern) throws SQLException {
+    return catalog.query(
+        RELATIONS,
+        row -> new Relation(row.getString(1), row.getString(2)),
+        Catalog.pattern(pattern));
+  }
+
+  List<Column> columns(String tablePattern, String columnPattern) throws SQLException {
+    return catalog.query(
+        COLUMNS,
+        row ->
+            new Column(
+                row.getString(1),
+                row.getString(2),
+                row.getLong(3),
+                type(row, 4, row.getObject(6, Long.class), row.getObject(7, Long.class)),
+                row.getString(8).equals("YES"),
+                row.getString(row.getString(11) == null ? 9 : 11),
+                row.getString(10).equals("YES"),
+                row.getString(11) != null),
+        Catalog.pattern(tablePattern),
+        Catalog.pattern(columnPattern));
+  }
+
+  /** Reads a type from its internal name, and the {@code data_type} that follows it. */
+  private static PostgresColumnType type(ResultSet row, int column, Long size, Long scale)
+      throws SQLException {
+    String name = row.getString(column);
+    if (name == null) {
+      return null;
+    }
+    boolean isEnum =
+        row.getString(column + 1).equals("USER-DEFINED") && !OF_EXTENSIONS.contains(name);
+    return new PostgresColumnType(name, isEnum, size, scale);
+  }
+
+  /** Returns the keys of all tables, ordered by table and name. */
+  List<Key> keys() throws SQLException {
+    Map<List<String>, String> types = new HashMap<>();
+    for (List<String> row : triples(KEY_TYPES)) {
+      types.put(row.subList(0, 2), row.get(2));
+    }
+    Map<List<String>, Key> keys = new LinkedHashMap<>();
+    for (List<String> row : triples(KEY_COLUMNS)) {
+      // A key may have been added between the two queries.
+      String type = types.get(row.subList(0, 2));
+      if (type != null) {
+        keys.computeIfAbsent(
+                row.subList(0, 2), id -> new Key(id.get(0), id.get(1), type, new ArrayList<>()))
+            .columns()
+            .add(row.get(2));
+      }
+    }
+    return List.copyOf(keys.values());
+  }
+
+  private List<List<String>> triples(String query) throws SQLException {
+    return catalog.query(
+        query, row -> List.of(row.getString(1), row.getString(2), row.getString(3)));
+  }
+
+  /** Returns the routines of a kind, which is PROCEDURE or FUNCTION. */
+  List<Routine> routines(String kind, String pattern) throws SQLException {
+    return catalog.query(
+        ROUTINES,
+        row ->
+            new Routine(
+                row.getString(1),
+                row.getString(2),
+                row.getString(3),
+                row.getString(4).equals("YES"),
+                type(row, 5, null, null)),
+        kind,
+        Catalog.pattern(pattern));
+  }
+
+  /** Returns the parameters of all routines, by their specific names. */
+  Map<String, List<Parameter>> parameters() throws SQLException {
+    return catalog
+        .query(
+            PARAMETERS,
+            row ->
+                new Parameter(
+                    row.getString(1),
+                    row.getString(2),
+                    row.getLong(3),
+                    row.getString(4),
+                    type(row, 5, null, null)))
+        .stream()
+        .collect(Collectors.groupingBy(Parameter::specificName));
+  }
+}

@@ -1,0 +1,153 @@
+package dev.lockstep.jdbc.metadata;
+
+import dev.lockstep.jdbc.metadata.Catalog.ForeignKey;
+import dev.lockstep.jdbc.metadata.Catalog.IndexColumn;
+import dev.lockstep.jdbc.metadata.PostgresCatalog.Key;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Gives the foreign keys and indexes of SQLite's catalog the names that PostgreSQL would give them.
+ * A table of null stands for all tables.
+ */
+final class PostgresKeys {
+  private final Catalog stored;
+  private final PostgresCatalog described;
+  private final Map<String, List<Key>> byTable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  PostgresKeys(Catalog stored, PostgresCatalog described) throws SQLException {
+    this.stored = stored;
+    this.described = described;
+    for (Key key : described.keys()) {
+      byTable.computeIfAbsent(key.table(), table -> new ArrayList<>()).add(key);
+    }
+  }
+
+  /** Returns the primary and unique keys of the table with exactly this name. */
+  List<Key> uniqueKeys(String table) {
+    return byTable.values().stream()
+        .flatMap(List::stream)
+        .filter(key -> !key.isForeign() && (table == null || key.table().equals(table)))
+        .toList();
+  }
+
+  /** Returns the columns of the foreign keys that lead from one table to another. */
+  List<ForeignKey> foreignKeys(String child, String parent) throws SQLException {
+    Map<List<String>, List<ForeignKey>> keys = new LinkedHashMap<>();
+    for (ForeignKey column : stored.foreignKeys(child)) {
+      keys.computeIfAbsent(List.of(column.table(), column.name()), id -> new ArrayList<>())
+          .add(column);
+    }
+    List<ForeignKey> named = new ArrayList<>();
+    keys.values().forEach(columns -> named.addAll(named(columns)));
+    named.removeIf(
+        column ->
+            (child != null && !column.table().equals(child))
+                || (parent != null && !column.parent().equals(parent)));
+    return named;
+  }
+
+  private List<ForeignKey> named(List<ForeignKey> columns) {
+    ForeignKey first = columns.get(0);
+    Key own = find(first.table(), true, names(columns, ForeignKey::column), first.name());
+    if (own == null) {
+      return List.of();
+    }
+    // Two keys may have the same columns, so each is taken once.
+    byTable.get(own.table()).remove(own);
+    Key target =
+        find(first.parent(), false, names(columns, ForeignKey::parentColumn), first.parentKey());
+    List<Key> ofParent = byTable.getOrDefault(first.parent(), List.of());
+    String parent = ofParent.isEmpty() ? first.parent() : ofParent.get(0).table();
+    return columns.stream()
+        .map(
+            column ->
+                new ForeignKey(
+                    own.name(),
+                    own.table(),
+                    spelled(column.column(), own.columns()),
+                    parent,
+                    spelled(column.parentColumn(), target == null ? List.of() : target.columns()),
+                    target == null ? null : target.name(),
+                    column.position(),
+                    column.onUpdate(),
+                    column.onDelete(),
+                    column.deferrability()))
+        .toList();
+  }
+
+  /** Returns a key with these columns, if possible that of the given name; or null. */
+  private Key find(String table, boolean isForeign, Set<String> columns, String name) {
+    return byTable.getOrDefault(table, List.of()).stream()
+        .filter(key -> key.isForeign() == isForeign)
+        .filter(key -> key.columns().size() == columns.size() && columns.containsAll(key.columns()))
+        .min(Comparator.comparing(key -> !key.name().equalsIgnoreCase(name)))
+        .orElse(null);
+  }
+
+  private static Set<String> names(List<ForeignKey> columns, Function<ForeignKey, String> name) {
+    return columns.stream()
+        .map(name.andThen(String::valueOf))
+        .collect(Collectors.toCollection(() -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
+  }
+
+  /** Returns the columns of the indexes in JDBC's order. Each key has one, also a rowid. */
+  List<IndexColumn> indexes(String table, boolean uniqueOnly) throws SQLException {
+    List<IndexColumn> all = new ArrayList<>();
+    Set<String> ofKeys = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (Key key : uniqueKeys(table)) {
+      ofKeys.add(key.name());
+      for (int i = 0; i < key.columns().size(); i++) {
+        String column = key.columns().get(i);
+        all.add(new IndexColumn(key.table(), key.name(), true, i + 1, column, false, null));
+      }
+    }
+    List<IndexColumn> others = new ArrayList<>(stored.indexes(table, uniqueOnly));
+    others.removeIf(each -> each.index().startsWith("sqlite_") || ofKeys.contains(each.index()));
+    all.addAll(others.isEmpty() ? others : named(others, table));
+    all.sort(
+        Comparator.comparing((IndexColumn column) -> !column.unique())
+            .thenComparing(IndexColumn::index));
+    return all;
+  }
+
+  private List<IndexColumn> named(List<IndexColumn> columns, String table) throws SQLException {
+    List<String> relations =
+        described.relations(null).stream().map(PostgresCatalog.Relation::name).toList();
+    Map<String, List<String>> ofTables =
+        described.columns(Catalog.exactly(table), null).stream()
+            .collect(
+                Collectors.groupingBy(
+                    PostgresCatalog.Column::table,
+                    Collectors.mapping(PostgresCatalog.Column::name, Collectors.toList())));
+    List<IndexColumn> named = new ArrayList<>();
+    for (IndexColumn each : columns) {
+      String owner = spelled(each.table(), relations);
+      if (ofTables.containsKey(owner)) {
+        named.add(
+            new IndexColumn(
+                owner,
+                spelled(each.index(), relations),
+                each.unique(),
+                each.position(),
+                spelled(each.column(), ofTables.get(owner)),
+                each.descending(),
+                each.condition()));
+      }
+    }
+    return named;
+  }
+
+  private static String spelled(String name, List<String> spellings) {
+    return spellings.stream().filter(each -> each.equalsIgnoreCase(name)).findFirst().orElse(name);
+  }
+}

@@ -1,0 +1,459 @@
+package dev.lockstep.jdbc.metadata;
+
+import dev.lockstep.jdbc.metadata.PostgresCatalog.Key;
+import dev.lockstep.jdbc.metadata.PostgresCatalog.Parameter;
+import dev.lockstep.jdbc.metadata.PostgresCatalog.Relation;
+import dev.lockstep.jdbc.metadata.PostgresCatalog.Routine;
+import dev.lockstep.protocol.Column;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The metadata of a connection with {@code dialect=postgresql}, as pgjdbc gives it for PostgreSQL
+ * 15. The catalog is the database, the schema is {@code public}, and names match in their case. The
+ * driver's own name stays, so that a program can still tell Lockstep from PostgreSQL.
+ */
+public final class PostgresMetaData extends LockstepDatabaseMetaData {
+  private static final int MAJOR_VERSION = 15;
+
+  private final MetaDataSource source;
+  private final Catalog stored;
+  private final PostgresCatalog described;
+
+  public PostgresMetaData(MetaDataSource source) {
+    super(source);
+    this.source = source;
+    this.stored = new Catalog(source);
+    this.described = new PostgresCatalog(stored);
+  }
+
+  @Override
+  public String getDatabaseProductVersion() {
+    return MAJOR_VERSION + ".0";
+  }
+
+  @Override
+  public int getDatabaseMajorVersion() {
+    return MAJOR_VERSION;
+  }
+
+  @Override
+  public int getDatabaseMinorVersion() {
+    return 0;
+  }
+
+  @Override
+  public boolean storesLowerCaseIdentifiers() {
+    return true;
+  }
+
+  @Override
+  public boolean storesMixedCaseIdentifiers() {
+    return false;
+  }
+
+  @Override
+  public boolean supportsMixedCaseQuotedIdentifiers() {
+    return true;
+  }
+
+  @Override
+  public boolean storesMixedCaseQuotedIdentifiers() {
+    return false;
+  }
+
+  @Override
+  public String getCatalogTerm() {
+    return "database";
+  }
+
+  @Override
+  public boolean supportsSelectForUpdate() {
+    return true;
+  }
+
+  @Override
+  public boolean supportsSchemasInProcedureCalls() {
+    return true;
+  }
+
+  @Override
+  int nameLengthMax() {
+    return 63;
+  }
+
+  @Override
+  public ResultSet getCatalogs() throws SQLException {
+    return result(
+        ResultShape.CATALOGS, source.databases().stream().sorted().map(name -> row(name)).toList());
+  }
+
+  @Override
+  public ResultSet getSchemas(String catalog, String pattern) throws SQLException {
+    List<String> names = new ArrayList<>(described.schemaNames());
+    Collections.addAll(names, "information_schema", "pg_catalog");
+    return result(
+        ResultShape.SCHEMAS,
+        names.stream()
+            .filter(name -> isDatabase(catalog) && (pattern == null || matches(name, pattern)))
+            .sorted()
+            .map(name -> row(name, source.database()))
+            .toList());
+  }
+
+  @Override
+  public ResultSet getTableTypes() throws SQLException {
+    return result(
+        ResultShape.TABLE_TYPES,
+        Stream.of("INDEX", "SEQUENCE", "SYSTEM TABLE", "TABLE", "VIEW")
+            .map(type -> row(type))
+            .toList());
+  }
+
+  @Override
+  public ResultSet getTables(String catalog, String schema, String pattern, String[] types)
+      throws SQLException {
+    if (Catalog.SYSTEM_SCHEMA.equals(schema)) {
+      return super.getTables(catalog, schema, pattern, types);
+    }
+    return rows(
+        ResultShape.TABLES,
+        catalog,
+        schema,
+        rows -> {
+          Map<String, Remarks> remarks = remarks(pattern);
+          for (Relation each : described.relations(orAll(pattern))) {
+            if (types == null || Arrays.asList(types).contains(each.type())) {
+              String remark = remarks.getOrDefault(each.name(), Remarks.NONE).ofTable();
+              rows.add(each.name(), each.type(), remark, "", "", "", "", "");
+            }
+          }
+        });
+  }
+
+  private Map<String, Remarks> remarks(String tablePattern) throws SQLException {
+    return inAnyCase(stored.remarks(orAll(tablePattern)));
+  }
+
+  private static <T> Map<String, T> inAnyCase(Map<String, T> byName) {
+    Map<String, T> copy = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    copy.putAll(byName);
+    return copy;
+  }
+
+  @Override
+  public ResultSet getColumns(String catalog, String schema, String tables, String columns)
+      throws SQLException {
+    if (Catalog.SYSTEM_SCHEMA.equals(schema)) {
+      return super.getColumns(catalog, schema, tables, columns);
+    }
+    return rows(
+        ResultShape.COLUMNS,
+        catalog,
+        schema,
+        rows -> {
+          Map<String, Remarks> remarks = remarks(tables);
+          for (PostgresCatalog.Column column : described.columns(orAll(tables), orAll(columns))) {
+            rows.add(columnRow(column, remarks.getOrDefault(column.table(), Remarks.NONE)));
+          }
+        });
+  }
+
+  private static Object[] columnRow(PostgresCatalog.Column column, Remarks remarks) {
+    PostgresColumnType type = column.isSerial() ? column.type().asSerial() : column.type();
+    return row(
+        column.table(),
+        column.name(),
+        type.jdbcType(),
+        type.name(),
+        type.columnSize(),
+        null,
+        type.digits(),
+        10L,
+        (long) (column.nullable() ? columnNullable : columnNoNulls),
+        inAnyCase(remarks.ofColumns()).get(column.name()),
+        column.expression(),
+        null,
+        null,
+        type.octets(),
+        column.position(),
+        column.nullable() ? "YES" : "NO",
+        null,
+        null,
+        null,
+        null,
+        column.isSerial() || column.identity() ? "YES" : "NO",
+        column.generated() ? "YES" : "NO");
+  }
+
+  @Override
+  public ResultSet getPrimaryKeys(String catalog, String schema, String table) throws SQLException {
+    return rows(
+        ResultShape.PRIMARY_KEYS,
+        catalog,
+        schema,
+        rows -> {
+          for (Key key : primaryKeys(table)) {
+            for (int i = 0; i < key.columns().size(); i++) {
+              rows.add(key.table(), key.columns().get(i), i + 1L, key.name());
+            }
+          }
+        });
+  }
+
+  private List<Key> primaryKeys(String table) throws SQLException {
+    return keys().uniqueKeys(orAll(table)).stream().filter(Key::isPrimary).toList();
+  }
+
+  private PostgresKeys keys() throws SQLException {
+    return new PostgresKeys(stored, described);
+  }
+
+  @Override
+  public ResultSet getBestRowIdentifier(
+      String catalog, String schema, String table, int scope, boolean nullable)
+      throws SQLException {
+    List<Object[]> rows = new ArrayList<>();
+    for (Key key : schemaFor(catalog, schema) == null ? List.<Key>of() : primaryKeys(table)) {
+      for (PostgresCatalog.Column column : described.columns(Catalog.exactly(key.table()), null)) {
+        PostgresColumnType type = column.type();
+        if (key.columns().contains(column.name())) {
+          rows.add(
+              row(
+                  (long) scope,
+                  column.name(),
+                  type.jdbcType(),
+                  type.name(),
+                  type.columnSize(),
+                  null,
+                  type.digits(),
+                  (long) bestRowNotPseudo));
+        }
+      }
+    }
+    return result(ResultShape.ROW_IDENTIFIER, rows);
+  }
+
+  @Override
+  public ResultSet getImportedKeys(String catalog, String schema, String table)
+      throws SQLException {
+    return getCrossReference(catalog, schema, null, catalog, schema, table);
+  }
+
+  @Override
+  public ResultSet getCrossReference(
+      String parentCatalog,
+      String parentSchema,
+      String parent,
+      String childCatalog,
+      String childSchema,
+      String child)
+      throws SQLException {
+    String schema = schemaFor(childCatalog, childSchema);
+    return rows(
+        ResultShape.FOREIGN_KEYS,
+        parentCatalog,
+        parentSchema,
+        rows -> {
+          List<Catalog.ForeignKey> columns =
+              new ArrayList<>(
+                  schema == null ? List.of() : keys().foreignKeys(orAll(child), orAll(parent)));
+          columns.sort(
+              Comparator.comparing(Catalog.ForeignKey::parent)
+                  .thenComparing(Catalog.ForeignKey::table)
+                  .thenComparing(Catalog.ForeignKey::name));
+          for (Catalog.ForeignKey key : columns) {
+            rows.add(
+                key.parent(),
+                key.parentColumn(),
+                source.database(),
+                schema,
+                key.table(),
+                key.column(),
+                (long) key.position(),
+                rule(key.onUpdate()),
+                rule(key.onDelete()),
+                key.name(),
+                key.parentKey(),
+                (long) key.deferrability());
+          }
+        });
+  }
+
+  @Override
+  public ResultSet getIndexInfo(
+      String catalog, String schema, String table, boolean unique, boolean approximate)
+      throws SQLException {
+    return rows(
+        ResultShape.INDEXES,
+        catalog,
+        schema,
+        rows -> {
+          for (Catalog.IndexColumn column : keys().indexes(orAll(table), unique)) {
+            rows.add(
+                column.table(),
+                column.unique() ? 0L : 1L,
+                null,
+                column.index(),
+                (long) tableIndexOther,
+                (long) column.position(),
+                column.column(),
+                column.descending() ? "D" : "A",
+                0L,
+                0L,
+                column.condition());
+          }
+        });
+  }
+
+  @Override
+  public ResultSet getTypeInfo() throws SQLException {
+    Stream<PostgresColumnType> enums =
+        described.enums().stream().map(name -> new PostgresColumnType(name, true, null, null));
+    return result(
+        ResultShape.TYPE_INFO,
+        Stream.concat(PostgresColumnType.builtIn(), enums)
+            .sorted(Comparator.comparing(PostgresColumnType::jdbcType))
+            .map(PostgresColumnType::info)
+            .toList());
+  }
+
+  @Override
+  public ResultSet getPseudoColumns(String catalog, String schema, String tables, String columns)
+      throws SQLException {
+    return result(ResultShape.PSEUDO_COLUMNS, List.of());
+  }
+
+  @Override
+  public ResultSet getFunctions(String catalog, String schema, String pattern) throws SQLException {
+    return rows(
+        ResultShape.FUNCTIONS,
+        catalog,
+        schema,
+        rows -> {
+          for (Routine each : described.routines("FUNCTION", orAll(pattern))) {
+            long type = each.returnsRows() ? functionReturnsTable : functionNoTable;
+            rows.add(each.name(), each.remarks(), type, each.specificName());
+          }
+        });
+  }
+
+  @Override
+  public ResultSet getProcedures(String catalog, String schema, String pattern)
+      throws SQLException {
+    return rows(
+        ResultShape.PROCEDURES,
+        catalog,
+        schema,
+        rows -> {
+          for (Routine each : described.routines("PROCEDURE", orAll(pattern))) {
+            long type = procedureReturnsResult;
+            rows.add(each.name(), null, null, null, each.remarks(), type, each.specificName());
+          }
+        });
+  }
+
+  @Override
+  public ResultSet getFunctionColumns(String catalog, String schema, String pattern, String columns)
+      throws SQLException {
+    return rows(
+        ResultShape.FUNCTION_COLUMNS,
+        catalog,
+        schema,
+        rows -> addParameters(rows, "FUNCTION", pattern, columns));
+  }
+
+  @Override
+  public ResultSet getProcedureColumns(
+      String catalog, String schema, String pattern, String columns) throws SQLException {
+    return rows(
+        ResultShape.PROCEDURE_COLUMNS,
+        catalog,
+        schema,
+        rows -> addParameters(rows, "PROCEDURE", pattern, columns));
+  }
+
+  private void addParameters(Rows rows, String kind, String pattern, String columnPattern)
+      throws SQLException {
+    boolean isFunction = kind.equals("FUNCTION");
+    Map<String, List<Parameter>> declared = described.parameters();
+    for (Routine routine : described.routines(kind, orAll(pattern))) {
+      List<Parameter> all =
+          new ArrayList<>(declared.getOrDefault(routine.specificName(), List.of()));
+      if (isFunction && all.stream().allMatch(each -> each.mode().equals("IN"))) {
+        all.add(0, new Parameter(routine.specificName(), "returnValue", 0, "", routine.result()));
+      }
+      all.removeIf(each -> orAll(columnPattern) != null && !matches(each.name(), columnPattern));
+      for (Parameter each : all) {
+        long mode =
+            switch (each.mode()) {
+              case "IN" -> procedureColumnIn;
+              case "INOUT" -> procedureColumnInOut;
+              case "OUT" -> isFunction ? functionColumnOut : procedureColumnOut;
+              default -> functionReturn;
+            };
+        List<Object> row = new ArrayList<>(List.of(routine.name(), each.name(), mode));
+        Collections.addAll(row, each.type().jdbcType(), each.type().name(), null, null, null, null);
+        row.add((long) procedureNullableUnknown);
+        row.addAll(Collections.nCopies(isFunction ? 2 : 5, null));
+        Collections.addAll(row, each.position(), "", routine.specificName());
+        rows.add(row.toArray());
+      }
+    }
+  }
+
+  /** Takes the rows of a result, each without its first two values: the catalog and the schema. */
+  private interface Rows {
+    void add(Object... values);
+  }
+
+  private interface Lister {
+    void list(Rows rows) throws SQLException;
+  }
+
+  /** Returns the listed rows if the arguments select the schema, and no rows otherwise. */
+  private ResultSet rows(List<Column> shape, String catalog, String schemaPattern, Lister lister)
+      throws SQLException {
+    List<Object[]> rows = new ArrayList<>();
+    String schema = schemaFor(catalog, schemaPattern);
+    if (schema != null) {
+      lister.list(
+          values ->
+              rows.add(
+                  Stream.concat(Stream.of(source.database(), schema), Arrays.stream(values))
+                      .toArray()));
+    }
+    return result(shape, rows);
+  }
+
+  /** Returns the name by which the arguments select the schema, or null if they do not. */
+  private String schemaFor(String catalog, String pattern) throws SQLException {
+    String current = source.connection().getSchema();
+    if (!isDatabase(catalog)) {
+      return null;
+    } else if (orAll(pattern) == null || matches(current, pattern)) {
+      return current;
+    }
+    return described.schemaNames().stream()
+        .filter(name -> matches(name, pattern))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private boolean isDatabase(String catalog) {
+    return orAll(catalog) == null || catalog.equalsIgnoreCase(source.database());
+  }
+
+  /** Returns null for an empty name, which pgjdbc takes for any name. */
+  private static String orAll(String name) {
+    return name == null || name.isEmpty() ? null : name;
+  }
+}

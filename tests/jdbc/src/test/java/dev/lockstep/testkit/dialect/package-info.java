@@ -1,0 +1,2 @@
+/** Tests of connections with {@code dialect=postgresql}. */
+package dev.lockstep.testkit.dialect;
