@@ -122,7 +122,7 @@ final class DatabaseMode {
   }
 
   BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
-    InformationSchema views = InformationSchema.of(statement, connection);
+    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
     return translator.bind(statement, views == null ? SchemaViews.NONE : views);
   }
 
