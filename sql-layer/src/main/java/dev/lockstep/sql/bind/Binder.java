@@ -51,7 +51,8 @@ public final class Binder {
 
   /** Returns the site of an expression in this binder's catalog. */
   public Site site(Site.Destination destination) {
-    return new Site(catalog, destination, isStored, true);
+    return new Site(
+        catalog, destination, isStored, true, !isStored && catalog.dialect().isPostgresql());
   }
 
   /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */

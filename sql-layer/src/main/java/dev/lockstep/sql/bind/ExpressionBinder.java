@@ -102,7 +102,10 @@ final class ExpressionBinder {
       throw Refusal.tooDeep();
     }
     try {
-      return bindByForm(node, scope);
+      Bound bound = bindByForm(node, scope);
+      return site.hasSessionZone() && bound.type().hasZone()
+          ? bound.withType(bound.type().withZoneDeclared())
+          : bound;
     } finally {
       height--;
     }

@@ -132,9 +132,18 @@ final class Tables {
     }
     try {
       QueryBinder queries =
-          new QueryBinder(view.view(), new Site(catalog, Site.Destination.VIEW, true, true), this);
+          new QueryBinder(
+              view.view(), new Site(catalog, Site.Destination.VIEW, true, true, false), this);
       Relation result = queries.query(view.viewQuery(), new Scope(null)).result();
       readByViews.put(name, queries.tablesRead());
+      if (catalog.dialect().isPostgresql()) {
+        result =
+            new Relation(
+                result.columns().stream()
+                    .map(column -> column.withType(column.type().withZoneDeclared()))
+                    .toList(),
+                result.complete());
+      }
       if (keys != null) {
         result =
             new Relation(result.columns().stream().map(keys::ofView).toList(), result.complete());

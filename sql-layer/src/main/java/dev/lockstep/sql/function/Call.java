@@ -9,6 +9,7 @@ import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.lower.value.Splice;
+import dev.lockstep.sql.lower.value.Zones;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -79,6 +80,10 @@ public final class Call {
     return context.conversions();
   }
 
+  Zones zones() {
+    return context.zones();
+  }
+
   int size() {
     return node.operands().size();
   }
@@ -89,7 +94,8 @@ public final class Call {
       List<Operand> values = new ArrayList<>(size());
       boolean checks = !Operators.passesOverflowOn(node.syntax());
       for (Bound operand : node.operands()) {
-        Operand value = lower(operand);
+        Operand value =
+            overload.takesLocalTimes() ? zones().toLocal(lower(operand)) : lower(operand);
         values.add(checks ? conversions().withoutOverflow(value) : value);
       }
       if (size() == 1 && node.detail() instanceof Detail.Call options && options.distinct()) {

@@ -6,9 +6,14 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Zones;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.Interval;
+import dev.lockstep.sql.runtime.value.IntervalText;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.type.Casts.Fit;
 import dev.lockstep.sql.type.IntervalTypes;
 import dev.lockstep.sql.type.SqlType;
@@ -126,13 +131,21 @@ final class DateArithmetic {
     return List.of(
         Overload.of(operator, left, right)
             .when(DateArithmetic::isTemporal)
-            .returns(
-                call -> result.of(typeIn(left, call.argument(0)), typeIn(right, call.argument(1))))
-            .loweredBy(call -> lower(call, operand(call, 0, left), operand(call, 1, right))));
+            .returns(call -> result.of(typeIn(left, call, 0), typeIn(right, call, 1)))
+            .loweredBy(call -> lower(call, left, right)));
   }
 
-  private static SqlType typeIn(ParameterType place, Typed value) {
-    return isUntyped(value) ? place.type() : value.type();
+  /** Returns an operand's type. An untyped one has that of its place. */
+  private static SqlType typeIn(ParameterType place, Application call, int index) {
+    if (!isUntyped(call.argument(index))) {
+      return call.type(index);
+    }
+    SqlType other = call.type(1 - index);
+    boolean isInstant =
+        call.site().hasSessionZone()
+            && place.type().is(Kind.TIMESTAMP)
+            && (other.hasDate() ? other.hasZone() : call.argument(index).is(Kind.DYNAMIC));
+    return isInstant ? SqlType.TIMESTAMPTZ : place.type();
   }
 
   private static SqlType timestamp(SqlType moment, SqlType added) {
@@ -163,7 +176,7 @@ final class DateArithmetic {
   private static Operand operand(Call call, int index, ParameterType place)
       throws StatementException {
     Operand value = call.argument(index);
-    SqlType type = place.type();
+    SqlType type = isUntyped(value) ? typeIn(place, call.application(), index) : place.type();
     if (type.isInterval()) {
       return Intervals.forDates(call, value);
     } else if (!isUntyped(value)) {
@@ -173,11 +186,43 @@ final class DateArithmetic {
     }
     // A parameter may be a string with a UTC offset, which is how jOOQ binds an OffsetDateTime.
     boolean isZoned = call.argument(1 - index).type().hasZone() || !value.is(Form.STRING);
-    ColumnType target = type.with(Trait.ZONED, isZoned).toConversionTarget();
+    ColumnType target =
+        type.with(Trait.ZONED, isZoned && !call.zones().apply()).toConversionTarget();
     return value.with(call.conversions().convert(value, target, Use.CAST, null), type);
   }
 
-  private static Operand lower(Call call, Operand left, Operand right) throws StatementException {
+  private static Operand lower(Call call, ParameterType leftPlace, ParameterType rightPlace)
+      throws StatementException {
+    Zones zones = call.zones();
+    int moment = leftPlace.type().isInterval() ? 1 : 0;
+    Operand added = call.argument(1 - moment);
+    if (zones.apply() && call.type().hasZone() && mayHaveDays(added)) {
+      return call.marked(
+          zones.call(
+              "lockstep_local_plus",
+              operand(call, moment, moment == 0 ? leftPlace : rightPlace).sql(),
+              Words.string(call.name()),
+              Intervals.of(call, added).sql()));
+    }
+    Operand left = operand(call, 0, leftPlace);
+    Operand right = operand(call, 1, rightPlace);
+    return zones.applyTo(left) || zones.applyTo(right)
+        ? inUtc(call, zones.toInstant(left), zones.toInstant(right))
+        : inUtc(call, left, right);
+  }
+
+  /** Whether an interval may have months or days, whose length depends on the time zone. */
+  private static boolean mayHaveDays(Operand interval) {
+    String text = Intervals.textOf(interval.bound());
+    try {
+      Interval parts = text == null ? null : IntervalText.parse(text);
+      return parts == null || parts.months() != 0 || parts.days() != 0;
+    } catch (InvalidValueException reportedByTheConversion) {
+      return true;
+    }
+  }
+
+  private static Operand inUtc(Call call, Operand left, Operand right) throws StatementException {
     if (call.type().isInterval()) {
       return IntervalValues.ofReleased(
           Operand.of(inJava(left, call.name(), right), Intervals.DIFFERENCE).marked());

@@ -5,6 +5,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Zones;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
@@ -32,6 +33,10 @@ final class DateFields {
           "hour", " / 3600000000 % 24",
           "minute", " / 60000000 % 60",
           "microsecond", " % 60000000");
+
+  /** The SQL that follows the seconds of an offset from UTC to give each field. */
+  private static final Map<String, String> OF_OFFSET =
+      Map.of("timezone", "", "timezone_hour", " / 3600", "timezone_minute", " / 60 % 60");
 
   private static final SqlType WHOLE = SqlType.decimal(0, SqlType.largest(8, 0));
 
@@ -95,11 +100,7 @@ final class DateFields {
   private static Operand wholeField(Call call, String field, Operand source)
       throws StatementException {
     if (!source.type().isInterval()) {
-      return Operand.of(
-          source.type().hasDate() && OF_DATE.containsKey(field)
-              ? "substr(" + source.sql() + ", " + OF_DATE.get(field) + ")"
-              : inJava("lockstep_field", field, source),
-          WHOLE);
+      return Operand.of(ofMoment(call.zones(), field, source), WHOLE);
     }
     Operand released = IntervalValues.released(source);
     if (released != null && tellsField(released.type(), field)) {
@@ -112,6 +113,17 @@ final class DateFields {
     return Operand.of(
         inJava("lockstep_interval_field", field, Intervals.of(call, source)),
         field.matches("day|hour") ? WHOLE_OF_INTERVAL : WHOLE);
+  }
+
+  private static String ofMoment(Zones zones, String field, Operand source)
+      throws StatementException {
+    if (zones.applyTo(source) && OF_OFFSET.containsKey(field)) {
+      return "(" + zones.call("lockstep_local_offset", source.sql()) + OF_OFFSET.get(field) + ")";
+    }
+    Operand moment = field.equals("epoch") ? source : zones.toWallClock(source);
+    return moment.type().hasDate() && OF_DATE.containsKey(field)
+        ? "substr(" + moment.sql() + ", " + OF_DATE.get(field) + ")"
+        : inJava("lockstep_field", field, moment);
   }
 
   /** Most released forms cannot tell a day from 24 hours. */

@@ -14,6 +14,7 @@ import dev.lockstep.sql.function.SqlFunction.Volatility;
 import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.lower.value.Zones;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
@@ -24,6 +25,7 @@ import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
 import dev.lockstep.sql.type.Typed;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The functions of dates and times. */
@@ -47,7 +49,7 @@ final class DateFunctions {
                       .loweredBy(DateFunctions::age))
               .prefixed()
               .nodesOnly(),
-          scalar("current_date()", "Today in UTC", "due < CURRENT_DATE")
+          scalar("current_date()", "Today", "due < CURRENT_DATE")
               .template("CURRENT_DATE")
               .with(takes().definedBy(Application::template))
               .with(Volatility.STABLE),
@@ -64,7 +66,7 @@ final class DateFunctions {
                   "date(seen)",
                   "date(due, '+1 day')")
               .with(
-                  takes(MOMENT).returns(SqlType.DATE).loweredBy(DateFunctions::date),
+                  takes(MOMENT).returns(SqlType.DATE).inLocalTime().loweredBy(DateFunctions::date),
                   withModifiers().when(call -> call.size() != 1).returns(SqlType.DATE)),
           scalar(
                   "date_part(field, value)",
@@ -85,13 +87,13 @@ final class DateFunctions {
               .with(
                   takes(TEXT.unchecked(), MOMENT)
                       .returns(DateFunctions::truncatedType)
-                      .loweredBy(call -> call.renamed(call.javaName(), call.arguments())))
+                      .loweredBy(DateFunctions::truncate))
               .nodesOnly(),
           scalar(
                   "datetime([value, ...])",
                   "The timestamp, after SQLite's modifiers",
                   "datetime(seen, '+1 hour')")
-              .with(withModifiers().returns(call -> inSeconds(call, SqlType.TIMESTAMP))),
+              .with(withModifiers().returns(DateFunctions::datetimeType)),
           field("dayofmonth", "The day, from 1 to 31", "strftime('%d', ?1)"),
           scalar(
                   "extract(field, value)",
@@ -146,7 +148,7 @@ final class DateFunctions {
           field("month", "The month, from 1 to 12", "strftime('%m', ?1)"),
           scalar(
                   "now current_timestamp([digits])",
-                  "The start of the transaction, in UTC",
+                  "The start of the transaction",
                   "seen < now()",
                   "seen < CURRENT_TIMESTAMP(0)")
               .template("CURRENT_TIMESTAMP", TIMESTAMP_TEXT)
@@ -173,6 +175,7 @@ final class DateFunctions {
               .with(
                   takes(ANY, INTEGER.unchecked(), MOMENT)
                       .returns(SqlType.TEXT)
+                      .inLocalTime()
                       .loweredBy(DateUnits::add)),
           scalar(
                   "timestampdiff(unit, a, b)",
@@ -182,6 +185,7 @@ final class DateFunctions {
               .with(
                   takes(ANY, MOMENT, MOMENT)
                       .returns(SqlType.BIGINT)
+                      .inLocalTime()
                       .loweredBy(DateUnits::difference)),
           scalar(
                   "timezone(zone, value)",
@@ -225,7 +229,11 @@ final class DateFunctions {
    */
   private static SqlFunction field(String name, String description, String template) {
     return scalar(name + "(value)", description, name + "(seen)")
-        .with(takes(MOMENT).returns(SqlType.INTEGER).loweredBy(call -> call.verbatim(template)));
+        .with(
+            takes(MOMENT)
+                .returns(SqlType.INTEGER)
+                .inLocalTime()
+                .loweredBy(call -> call.verbatim(template)));
   }
 
   private static SqlFunction justify(String part, String description, String example) {
@@ -238,7 +246,14 @@ final class DateFunctions {
   }
 
   private static Operand age(Call call) throws StatementException {
-    String sql = "lockstep_age(" + String.join(", ", call.converted()) + ")";
+    List<String> moments = new ArrayList<>();
+    for (Operand value : call.arguments()) {
+      moments.add(
+          call.zones().apply() && value.adapts()
+              ? call.conversions().convert(value, ColumnType.TIMESTAMP, Use.CAST, null)
+              : call.converted(call.zones().toWallClock(value), SqlType.TIMESTAMP));
+    }
+    String sql = "lockstep_age(" + String.join(", ", moments) + ")";
     return IntervalValues.ofReleased(Operand.of(sql, Intervals.AGE).marked());
   }
 
@@ -275,6 +290,21 @@ final class DateFunctions {
     return call.has(DateFunctions::asksForFraction) ? SqlType.TEXT : type.withScale(0);
   }
 
+  /** SQLite's function computes in UTC, so it makes an instant of an instant. */
+  private static SqlType datetimeType(Application call) {
+    boolean isInstant =
+        call.site().hasSessionZone()
+            && (call.size() == 0
+                || call.type(0).hasZone()
+                || call.has(each -> isWord(each, "now|utc|unixepoch")))
+            && !call.has(each -> isWord(each, "localtime"));
+    return inSeconds(call, isInstant ? SqlType.TIMESTAMPTZ : SqlType.TIMESTAMP);
+  }
+
+  private static boolean isWord(Typed value, String words) {
+    return value.literal() instanceof String text && SqlNames.lower(text).matches(words);
+  }
+
   private static SqlType epochType(Application call) {
     return call.size() > 1 || call.has(DateFunctions::asksForFraction)
         ? SqlType.DYNAMIC
@@ -290,6 +320,19 @@ final class DateFunctions {
         Trait.ZONED, call.type(1).hasZone() || call.type(1).is(Kind.DATE));
   }
 
+  private static Operand truncate(Call call) throws StatementException {
+    Zones zones = call.zones();
+    // A call of the Java function is part of a stored definition, and keeps its meaning.
+    if (!zones.apply() || call.name().equals(call.javaName())) {
+      return call.renamed(call.javaName(), call.arguments());
+    } else if (call.type().hasZone()) {
+      return call.marked(
+          zones.call("lockstep_local_trunc", call.sql(0), zones.toInstant(call.argument(1)).sql()));
+    }
+    return call.renamed(
+        call.javaName(), List.of(call.argument(0), zones.toWallClock(call.argument(1))));
+  }
+
   /**
    * Lowers {@code date(value)}. SQLite's function gives NULL or another day for an invalid text.
    */
@@ -298,8 +341,8 @@ final class DateFunctions {
     if (value.is(Form.PARAMETER)) {
       return call.marked(call.conversions().convert(value, ColumnType.DATE, Use.CAST, null));
     }
-    call.context().parameters().useAsDate(value.node());
-    Operand date = call.keep();
+    call.conversions().useAsDate(value);
+    Operand date = call.keep(List.of(call.zones().toWallClock(value)));
     if (!value.is(Kind.TEXT)
         || (value.literal() instanceof String text && SqlNames.same("now", text))) {
       return date;

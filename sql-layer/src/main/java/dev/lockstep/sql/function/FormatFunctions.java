@@ -10,6 +10,7 @@ import static dev.lockstep.sql.function.TextParameters.STRING;
 
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.Zones;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
@@ -49,9 +50,9 @@ final class FormatFunctions {
                       "lockstep_float_to_char",
                       TextParameters.only(SqlType.REAL, type -> type.is(Kind.REAL))),
                   toChar(
-                      "lockstep_instant_to_char",
                       TextParameters.only(
-                          SqlType.TIMESTAMPTZ, type -> type.hasZone() || type.is(Kind.DATE))),
+                          SqlType.TIMESTAMPTZ, type -> type.hasZone() || type.is(Kind.DATE)),
+                      FormatFunctions::instantToChar),
                   toChar(
                       "lockstep_to_char",
                       TextParameters.only(SqlType.TIMESTAMP, SqlType::isMoment)),
@@ -68,23 +69,51 @@ final class FormatFunctions {
               .inJava(takes(TEXT, TEXT).returns(SqlType.NUMERIC)),
           scalar(
                   "to_timestamp(value[, template])",
-                  "Reads a timestamp in UTC, or converts the seconds since 1970",
+                  "Reads a timestamp, or converts the seconds since 1970",
                   "to_timestamp(qty) < seen",
                   "to_timestamp('2021 13', 'YYYY HH24') < seen")
               .inJava(takes(REAL).returns(SqlType.TIMESTAMPTZ))
-              .inJava(takes(TEXT, TEXT).returns(SqlType.TIMESTAMPTZ)));
+              .with(
+                  takes(TEXT, TEXT)
+                      .returns(SqlType.TIMESTAMPTZ)
+                      .loweredBy(FormatFunctions::toTimestamp)));
 
   private FormatFunctions() {}
 
   private static Overload toChar(String function, ParameterType value) {
+    return toChar(value, call -> toChar(function, call));
+  }
+
+  private static Overload toChar(ParameterType value, Overload.Lowering lowering) {
     return takes(value.describedAs(SqlType.DYNAMIC), TEXT)
         .returns(SqlType.TEXT)
-        .loweredBy(
-            call -> {
-              call.context().parameters().restrict(call.argument(0), Rule.NO_FLOATING_POINT);
-              return call.callOf(
-                  function, call.sql(0), call.converted(call.argument(1), SqlType.TEXT));
-            });
+        .loweredBy(lowering);
+  }
+
+  private static Operand toChar(String function, Call call) throws StatementException {
+    call.context().parameters().restrict(call.argument(0), Rule.NO_FLOATING_POINT);
+    return call.callOf(
+        function,
+        call.zones().toWallClock(call.argument(0)).sql(),
+        call.converted(call.argument(1), SqlType.TEXT));
+  }
+
+  private static Operand instantToChar(Call call) throws StatementException {
+    Zones zones = call.zones();
+    return zones.apply()
+        ? call.marked(
+            zones.call(
+                "lockstep_local_to_char",
+                zones.toInstant(call.argument(0)).sql(),
+                call.converted(call.argument(1), SqlType.TEXT)))
+        : toChar("lockstep_instant_to_char", call);
+  }
+
+  private static Operand toTimestamp(Call call) throws StatementException {
+    List<String> texts = call.converted();
+    return call.zones().apply()
+        ? call.marked(call.zones().call("lockstep_local_to_timestamp", texts.get(0), texts.get(1)))
+        : call.callOf(call.javaName(), texts);
   }
 
   private static boolean mayBeExactNumber(SqlType type) {

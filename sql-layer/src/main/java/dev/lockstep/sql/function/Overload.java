@@ -44,6 +44,7 @@ public final class Overload implements Meaning {
   private @Nullable Synonym synonym;
   private Lowering lowering = Call::keep;
   private boolean isScalar;
+  private boolean takesLocalTimes;
 
   private Overload(List<ParameterType> parameters) {
     signature = new Signature(parameters, parameters.size(), false);
@@ -104,6 +105,12 @@ public final class Overload implements Meaning {
     return this;
   }
 
+  /** Makes the lowering see each instant among the arguments as the session's local time. */
+  Overload inLocalTime() {
+    takesLocalTimes = true;
+    return this;
+  }
+
   Overload returns(SqlType type) {
     returns(call -> type);
     fixedResult = type;
@@ -149,6 +156,10 @@ public final class Overload implements Meaning {
   Overload in(SqlFunction entry) {
     function = entry;
     return this;
+  }
+
+  boolean takesLocalTimes() {
+    return takesLocalTimes;
   }
 
   List<String> names() {

@@ -11,6 +11,7 @@ import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.IntervalTypes;
 import dev.lockstep.sql.type.NumberTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
@@ -62,17 +63,24 @@ final class Series {
     } else if (call.type(STEP).isNumber()) {
       throw TypeErrors.noFunction("generate_series", call.argument(STEP));
     }
+    if (call.site().hasSessionZone() && timestampType(call).hasZone()) {
+      // The released forms cannot tell a day from 24 hours.
+      return IntervalTypes.INTERVAL;
+    }
     Operand constant = constantStep(call.operand(STEP));
     return constant == null ? SqlType.PERIOD : constant.type();
   }
 
-  /** The step is only added to timestamps, so it has the released form of an interval. */
+  /** The step is only added to timestamps, so the released form of an interval will do. */
   private static @Nullable Operand constantStep(Bound step) {
     String text = Intervals.textOf(step);
     return text == null ? null : Intervals.released(text);
   }
 
   private static Operand step(Call call, Operand value) throws StatementException {
+    if (call.type().is(Kind.CUSTOM)) {
+      return call.marked(Intervals.of(call, value).sql());
+    }
     Operand constant = constantStep(value.bound());
     if (constant != null) {
       return value.type().isInterval() ? call.result("(" + constant.sql() + ")") : constant;

@@ -12,9 +12,20 @@ public enum DateUse {
    * {@code utc}. It could still get one of them from a parameter or a column.
    */
   POSSIBLE,
+
+  /** The statement converts between instants and local times in the session's time zone. */
+  SESSION,
   /**
    * The statement calls a date function, and explicitly mentions {@code localtime} or {@code utc},
    * the modifiers that make SQLite convert between time zones.
    */
-  NAMED
+  NAMED;
+
+  /**
+   * Whether a log entry must carry the client's time zone. A session's zone is large, so it is left
+   * out where a statement merely reads the clock.
+   */
+  public boolean needs(boolean isSessionZone) {
+    return compareTo(isSessionZone ? SESSION : POSSIBLE) >= 0;
+  }
 }

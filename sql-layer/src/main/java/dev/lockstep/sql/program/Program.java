@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.function.DateFunction;
+import dev.lockstep.sql.runtime.function.ZoneFunctions;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
@@ -413,14 +414,15 @@ public final class Program {
    * client's time zone.
    */
   public DateUse dates() {
+    boolean convertsZone = !Collections.disjoint(functions, ZoneFunctions.NAMES);
     for (DateFunction function : DateFunction.values()) {
       if (calls(function.sqlName())) {
         return environmentTexts.stream().anyMatch(DateCalls::isPlace)
             ? DateUse.NAMED
-            : DateUse.POSSIBLE;
+            : convertsZone ? DateUse.SESSION : DateUse.POSSIBLE;
       }
     }
-    return DateUse.NONE;
+    return convertsZone ? DateUse.SESSION : DateUse.NONE;
   }
 
   public boolean touches(Set<Integer> rootPages) {

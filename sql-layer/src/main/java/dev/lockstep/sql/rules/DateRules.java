@@ -20,6 +20,11 @@ public final class DateRules {
     if (!definesExpressions(shape)) {
       return;
     }
+    if (DateCalls.storesSessionZone(shape)) {
+      throw Refusal.of(
+          Refusal.INVALID_DEFINITION,
+          "a constraint, an index or a generated column cannot depend on the session's time zone");
+    }
     DateFunction function = DateCalls.firstUnstable(shape);
     if (function != null) {
       throw Refusal.of(

@@ -132,20 +132,32 @@ public final class StandardTranslator {
   /** Translates the condition of a CHECK constraint. */
   public TranslatedExpression translateCheck(String condition, Dialect dialect, CatalogTable table)
       throws StatementException, SQLException {
-    Context context = contextAt(binder.site(Site.Destination.TABLE).withClockFraction(false));
+    Context context =
+        contextAt(
+            binder.site(Site.Destination.TABLE).withClockFraction(false).withSessionZone(false));
     context.setCheck(true);
     return expression(condition, dialect, context, table, null);
   }
 
   /**
-   * Translates an expression over a table's columns, such as a default or a generated column.
+   * Translates an expression over a table's columns, such as a default or a generated column. One
+   * that is stored already keeps its time zone.
    *
+   * @param destination DEFAULT or TABLE
    * @param targetColumn the column that receives the value, if there is one
    */
   public TranslatedExpression translateExpression(
-      String expression, Dialect dialect, CatalogTable table, @Nullable String targetColumn)
+      String expression,
+      Dialect dialect,
+      Site.Destination destination,
+      CatalogTable table,
+      @Nullable String targetColumn)
       throws StatementException, SQLException {
-    Context context = contextAt(binder.site(Site.Destination.TABLE));
+    Site site = binder.site(destination);
+    boolean isNew = dialect == Dialect.EXTENDED;
+    Context context =
+        contextAt(
+            site.withSessionZone((isNew && site.hasSessionZone()) || Clocks.isLocal(expression)));
     return expression(Clocks.unconverted(expression), dialect, context, table, targetColumn);
   }
 

@@ -156,10 +156,7 @@ public record AnalyzedStatement(
    * translated ALTER TABLE. Does not compile the SQL.
    */
   public static AnalyzedStatement ofDefinition(String sql) {
-    return new StatementBuilder(sql, StatementKind.DDL)
-        .writes(true)
-        .dates(DateUse.POSSIBLE)
-        .build();
+    return new StatementBuilder(sql, StatementKind.DDL).writes(true).dates(DateUse.SESSION).build();
   }
 
   /**

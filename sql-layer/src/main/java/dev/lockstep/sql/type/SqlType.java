@@ -237,6 +237,11 @@ public record SqlType(
     return is(Kind.TIMESTAMP) && (variant == Variant.WITH_ZONE || traits.contains(Trait.ZONED));
   }
 
+  /** Returns TIMESTAMPTZ itself for a type that only counts as one, and otherwise this type. */
+  public SqlType withZoneDeclared() {
+    return hasZone() ? TIMESTAMPTZ.withScale(scale) : this;
+  }
+
   /** Returns the type CHAR(length). */
   public static SqlType fixedLength(int length) {
     return of(new ColumnType(ColumnType.Kind.TEXT, length, UNLIMITED, Variant.FIXED_LENGTH));

@@ -17,6 +17,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.Site.Destination;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +89,8 @@ final class TableExpressions {
   TranslatedExpression value(String sql, Span part, String column)
       throws StatementException, SQLException {
     try {
-      return translator.translateExpression(part.in(sql), dialect, table, column);
+      return translator.translateExpression(
+          part.in(sql), dialect, Destination.TABLE, table, column);
     } catch (StatementException e) {
       throw e.within(part);
     }
@@ -126,7 +128,9 @@ final class TableExpressions {
    */
   private String lowerDefault(String value, String column) throws StatementException, SQLException {
     try {
-      return translator.translateExpression(value, dialect, table, column).sql();
+      return translator
+          .translateExpression(value, dialect, Destination.DEFAULT, table, column)
+          .sql();
     } catch (StatementException e) {
       if (e.error().message().startsWith("no such function")
           && SqlParser.tryParse("SELECT (" + value + ")") != null) {

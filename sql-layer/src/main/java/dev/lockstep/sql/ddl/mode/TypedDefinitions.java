@@ -19,6 +19,7 @@ import dev.lockstep.sql.text.SourceText;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.Site.Destination;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -115,7 +116,8 @@ public final class TypedDefinitions implements ColumnTyping {
       throws InvalidStatementException, SQLException {
     try {
       return translator
-          .translateExpression(expression, Dialect.EXTENDED, catalog.table(table), null)
+          .translateExpression(
+              expression, Dialect.EXTENDED, Destination.DEFAULT, catalog.table(table), null)
           .sql();
     } catch (StatementException e) {
       throw invalid(e);

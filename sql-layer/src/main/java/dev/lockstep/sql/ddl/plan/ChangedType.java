@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Alteration;
@@ -17,6 +18,7 @@ import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,10 +60,15 @@ final class ChangedType {
     if (catalog.convertsValues() && table.rowidAlias() == null) {
       changed = KeyDefault.honoured(TableModel.of(changed), false);
     }
+    boolean shifts =
+        followsSessionZone(type) && type.variant() != ColumnType.of(column.type().text()).variant();
+    if (shifts) {
+      changed = withConvertedDefault(changed);
+    }
     boolean isRowid = column.name().equals(TableModel.of(changed).rowidAlias());
     boolean checksTypes = catalog.convertsValues();
     boolean keepsKey = Objects.equals(table.integerKey(), TableModel.of(changed).integerKey());
-    if (checksTypes && keepsKey && Widening.is(table, column, set)) {
+    if (checksTypes && keepsKey && !shifts && Widening.is(table, column, set)) {
       return present.checkedAndReplacedBy(typing.typed(changed), catalog);
     }
     boolean onlyDeclares =
@@ -98,7 +105,7 @@ final class ChangedType {
       // Cast to TEXT while the column still has its old type. A stored 1 must become 'true' for a
       // BOOLEAN, but '1.00' for a DECIMAL(10,2).
       value = "CAST(" + value + " AS TEXT)";
-    } else if (type.custom() != null) {
+    } else if (type.custom() != null || followsSessionZone(type)) {
       value = "CAST(" + value + " AS " + type.sql() + ")";
     }
     value = typing.expression(present.name(), value);
@@ -119,6 +126,27 @@ final class ChangedType {
             .checkForeignKeysOf(column.name());
     statements.addAll((isRowid ? rebuild.requireKeyValues() : rebuild).statements());
     return statements;
+  }
+
+  private boolean followsSessionZone(ColumnType type) {
+    return catalog.dialect().isPostgresql() && SqlType.of(type).isMoment();
+  }
+
+  /** Converts the default like the column's values, between instants and local times. */
+  private String withConvertedDefault(String changed)
+      throws InvalidStatementException, SQLException {
+    TableModel model = TableModel.of(changed);
+    TableModel.Clause clause = model.clause(TableModel.Kind.DEFAULT, column.name());
+    if (clause == null) {
+      return changed;
+    }
+    Expression value = ((Constraint.Default) clause.rule()).value();
+    try {
+      return new TableEditor(model)
+          .withDefault(column.name(), typing.columnDefault(changed, column.name(), changed, value));
+    } catch (StatementException e) {
+      throw new InvalidStatementException(e.error().sqlState(), e.error().message());
+    }
   }
 
   private boolean hasNumericAffinity(TableModel changed) throws InvalidStatementException {

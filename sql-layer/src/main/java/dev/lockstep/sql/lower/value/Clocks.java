@@ -63,6 +63,17 @@ public final class Clocks {
     return type.scale() == 0 ? keyword : Clock.valueOf(keyword).precise;
   }
 
+  /** Whether a stored default is CURRENT_TIMESTAMP as the session's local time. */
+  public static boolean isLocal(String storedDefault) {
+    Clock clock = Clock.CURRENT_TIMESTAMP;
+    return storedDefault.equals(local(clock.precise, DIGITS))
+        || storedDefault.equals(local(clock.rounded, 0));
+  }
+
+  private static String local(String instant, int scale) {
+    return TypeMarker.around("lockstep_local(" + instant + ")", SqlType.TIMESTAMP.withScale(scale));
+  }
+
   /** Returns a default with its keyword again, so that it can be converted to another type. */
   public static String unconverted(String storedDefault) {
     for (Clock clock : Clock.values()) {
@@ -70,7 +81,7 @@ public final class Clocks {
         return clock.name();
       }
     }
-    return storedDefault;
+    return isLocal(storedDefault) ? Clock.CURRENT_TIMESTAMP.name() : storedDefault;
   }
 
   /**

@@ -42,7 +42,8 @@ public final class Comparisons {
 
   private List<Operand> compareBuiltIn(List<Operand> sides) throws StatementException {
     List<Operand> operands =
-        Padding.forComparison(withUnroundedQuotient(JsonValues.compared(context, sides)));
+        Padding.forComparison(
+            withUnroundedQuotient(JsonValues.compared(context, context.zones().compared(sides))));
     context.parameters().requireOneDateType(operands);
     noteTimestampsThatMeetDates(operands);
     Operand anchor = CommonTypes.anchor(operands);
@@ -70,9 +71,9 @@ public final class Comparisons {
     Operand first = operands.get(0);
     List<Operand> others = operands.subList(1, operands.size());
     if (first.is(Kind.DATE)) {
-      others.forEach(other -> context.parameters().useAsDate(other.node()));
+      others.forEach(context.conversions()::useAsDate);
     } else if (others.stream().allMatch(other -> other.is(Kind.DATE))) {
-      context.parameters().useAsDate(first.node());
+      context.conversions().useAsDate(first);
     }
   }
 
@@ -163,7 +164,10 @@ public final class Comparisons {
     for (Operand operand : alternatives) {
       boolean isOpen = operand.is(Kind.DYNAMIC) || operand.is(Kind.TEXT);
       boolean mayHaveTime = common.is(Kind.DATE) && isOpen && !operand.is(Form.STRING);
-      converted.add(mayHaveTime ? requireDate(operand) : adapt(operand, common, null));
+      converted.add(
+          mayHaveTime
+              ? requireDate(operand)
+              : adapt(context.zones().toward(operand, common), common, null));
       if (isOpen && common.is(Kind.INTEGER)) {
         context.parameters().noteAlternativeToInteger(operand);
       }

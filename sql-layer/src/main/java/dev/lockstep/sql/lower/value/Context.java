@@ -16,6 +16,7 @@ public final class Context {
   private final Conversions conversions = new Conversions(this);
   private final Comparisons comparisons = new Comparisons(this);
   private final LongDecimals longDecimals = new LongDecimals(this);
+  private final Zones zones = new Zones(this);
   private final List<Representation> representations =
       List.of(
           new JsonValues(this),
@@ -67,6 +68,10 @@ public final class Context {
 
   public LongDecimals longDecimals() {
     return longDecimals;
+  }
+
+  public Zones zones() {
+    return zones;
   }
 
   public Comparisons comparisons() {

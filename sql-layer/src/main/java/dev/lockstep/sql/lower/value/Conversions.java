@@ -33,10 +33,16 @@ public final class Conversions {
   public String convert(Operand operand, ColumnType target, Use use, @Nullable String column)
       throws StatementException {
     ColumnType type = context.site().catalog().types().withLabels(target);
+    Zones zones = context.zones();
     Object literal = operand.literal();
     if (literal != null) {
       try {
-        Object value = use.convert(DateLiterals.inIsoForm(literal, type), type, column);
+        Object given = zones.withoutIgnoredOffset(DateLiterals.inIsoForm(literal, type), type);
+        Object value = use.convert(given, type, column);
+        String instant = zones.ofLiteral(given, value, type);
+        if (instant != null) {
+          return instant;
+        }
         return isSame(value, literal) ? operand.sql() : Coercion.literal(value);
       } catch (InvalidValueException e) {
         throw TypeErrors.invalid(e);
@@ -45,11 +51,12 @@ public final class Conversions {
         && context.parameters().convert(operand, type, use, column)) {
       return operand.sql();
     }
+    String sql = zones.forConversion(operand, type);
     if (type.custom() != null) {
-      return Coercion.call(operand.sql(), type.custom(), use, column);
+      return Coercion.call(sql, type.custom(), use, column);
     }
     restrictParameters(operand, type, use);
-    String arguments = operand.sql() + ", '" + type.sql() + "'";
+    String arguments = sql + ", '" + type.sql() + "'";
     return switch (use) {
       case ASSIGN -> "lockstep_as(" + arguments + ", " + Coercion.literal(column) + ")";
       case ADD, COMPUTE, CONCAT -> throw new IllegalArgumentException(use + " needs a bound value");
@@ -94,7 +101,8 @@ public final class Conversions {
     } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
       return operand.with(convert(operand, target, Use.ASSIGN, column), type);
     }
-    Operand value = approach(type.is(Kind.TEXT) ? Clocks.forTextColumn(operand) : operand, type);
+    boolean cutsClock = type.is(Kind.TEXT) && !context.zones().apply();
+    Operand value = approach(cutsClock ? Clocks.forTextColumn(operand) : operand, type);
     // Expressions in a table definition, such as generated columns, cannot call Lockstep's
     // conversion functions. Where possible, skip the conversion and let the column's CHECK
     // constraint reject invalid values.
@@ -157,7 +165,10 @@ public final class Conversions {
    * must still check that the value fits the target type.
    */
   private Operand approach(Operand original, SqlType target) throws StatementException {
-    Operand operand = Clocks.convert(original, target);
+    Operand operand =
+        target.is(Kind.TEXT) && context.zones().applyTo(original)
+            ? original
+            : context.zones().toward(Clocks.convert(original, target), target);
     SqlType type = operand.type();
     restrictParameters(operand, target.toColumnType(), Use.CAST);
     boolean rounds = target.is(Kind.INTEGER) || (target.is(Kind.DECIMAL) && target.scale() >= 0);
@@ -177,7 +188,7 @@ public final class Conversions {
     } else if (type.is(Kind.DATE) && target.is(Kind.TIMESTAMP)) {
       return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", target.withScale(0));
     } else if (type.is(Kind.TIMESTAMP) && target.is(Kind.DATE)) {
-      context.parameters().useAsDate(operand.node());
+      useAsDate(operand);
       return operand.marked("substr(" + operand.sql() + ", 1, 10)", target);
     }
     return target.is(Kind.INTEGER) && isIncrement(operand) ? operand : withoutOverflow(operand);
@@ -222,6 +233,16 @@ public final class Conversions {
     };
   }
 
+  /**
+   * Notes that a timestamp becomes a date or is compared with one. Without a session's time zone,
+   * only the client knows the day of a bound instant.
+   */
+  public void useAsDate(Operand timestamp) {
+    if (!context.zones().apply()) {
+      context.parameters().useAsDate(timestamp.node());
+    }
+  }
+
   /** Makes a boolean of a literal or parameter. SQLite would read 'true' as 0, which is false. */
   public Operand toCondition(Operand operand) throws StatementException {
     return operand.adapts()
@@ -231,6 +252,10 @@ public final class Conversions {
 
   /** Returns SQL that SQLite converts to the same string as PostgreSQL would. */
   public Operand toText(Operand original) throws StatementException {
+    if (context.zones().applyTo(original)) {
+      return original.with(
+          context.zones().call("lockstep_local_text", original.sql()), SqlType.TEXT);
+    }
     Operand operand = Clocks.convert(original, SqlType.TEXT);
     if (!operand.is(Form.PARAMETER)) {
       restrictParameters(operand, ColumnType.TEXT, Use.CAST);

@@ -117,6 +117,8 @@ public final class JsonValues extends Representation {
       return as(context, JsonTypes.JSON, value).sql();
     } else if (value.literal() != null) {
       return Coercion.literal(Json.text(value.literal()));
+    } else if (context.zones().applyTo(value)) {
+      return context.zones().call("lockstep_local_json", value.sql());
     } else if (value.type().isInterval()) {
       return of(context, Operand.of(context.conversions().toText(value).sql(), SqlType.TEXT));
     } else if (value.is(Kind.DYNAMIC)) {

@@ -43,7 +43,12 @@ public final class DateFamily {
           .strict(
               "lockstep_from_time_zone",
               2,
-              checked(a -> Timestamps.text(ZoneHistory.of(text(a[1])).toUtc(moment(a[0])))));
+              checked(a -> Timestamps.text(ZoneHistory.of(text(a[1])).toUtc(moment(a[0])))))
+          .since(5)
+          .strict(
+              "lockstep_without_offset",
+              1,
+              a -> a[0] instanceof String text ? Timestamps.withoutOffset(text) : a[0]);
 
   /** PostgreSQL counts from here, which decides how it rounds floating-point seconds. */
   private static final LocalDateTime ORIGIN = LocalDateTime.of(2000, 1, 1, 0, 0);

@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
 
 /** Implements EXTRACT and {@code date_trunc}, with PostgreSQL's field names. */
-final class DateFields {
+public final class DateFields {
   private static final int NANOS_PER_MICRO = 1000;
 
   private DateFields() {}
@@ -61,23 +61,26 @@ final class DateFields {
 
   /** Truncates a date or timestamp to the start of the given unit, and returns a timestamp. */
   static String truncate(String unit, String text) throws InvalidValueException {
-    LocalDateTime moment = Timestamps.parse(text);
+    return Timestamps.text(truncate(unit, Timestamps.parse(text)));
+  }
+
+  public static LocalDateTime truncate(String unit, LocalDateTime moment)
+      throws InvalidValueException {
     LocalDateTime day = moment.truncatedTo(ChronoUnit.DAYS);
-    return Timestamps.text(
-        switch (SqlNames.lower(unit)) {
-          case "year" -> day.withDayOfYear(1);
-          case "quarter" -> day.with(IsoFields.DAY_OF_QUARTER, 1);
-          case "month" -> day.withDayOfMonth(1);
-          case "week" -> day.with(DayOfWeek.MONDAY);
-          case "day" -> day;
-          case "hour" -> moment.truncatedTo(ChronoUnit.HOURS);
-          case "minute" -> moment.truncatedTo(ChronoUnit.MINUTES);
-          case "second" -> moment.truncatedTo(ChronoUnit.SECONDS);
-          case "millisecond", "milliseconds" -> moment.truncatedTo(ChronoUnit.MILLIS);
-          case "microsecond", "microseconds" -> moment.truncatedTo(ChronoUnit.MICROS);
-          default ->
-              throw StandardFunctions.invalidArgument(
-                  "the unit of date_trunc must be one from 'year' to 'microsecond'");
-        });
+    return switch (SqlNames.lower(unit)) {
+      case "year" -> day.withDayOfYear(1);
+      case "quarter" -> day.with(IsoFields.DAY_OF_QUARTER, 1);
+      case "month" -> day.withDayOfMonth(1);
+      case "week" -> day.with(DayOfWeek.MONDAY);
+      case "day" -> day;
+      case "hour" -> moment.truncatedTo(ChronoUnit.HOURS);
+      case "minute" -> moment.truncatedTo(ChronoUnit.MINUTES);
+      case "second" -> moment.truncatedTo(ChronoUnit.SECONDS);
+      case "millisecond", "milliseconds" -> moment.truncatedTo(ChronoUnit.MILLIS);
+      case "microsecond", "microseconds" -> moment.truncatedTo(ChronoUnit.MICROS);
+      default ->
+          throw StandardFunctions.invalidArgument(
+              "the unit of date_trunc must be one from 'year' to 'microsecond'");
+    };
   }
 }

@@ -15,6 +15,7 @@ import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
+import dev.lockstep.sql.runtime.function.ZoneFunctions;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
@@ -428,6 +429,9 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     FunctionFamilies.register(connection, isDue);
     if (isDue.test(CurrentValueFunctions.FORMAT)) {
       CurrentValueFunctions.register(connection, context);
+    }
+    if (isDue.test(ZoneFunctions.FORMAT)) {
+      ZoneFunctions.register(connection, context);
     }
     if (isDue.test(ForeignKeysFunction.FORMAT)) {
       ForeignKeysFunction.register(connection, this::enforcesForeignKeys);

@@ -3,6 +3,7 @@ package dev.lockstep.sql.runtime.format;
 import dev.lockstep.sql.runtime.format.DateTemplate.Field;
 import dev.lockstep.sql.runtime.regex.CharacterClass;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.runtime.value.Timestamps;
 import dev.lockstep.sql.text.SqlNames;
 import java.time.DateTimeException;
@@ -77,8 +78,11 @@ final class DateReader {
     return Timestamps.text(local().toLocalDate());
   }
 
-  String instant() throws InvalidValueException {
-    if (get(Part.ZONE_HOUR) > 15 || get(Part.ZONE_MINUTE) > 59) {
+  /** Returns the instant. The zone applies if the text has no offset. */
+  String instant(SessionZone zone) throws InvalidValueException {
+    if (!parts.containsKey(Part.ZONE_HOUR) && !parts.containsKey(Part.ZONE_MINUTE)) {
+      return Timestamps.text(zone.toInstant(local()));
+    } else if (get(Part.ZONE_HOUR) > 15 || get(Part.ZONE_MINUTE) > 59) {
       throw outOfRange();
     }
     return Timestamps.text(

@@ -4,6 +4,7 @@ import static dev.lockstep.sql.runtime.format.TemplateElement.inBothCases;
 
 import dev.lockstep.sql.runtime.compute.ParseCache;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.runtime.value.Timestamps;
 import dev.lockstep.sql.text.SqlNames;
 import java.time.LocalDateTime;
@@ -64,6 +65,11 @@ record DateTemplate(List<Field> fields) {
 
   /** Formats a stored date, time or timestamp. The zone is what TZ shows. */
   String format(String stored, String zone) throws InvalidValueException {
+    return format(stored, zone, 0);
+  }
+
+  /** Formats a local time that is {@code offset} seconds east of UTC. */
+  String format(String stored, String zone, int offset) throws InvalidValueException {
     boolean isTime = stored.indexOf(':') == 2;
     LocalDateTime moment = Timestamps.parse(isTime ? "2000-01-01 " + stored : stored);
     StringBuilder result = new StringBuilder();
@@ -71,12 +77,12 @@ record DateTemplate(List<Field> fields) {
       if (isTime && !OF_TIME.matcher(field.name()).matches()) {
         throw field.element().unsupported("to_char");
       }
-      result.append(format(field, moment, zone));
+      result.append(format(field, moment, zone, offset));
     }
     return fields.isEmpty() ? null : result.toString();
   }
 
-  private static String format(Field field, LocalDateTime moment, String zone) {
+  private static String format(Field field, LocalDateTime moment, String zone, int offset) {
     boolean morning = moment.getHour() < 12;
     return switch (field.name()) {
       case "" -> field.spelling();
@@ -91,9 +97,11 @@ record DateTemplate(List<Field> fields) {
       case "AD", "BC" -> word(field, "AD", 0);
       case "A.D.", "B.C." -> word(field, "A.D.", 0);
       case "TZ" -> word(field, zone, 0);
-      case "OF" -> field.padded() ? "+00" : "+0";
-      case "TZH" -> "+00";
-      case "TZM" -> "00";
+      case "OF" ->
+          SessionZone.offsetText(offset / 60 * 60, false)
+              .replaceFirst(field.padded() ? "^" : "(?<=^.)0", "");
+      case "TZH" -> SessionZone.offsetText(offset, false).substring(0, 3);
+      case "TZM" -> padded(Math.abs(offset) / 60 % 60, 2);
       default -> withOrdinal(digits(field, moment), field.ordinal());
     };
   }

@@ -11,9 +11,12 @@ import dev.lockstep.sql.runtime.regex.CharacterClass;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.LetterCase;
+import dev.lockstep.sql.runtime.value.SessionZone;
+import dev.lockstep.sql.runtime.value.Timestamps;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.LocalDateTime;
 import java.util.HexFormat;
 
 /** The Java functions that build texts or read values from them. */
@@ -41,12 +44,27 @@ public final class TextFamily {
           .strict("lockstep_to_number", 2, a -> NumberTemplate.of(text(a[1])).parse(text(a[0])))
           .strict("lockstep_to_date", 2, a -> new DateReader(text(a[0]), text(a[1])).date())
           .strict(
-              "lockstep_to_timestamp", 2, a -> new DateReader(text(a[0]), text(a[1])).instant());
+              "lockstep_to_timestamp",
+              2,
+              a -> toTimestamp(text(a[0]), text(a[1]), new SessionZone(null)));
 
   /** Bounds the product of a text's length and the length of what is searched in it. */
   private static final long COMPARISONS_MAX = 1L << 32;
 
   private TextFamily() {}
+
+  /** Formats an instant. Its zone has no abbreviations, so TZ shows the offset. */
+  public static String toChar(LocalDateTime instant, String template, SessionZone zone)
+      throws InvalidValueException {
+    int offset = zone.offsetAt(instant);
+    String name = zone.isUtc() ? "UTC" : SessionZone.offsetText(offset, false);
+    return DateTemplate.of(template).format(Timestamps.text(zone.toLocal(instant)), name, offset);
+  }
+
+  public static String toTimestamp(String text, String template, SessionZone zone)
+      throws InvalidValueException {
+    return new DateReader(text, template).instant(zone);
+  }
 
   private static String toChar(Object[] a) throws InvalidValueException {
     return a[0] instanceof Number

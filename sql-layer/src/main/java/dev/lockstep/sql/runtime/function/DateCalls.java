@@ -3,7 +3,9 @@ package dev.lockstep.sql.runtime.function;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementShape;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -37,6 +39,12 @@ public final class DateCalls {
     return firstStored(definition, DateCalls::mayTakePlace) != null;
   }
 
+  /** Whether a definition calls one of the {@link ZoneFunctions} outside its defaults. */
+  public static boolean storesSessionZone(StatementShape definition) {
+    return storedCalls(definition).stream()
+        .anyMatch(name -> ZoneFunctions.NAMES.contains(SqlNames.lower(definition.text(name))));
+  }
+
   /** Whether a text makes a date function depend on the clock or time zone. */
   public static boolean isEnvironment(String text) {
     return isPlace(text) || PRESENT.contains(SqlNames.lower(text));
@@ -63,20 +71,27 @@ public final class DateCalls {
    */
   private static DateFunction firstStored(StatementShape shape, Test test) {
     int[] ends = shape.endsOfParentheses();
-    for (int i = 0; i < shape.tokens().size(); i++) {
-      if (shape.word(i).equals("DEFAULT") && shape.isSymbol(i + 1, '(')) {
-        i = ends[i + 1];
-        continue;
-      }
-      DateFunction function =
-          shape.tokens().get(i).isName() ? FUNCTIONS.get(SqlNames.lower(shape.text(i))) : null;
-      if (function != null
-          && shape.isSymbol(i + 1, '(')
-          && test.test(shape, function, i + 2, ends)) {
+    for (int name : storedCalls(shape)) {
+      DateFunction function = FUNCTIONS.get(SqlNames.lower(shape.text(name)));
+      if (function != null && test.test(shape, function, name + 2, ends)) {
         return function;
       }
     }
     return null;
+  }
+
+  /** Returns the token index of each name before a parenthesis, except in DEFAULT clauses. */
+  private static List<Integer> storedCalls(StatementShape shape) {
+    List<Integer> names = new ArrayList<>();
+    int[] ends = shape.endsOfParentheses();
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      if (shape.word(i).equals("DEFAULT") && shape.isSymbol(i + 1, '(')) {
+        i = ends[i + 1];
+      } else if (shape.tokens().get(i).isName() && shape.isSymbol(i + 1, '(')) {
+        names.add(i);
+      }
+    }
+    return names;
   }
 
   /** Whether a call depends on the clock or time zone, judging only by its literal arguments. */

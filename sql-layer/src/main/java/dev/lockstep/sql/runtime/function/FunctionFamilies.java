@@ -55,6 +55,7 @@ public final class FunctionFamilies {
     formats.put(CurrentValueFunctions.GET, CurrentValueFunctions.FORMAT);
     formats.put(CurrentValueFunctions.SET, CurrentValueFunctions.FORMAT);
     formats.put(ForeignKeysFunction.NAME, ForeignKeysFunction.FORMAT);
+    ZoneFunctions.NAMES.forEach(name -> formats.put(name, ZoneFunctions.FORMAT));
     for (FunctionFamily family : ALL) {
       family.scalars().forEach(each -> add(formats, each.name(), each.format()));
       family.aggregates().forEach(each -> add(formats, each.name(), each.format()));

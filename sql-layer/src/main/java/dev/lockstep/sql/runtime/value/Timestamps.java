@@ -21,7 +21,7 @@ public final class Timestamps {
   private static final String DATE = "(?<year>\\d{4})-(?<month>\\d\\d?)-(?<day>\\d\\d?)";
   private static final String TIME =
       "(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:\\.(?<fraction>\\d++))?)?";
-  private static final String ZONE = " ?(?:[Zz]|UTC|(?<offset>[+-]\\d\\d(?::?\\d\\d){0,2}))?";
+  private static final String ZONE = " ?(?<zone>[Zz]|UTC|(?<offset>[+-]\\d\\d(?::?\\d\\d){0,2}))?";
   private static final Pattern WITH_DATE = Pattern.compile(DATE + "(?:[ Tt]" + TIME + ")?" + ZONE);
   private static final Pattern WITH_TIME = Pattern.compile("(?:" + DATE + "[ Tt])?" + TIME + ZONE);
 
@@ -91,6 +91,28 @@ public final class Timestamps {
     int day = Integer.parseInt(text, 8, 10, 10);
 
     return year >= 1 && month >= 1 && month <= 12 && YearMonth.of(year, month).isValidDay(day);
+  }
+
+  /** Whether a text has the form of a date or timestamp. */
+  static boolean hasDate(String text) {
+    return isStored(text, ColumnType.SECOND_SCALE_MAX) || WITH_DATE.matcher(text.trim()).matches();
+  }
+
+  /** Whether a text is a date or timestamp with any offset, also that of UTC. */
+  public static boolean namesOffset(String text) {
+    return !withoutOffset(text).equals(text);
+  }
+
+  /** Returns a date or timestamp without its offset, and any other text unchanged. */
+  public static String withoutOffset(String text) {
+    if (isStored(text, ColumnType.SECOND_SCALE_MAX)) {
+      return text;
+    }
+    String trimmed = text.trim();
+    Matcher fields = WITH_DATE.matcher(trimmed);
+    return fields.matches() && fields.group("zone") != null
+        ? trimmed.substring(0, fields.start("zone")).trim()
+        : text;
   }
 
   /** Whether a text is a timestamp with an offset other than that of UTC. */

@@ -24,11 +24,28 @@ public final class TypedValues {
 
   private TypedValues() {}
 
-  /** Checks a row of bound values, and returns a converted copy that has only SQLite's values. */
+  /** Like the other method, for a client whose session has no time zone. */
   public static Object[] convertRow(
       Object[] row, List<ParameterCheck> checks, List<ParameterCoercion> coercions)
       throws InvalidValueException {
-    Object[] converted = withInstantsAsTexts(row, coercions);
+    return convertRow(row, checks, coercions, null);
+  }
+
+  /**
+   * Checks a row of bound values, and returns a converted copy that has only SQLite's values.
+   *
+   * @param zone null if the session has no time zone
+   */
+  public static Object[] convertRow(
+      Object[] row,
+      List<ParameterCheck> checks,
+      List<ParameterCoercion> coercions,
+      SessionZone zone)
+      throws InvalidValueException {
+    Object[] converted =
+        zone == null
+            ? withInstantsAsTexts(row, coercions)
+            : BoundMoments.asTexts(row, coercions, zone);
     for (ParameterCheck check : checks) {
       check.check(converted);
     }

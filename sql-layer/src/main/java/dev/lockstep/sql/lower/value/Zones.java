@@ -1,0 +1,166 @@
+package dev.lockstep.sql.lower.value;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.runtime.value.Timestamps;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.Typed;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between instants and local times where {@linkplain Site#hasSessionZone the session's
+ * time zone applies}. The SQL is the same for all zones, since its functions read the zone when
+ * they run. Elsewhere the zone is UTC, and all methods return their operands unchanged.
+ */
+public final class Zones {
+  private final Context context;
+
+  Zones(Context context) {
+    this.context = context;
+  }
+
+  public boolean apply() {
+    return context.site().hasSessionZone();
+  }
+
+  /** Whether a value is an instant whose local time depends on the session. */
+  public boolean applyTo(Typed value) {
+    return apply() && value.type().hasZone();
+  }
+
+  /** Returns a call of one of the {@code ZoneFunctions}. */
+  public String call(String function, String... arguments) throws StatementException {
+    if (context.site().destination() == Site.Destination.TABLE) {
+      throw Refusal.of(
+          Refusal.INVALID_DEFINITION,
+          "an index or a generated column cannot depend on the session's time zone; name the zone,"
+              + " as in (created AT TIME ZONE 'UTC')::date");
+    }
+    return function + "(" + String.join(", ", arguments) + ")";
+  }
+
+  /** Makes an instant of a DATE or TIMESTAMP. */
+  public Operand toInstant(Operand value) throws StatementException {
+    SqlType type = value.type();
+    return apply() && type.hasDate() && !type.hasZone()
+        ? value.marked(
+            call("lockstep_instant", value.sql()),
+            SqlType.TIMESTAMPTZ.withScale(Math.max(0, type.scale())))
+        : value;
+  }
+
+  /** Makes a TIMESTAMP of an instant. */
+  public Operand toLocal(Operand value) throws StatementException {
+    return applyTo(value)
+        ? value.marked(
+            call("lockstep_local", value.sql()), SqlType.TIMESTAMP.withScale(value.type().scale()))
+        : value;
+  }
+
+  /** Like {@link #toLocal}, and drops the offset of a value whose type is unknown. */
+  public Operand toWallClock(Operand value) throws StatementException {
+    return apply() && value.is(Kind.DYNAMIC)
+        ? value.with("lockstep_without_offset(" + value.sql() + ")", value.type())
+        : toLocal(value);
+  }
+
+  /** Converts a date or timestamp to an instant or a local time, whichever a type holds. */
+  public Operand toward(Operand value, SqlType target) throws StatementException {
+    return target.hasZone() ? toInstant(value) : target.isMoment() ? toLocal(value) : value;
+  }
+
+  /** Returns the SQL from which a conversion function, which knows only UTC, can make a type. */
+  String forConversion(Operand value, ColumnType target) throws StatementException {
+    SqlType type = SqlType.of(target);
+    if (!apply() || value.is(Kind.NULL)) {
+      return value.sql();
+    } else if (holdsInstants(type) && !holdsInstants(value.type())) {
+      return call("lockstep_instants", value.sql());
+    } else if (!value.type().isUntyped() || !type.hasDate()) {
+      return toward(value, type).sql();
+    }
+    return type.hasZone()
+        ? call("lockstep_instant", value.sql())
+        : "lockstep_without_offset(" + value.sql() + ")";
+  }
+
+  private static boolean holdsInstants(SqlType type) {
+    return type.is(Kind.CUSTOM)
+        && type.custom() instanceof ArrayType array
+        && array.element().variant() == ColumnType.Variant.WITH_ZONE;
+  }
+
+  /** Returns a literal without the offset that a type ignores. */
+  Object withoutIgnoredOffset(Object literal, ColumnType target) {
+    SqlType type = SqlType.of(target);
+    return apply() && type.hasDate() && !type.hasZone() && literal instanceof String text
+        ? Timestamps.withoutOffset(text)
+        : literal;
+  }
+
+  /**
+   * Returns the SQL of a literal that becomes an instant or an array of them, or null if its
+   * converted value will do. The literals of an index are in UTC.
+   */
+  @Nullable String ofLiteral(Object literal, Object converted, ColumnType target)
+      throws StatementException {
+    SqlType type = SqlType.of(target);
+    if (!apply()
+        || context.site().destination() == Site.Destination.TABLE
+        || !(literal instanceof String text)) {
+      return null;
+    } else if (holdsInstants(type) && !converted.equals("{}")) {
+      return Coercion.call(
+          call("lockstep_instants", Coercion.literal(text)), type.customType(), Use.CAST, null);
+    } else if (!type.hasZone()) {
+      return null;
+    }
+    String sql = Coercion.literal(converted);
+    if (!Timestamps.namesOffset(text)) {
+      return TypeMarker.around(call("lockstep_instant", sql), type);
+    }
+    // If a view or trigger is translated again, the bare text would pass for a local time.
+    Site.Destination place = context.site().destination();
+    boolean isKept = place == Site.Destination.VIEW || place == Site.Destination.TRIGGER;
+    return isKept ? TypeMarker.around(sql, type) : null;
+  }
+
+  /**
+   * Makes instants and local times comparable. The local times become instants, unless only they
+   * are columns, which an index may serve.
+   */
+  List<Operand> compared(List<Operand> sides) throws StatementException {
+    List<Operand> instants = sides.stream().filter(this::applyTo).toList();
+    List<Operand> locals =
+        sides.stream().filter(side -> side.type().hasDate() && !side.type().hasZone()).toList();
+    if (instants.isEmpty() || locals.isEmpty()) {
+      return sides;
+    }
+    Kind kind = locals.get(0).type().kind();
+    boolean localsStay =
+        locals.stream().allMatch(side -> side.column() != null && side.is(kind))
+            && instants.stream().allMatch(side -> side.column() == null);
+    List<Operand> converted = new ArrayList<>();
+    for (Operand side : sides) {
+      converted.add(localsStay ? toComparand(side, kind) : toInstant(side));
+    }
+    return converted;
+  }
+
+  private Operand toComparand(Operand side, Kind kind) throws StatementException {
+    if (!applyTo(side)) {
+      return side;
+    }
+    return kind == Kind.DATE
+        ? side.marked(call("lockstep_local_date_comparand", side.sql()), SqlType.DATE)
+        : side.marked(call("lockstep_local_comparand", side.sql()), SqlType.TIMESTAMP);
+  }
+}

@@ -1,0 +1,145 @@
+package dev.lockstep.sql.runtime.function;
+
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.compute.DateFields;
+import dev.lockstep.sql.runtime.compute.FunctionFamily;
+import dev.lockstep.sql.runtime.compute.StandardFunctions;
+import dev.lockstep.sql.runtime.format.TextFamily;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.Interval;
+import dev.lockstep.sql.runtime.value.IntervalText;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.Json;
+import dev.lockstep.sql.runtime.value.SessionZone;
+import dev.lockstep.sql.runtime.value.Timestamps;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The functions that read the session's time zone. Like the date functions, they are declared
+ * deterministic so that SQLite computes a constant once, and {@code DateRules} keeps them out of
+ * indexes, checks and generated columns.
+ */
+public final class ZoneFunctions {
+  /** The first log format in which replicas know these functions. */
+  public static final int FORMAT = 5;
+
+  /** Computes a result from arguments that are not NULL. */
+  private interface Body {
+    Object apply(SessionZone zone, Object[] arguments) throws InvalidValueException;
+  }
+
+  private record Entry(String name, int argumentCount, Body body) {}
+
+  private static final ColumnType INSTANT = ColumnType.of("TIMESTAMPTZ");
+  private static final ColumnType INSTANTS = ColumnType.of(ArrayType.of(INSTANT));
+
+  private static final List<Entry> ALL =
+      List.of(
+          new Entry("lockstep_instant", 1, (zone, a) -> zone.prepare(a[0], INSTANT)),
+          new Entry("lockstep_instants", 1, (zone, a) -> zone.prepare(a[0], INSTANTS)),
+          new Entry("lockstep_local", 1, ZoneFunctions::local),
+          new Entry(
+              "lockstep_local_comparand",
+              1,
+              (zone, a) -> Timestamps.text(zone.toComparand(moment(a[0])))),
+          new Entry("lockstep_local_date_comparand", 1, ZoneFunctions::dateComparand),
+          new Entry("lockstep_local_offset", 1, (zone, a) -> (long) zone.offsetAt(moment(a[0]))),
+          new Entry("lockstep_local_text", 1, (zone, a) -> withOffset(zone, a[0], false)),
+          new Entry(
+              "lockstep_local_json",
+              1,
+              (zone, a) -> Json.quoted(withOffset(zone, a[0], true).replace(' ', 'T'))),
+          new Entry("lockstep_local_plus", 3, ZoneFunctions::plus),
+          new Entry("lockstep_local_trunc", 2, ZoneFunctions::truncated),
+          new Entry(
+              "lockstep_local_to_char",
+              2,
+              (zone, a) -> TextFamily.toChar(moment(a[0]), text(a[1]), zone)),
+          new Entry(
+              "lockstep_local_to_timestamp",
+              2,
+              (zone, a) -> TextFamily.toTimestamp(text(a[0]), text(a[1]), zone)));
+
+  public static final Set<String> NAMES =
+      ALL.stream().map(Entry::name).collect(Collectors.toUnmodifiableSet());
+
+  /** The units of {@code date_trunc} whose start may have another offset than the instant. */
+  private static final Set<String> CALENDAR_UNITS =
+      Set.of("millennium", "century", "decade", "year", "quarter", "month", "week", "day");
+
+  private ZoneFunctions() {}
+
+  public static void register(Connection connection, StatementContext context) throws SQLException {
+    for (Entry entry : ALL) {
+      ScalarFunction.register(
+          connection,
+          entry.name(),
+          entry.argumentCount(),
+          StandardFunctions.nullOnNull(arguments -> apply(entry, context, arguments)));
+    }
+  }
+
+  private static Object apply(Entry entry, StatementContext context, Object[] arguments)
+      throws InvalidValueException {
+    try {
+      return entry.body().apply(new SessionZone(context.zone()), arguments);
+    } catch (DateTimeException | ArithmeticException e) {
+      throw new InvalidValueException(
+          InvalidValueException.DATETIME_OVERFLOW, "the date or time is out of range");
+    } catch (IllegalStateException unknownZone) {
+      throw new InvalidValueException(SqlState.NOT_SUPPORTED.code(), unknownZone.getMessage());
+    }
+  }
+
+  private static String text(Object value) throws InvalidValueException {
+    return FunctionFamily.text(value);
+  }
+
+  private static LocalDateTime moment(Object value) throws InvalidValueException {
+    return Timestamps.parse(text(value));
+  }
+
+  private static Object local(SessionZone zone, Object[] a) throws InvalidValueException {
+    return zone.isUtc() ? a[0] : Timestamps.text(zone.toLocal(moment(a[0])));
+  }
+
+  /** Returns a date for the start of a day, and otherwise a text that sorts between two dates. */
+  private static String dateComparand(SessionZone zone, Object[] a) throws InvalidValueException {
+    LocalDateTime instant = moment(a[0]);
+    LocalDateTime local = zone.toComparand(instant);
+    return zone.toInstant(local.toLocalDate().atStartOfDay()).equals(instant)
+        ? Timestamps.text(local.toLocalDate())
+        : Timestamps.text(local);
+  }
+
+  private static String withOffset(SessionZone zone, Object value, boolean showsZeroMinutes)
+      throws InvalidValueException {
+    LocalDateTime instant = moment(value);
+    return SessionZone.text(zone.toLocal(instant), zone.offsetAt(instant), showsZeroMinutes);
+  }
+
+  /** Takes an instant, the operator + or -, and an interval. */
+  private static String plus(SessionZone zone, Object[] a) throws InvalidValueException {
+    Interval interval = IntervalText.parse(text(a[2]));
+    return Timestamps.text(
+        zone.plus(moment(a[0]), text(a[1]).equals("-") ? interval.negated() : interval));
+  }
+
+  private static String truncated(SessionZone zone, Object[] a) throws InvalidValueException {
+    String unit = SqlNames.lower(text(a[0]));
+    LocalDateTime instant = moment(a[1]);
+    LocalDateTime start = DateFields.truncate(unit, zone.toLocal(instant));
+    return Timestamps.text(
+        CALENDAR_UNITS.contains(unit)
+            ? zone.toInstant(start)
+            : start.minusSeconds(zone.offsetAt(instant)));
+  }
+}
