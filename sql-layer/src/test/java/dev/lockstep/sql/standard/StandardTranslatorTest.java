@@ -16,6 +16,7 @@ import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.AggregateNames;
+import dev.lockstep.sql.type.Site.Destination;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -517,16 +518,21 @@ final class StandardTranslatorTest {
     StandardTranslator translator = new StandardTranslator(catalog);
     CatalogTable table = catalog.table("t");
 
-    assertThat(translator.translateExpression("1.005", Dialect.EXTENDED, table, "price").sql())
+    assertThat(
+            translator
+                .translateExpression("1.005", Dialect.EXTENDED, Destination.TABLE, table, "price")
+                .sql())
         .isEqualTo("1.01");
     assertThat(
             translator
-                .translateExpression("qty * 1.075", Dialect.EXTENDED, table, "price")
+                .translateExpression(
+                    "qty * 1.075", Dialect.EXTENDED, Destination.TABLE, table, "price")
                 .callsNodeFunctions())
         .isFalse();
     assertThat(
             translator
-                .translateExpression("price / qty > 0", Dialect.EXTENDED, table, null)
+                .translateExpression(
+                    "price / qty > 0", Dialect.EXTENDED, Destination.TABLE, table, null)
                 .callsNodeFunctions())
         .isTrue();
   }
