@@ -22,6 +22,7 @@ final class PostgresCatalog {
         SELECT table_name AS name,
           CASE table_type WHEN 'VIEW' THEN 'VIEW' ELSE 'TABLE' END AS type
         FROM information_schema.tables
+        WHERE table_schema NOT IN ('information_schema', 'pg_catalog')
         UNION ALL SELECT sequencename, 'SEQUENCE' FROM pg_catalog.pg_sequences
         UNION ALL SELECT indexname, 'INDEX' FROM pg_catalog.pg_indexes) AS relation
       WHERE name LIKE ? ORDER BY 2, 1
@@ -34,7 +35,8 @@ final class PostgresCatalog {
         coalesce(numeric_scale, datetime_precision),
         is_nullable, column_default, is_identity, generation_expression
       FROM information_schema.columns
-      WHERE table_name LIKE ? AND column_name LIKE ? ORDER BY 1, 3
+      WHERE table_schema NOT IN ('information_schema', 'pg_catalog')
+        AND table_name LIKE ? AND column_name LIKE ? ORDER BY 1, 3
       """;
 
   private static final String KEY_TYPES =

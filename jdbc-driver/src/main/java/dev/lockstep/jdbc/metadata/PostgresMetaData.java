@@ -452,8 +452,8 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
     return orAll(catalog) == null || catalog.equalsIgnoreCase(source.database());
   }
 
-  /** Returns null for an empty name, which pgjdbc takes for any name. */
+  /** Returns null for a name that stands for all: an empty one, or a lone wildcard. */
   private static String orAll(String name) {
-    return name == null || name.isEmpty() ? null : name;
+    return name == null || name.isEmpty() || name.equals("%") ? null : name;
   }
 }
