@@ -111,6 +111,10 @@ final class ColumnFacts {
     return !columns.get(index).table().isEmpty();
   }
 
+  boolean isPostgresql() {
+    return connection != null && connection.isPostgresql();
+  }
+
   boolean isStandardMode() {
     return connection != null && connection.isStandardMode();
   }

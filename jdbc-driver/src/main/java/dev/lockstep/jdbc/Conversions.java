@@ -280,7 +280,7 @@ final class Conversions {
     return toMoment(cell, moments).localIn(moments.zone());
   }
 
-  private static Moment toMoment(Cell cell, MomentFormat moments) throws SQLException {
+  static Moment toMoment(Cell cell, MomentFormat moments) throws SQLException {
     Moment moment = moments.read(cell);
     if (moment == null) {
       throw DriverSqlState.INVALID_DATE.exception(

@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
+import dev.lockstep.jdbc.metadata.PostgresType;
 import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
@@ -16,6 +17,7 @@ import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -37,7 +39,13 @@ final class LockstepArray implements Array {
   private String literal;
 
   LockstepArray(LockstepConnection connection, String elementTypeName, String literal) {
-    this(connection, connection.moments(), elementTypeName, literal);
+    this(
+        connection,
+        connection.isPostgresql()
+            ? connection.moments().in(ZoneId.systemDefault())
+            : connection.moments(),
+        elementTypeName,
+        literal);
   }
 
   private LockstepArray(
@@ -83,12 +91,20 @@ final class LockstepArray implements Array {
 
   @Override
   public String getBaseTypeName() {
-    return elementType.name();
+    return isPostgresql() ? postgresType().name() : elementType.name();
   }
 
   @Override
   public int getBaseType() {
-    return elementType.jdbcType();
+    return isPostgresql() ? postgresType().jdbcType() : elementType.jdbcType();
+  }
+
+  private boolean isPostgresql() {
+    return connection != null && connection.isPostgresql();
+  }
+
+  private PostgresType postgresType() {
+    return PostgresType.ofResult(elementType);
   }
 
   @Override

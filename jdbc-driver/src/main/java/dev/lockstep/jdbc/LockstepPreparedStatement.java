@@ -345,7 +345,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     List<DescribedColumn> described = description().columns();
     return described.isEmpty()
         ? null
-        : new LockstepResultSetMetaData(
+        : LockstepResultSetMetaData.of(
             described.stream().map(DescribedColumn::column).toList(),
             new ColumnFacts(lockstepConnection(), sql, described));
   }

@@ -33,15 +33,16 @@ import java.util.Map;
  * #cell} to locate the value and to record whether it is NULL, and then converts the value with
  * {@link Conversions}. Not thread-safe, except for {@link #close}.
  */
-final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper {
+sealed class LockstepResultSet extends UpdatableResultSet implements SelfWrapper
+    permits PostgresResultSet {
   private static final int UUID_LENGTH = 36;
 
   private final LockstepStatement statement;
   private final MomentFormat moments;
-  private final ResultLayout layout;
+  final ResultLayout layout;
   private final Cell cell;
   private final ColumnFacts facts;
-  private final FieldSize fieldSize;
+  final FieldSize fieldSize;
   private LockstepResultSetMetaData metaData;
   private SQLWarning warning;
   private boolean wasNull;
@@ -88,7 +89,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
 
   // ---- column access
 
-  private Cell cell(int column) throws SQLException {
+  final Cell cell(int column) throws SQLException {
     checkOpen();
     RowReader row = currentRow();
     if (column < 1 || column > layout.columnCount()) {
@@ -293,7 +294,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
     return statement != null && statement.lockstepConnection().isStandardMode();
   }
 
-  private LockstepArray array(int column) throws SQLException {
+  LockstepArray array(int column) throws SQLException {
     String literal = Conversions.toText(cell(column));
     return literal == null
         ? null
@@ -522,7 +523,7 @@ final class LockstepResultSet extends UpdatableResultSet implements SelfWrapper 
   public ResultSetMetaData getMetaData() throws SQLException {
     checkOpen();
     if (metaData == null) {
-      metaData = new LockstepResultSetMetaData(rows.columns(), facts);
+      metaData = LockstepResultSetMetaData.of(rows.columns(), facts);
     }
     return metaData;
   }

@@ -13,7 +13,8 @@ import java.util.List;
  * The metadata of a result set. A column's type is the type declared in its table. If there is no
  * declared type, a node infers the type from the SQL. The values in the rows are never inspected.
  */
-final class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper {
+sealed class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper
+    permits PostgresResultSetMetaData {
   private final List<Column> columns;
   private final ColumnFacts facts;
   private final DeclaredType[] types;
@@ -28,6 +29,13 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper 
     this.facts = facts;
     this.columns = columns;
     this.types = new DeclaredType[columns.size()];
+  }
+
+  /** Returns the metadata in the connection's dialect. */
+  static LockstepResultSetMetaData of(List<Column> columns, ColumnFacts facts) {
+    return facts.isPostgresql()
+        ? new PostgresResultSetMetaData(columns, facts)
+        : new LockstepResultSetMetaData(columns, facts);
   }
 
   @Override
@@ -159,7 +167,7 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper 
     return "";
   }
 
-  private DeclaredType type(int column) throws SQLException {
+  final DeclaredType type(int column) throws SQLException {
     int index = index(column);
     if (types[index] == null) {
       String declaration =

@@ -168,6 +168,11 @@ class LockstepStatement implements Statement, SelfWrapper {
 
   private Execution send(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
+    if (keys.wanted() && connection.isPostgresql() && ReturnedKeys.isChange(calls.get(0).sql())) {
+      // Only where a count is expected do the rows of RETURNING become the keys.
+      calls = calls.stream().map(call -> ReturnedKeys.addedTo(call, keys)).toList();
+      expectation = Expectation.COUNT;
+    }
     ExecutionRequest request =
         new ExecutionRequest(
             connection.isReadOnlyMode(),
@@ -329,8 +334,10 @@ class LockstepStatement implements Statement, SelfWrapper {
     RowEditor editor = edits ? new RowEditor(connection, executed, rows.columns()) : null;
     String described = rows.generatedKeys() ? null : executed;
     ColumnFacts facts = new ColumnFacts(connection, described, number, rows.columns());
-    return new LockstepResultSet(
-        this, stream, rowsAtOnce, connection.moments(), facts, scrolls, editor);
+    return connection.isPostgresql()
+        ? new PostgresResultSet(this, stream, rowsAtOnce, facts, scrolls, editor)
+        : new LockstepResultSet(
+            this, stream, rowsAtOnce, connection.moments(), facts, scrolls, editor);
   }
 
   /** Returns the layout for a result of this statement. */

@@ -261,25 +261,29 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
    * as in java.sql.
    */
   Timestamp timestamp(ZoneId zone) {
-    if (offset == null && local.toLocalDate().isBefore(GREGORIAN_DATES)) {
-      GregorianCalendar calendar = new GregorianCalendar(TimeZone.getTimeZone(zone));
-      calendar.clear();
-      calendar.set(
-          local.getYear(),
-          local.getMonthValue() - 1,
-          local.getDayOfMonth(),
-          local.getHour(),
-          local.getMinute(),
-          local.getSecond());
-      if (local.getYear() < 1) {
-        calendar.set(Calendar.ERA, GregorianCalendar.BC);
-        calendar.set(Calendar.YEAR, 1 - local.getYear());
-      }
-      Timestamp timestamp = new Timestamp(calendar.getTimeInMillis());
-      timestamp.setNanos(local.getNano());
-      return timestamp;
+    return offset == null && local.toLocalDate().isBefore(GREGORIAN_DATES)
+        ? byCalendar(zone)
+        : Timestamp.from(instant(zone));
+  }
+
+  /** Converts the wall time by the rules of {@link GregorianCalendar}, and ignores the offset. */
+  Timestamp byCalendar(ZoneId zone) {
+    GregorianCalendar calendar = new GregorianCalendar(TimeZone.getTimeZone(zone));
+    calendar.clear();
+    calendar.set(
+        local.getYear(),
+        local.getMonthValue() - 1,
+        local.getDayOfMonth(),
+        local.getHour(),
+        local.getMinute(),
+        local.getSecond());
+    if (local.getYear() < 1) {
+      calendar.set(Calendar.ERA, GregorianCalendar.BC);
+      calendar.set(Calendar.YEAR, 1 - local.getYear());
     }
-    return Timestamp.from(instant(zone));
+    Timestamp timestamp = new Timestamp(calendar.getTimeInMillis());
+    timestamp.setNanos(local.getNano());
+    return timestamp;
   }
 
   /**

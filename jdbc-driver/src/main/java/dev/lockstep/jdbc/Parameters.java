@@ -154,20 +154,11 @@ final class Parameters {
         return entry.getValue().convert(value, moments);
       }
     }
-    if (value.getClass().getName().equals("org.postgresql.util.PGobject")) {
-      return textOfPgObject(value);
+    if (PgObjects.includes(value.getClass())) {
+      return PgObjects.textOf(value);
     }
     throw DriverSqlState.INVALID_CAST.exception(
         "a parameter cannot be of class " + value.getClass().getName());
-  }
-
-  /** Unwraps the object in which programs for PostgreSQL's driver bind JSON and enums. */
-  private static Object textOfPgObject(Object value) throws SQLException {
-    try {
-      return value.getClass().getMethod("getValue").invoke(value);
-    } catch (ReflectiveOperationException e) {
-      throw DriverSqlState.INVALID_CAST.exception("the PGobject cannot be read", e);
-    }
   }
 
   /**

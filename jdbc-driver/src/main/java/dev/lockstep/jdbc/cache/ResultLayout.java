@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc.cache;
 
 import dev.lockstep.jdbc.metadata.DeclaredType;
+import dev.lockstep.jdbc.metadata.PostgresType;
 import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.Column;
 import java.util.List;
@@ -21,6 +22,10 @@ public final class ResultLayout {
   private final String[] labels;
   private final String[] declarations;
   private final DeclaredType[] types;
+
+  /** Filled on demand. Threads may race, since the types are immutable. */
+  private final PostgresType[] postgresTypes;
+
   private final boolean standardMode;
 
   /** The one-based column numbers by label; null until a label is looked up. */
@@ -31,6 +36,7 @@ public final class ResultLayout {
     labels = new String[columns.size()];
     declarations = new String[labels.length];
     types = new DeclaredType[labels.length];
+    postgresTypes = new PostgresType[labels.length];
     for (int i = 0; i < labels.length; i++) {
       Column column = columns.get(i);
       labels[i] = column.label();
@@ -86,6 +92,16 @@ public final class ResultLayout {
   /** Returns the type of a zero-based column. */
   public DeclaredType type(int index) {
     return types[index];
+  }
+
+  /** Returns the type of a zero-based column under {@code dialect=postgresql}. */
+  public PostgresType postgresType(int index) {
+    PostgresType type = postgresTypes[index];
+    if (type == null) {
+      type = PostgresType.ofResult(types[index]);
+      postgresTypes[index] = type;
+    }
+    return type;
   }
 
   /** Returns the one-based number of the first column with the label, ignoring case, or else 0. */

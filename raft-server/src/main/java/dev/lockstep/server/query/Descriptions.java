@@ -10,6 +10,7 @@ import dev.lockstep.sql.metadata.Nullability;
 import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
 import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.statement.WaitClause;
@@ -34,11 +35,11 @@ public final class Descriptions {
     List<ColumnInfo> infos = described.statement().columns();
     List<DescribedColumn> columns = new ArrayList<>(infos.size());
     for (int i = 0; i < infos.size(); i++) {
-      ColumnInfo info = infos.get(i);
+
       ResultColumn typed = described.types().columns().get(i);
       columns.add(
           new DescribedColumn(
-              new Column(info.label(), info.table(), StoredTypeName.forDriver(info.declaredType())),
+              columnOf(described.statement(), i),
               info(typed.type(), typed.nullability()),
               typed.rowid()));
     }
@@ -54,6 +55,12 @@ public final class Descriptions {
           new ValueInfo(StoredTypeName.forDriver(type.declaration()), WireNullability.UNKNOWN));
     }
     return new Described(described.statement().writes(), parameters, columns);
+  }
+
+  /** Returns a result column as the client sees it. */
+  static Column columnOf(AnalyzedStatement statement, int index) {
+    ColumnInfo info = statement.mode().shown(statement.columns(), index);
+    return new Column(info.label(), info.table(), StoredTypeName.forDriver(info.declaredType()));
   }
 
   private static ValueInfo info(ValueType type, Nullability nullability) {

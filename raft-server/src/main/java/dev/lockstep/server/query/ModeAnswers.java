@@ -17,8 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds information from the SQL analysis to a response: warnings, and the types that the standard
- * SQL mode assigns to computed columns. Neither is part of the replicated result.
+ * Adds information from the SQL analysis to a response: warnings, the types that the standard SQL
+ * mode assigns to computed columns, and the labels of the dialect. None is part of the replicated
+ * result.
  */
 public final class ModeAnswers {
   private static final int WARNING_CHARACTERS_MAX = 1_000;
@@ -33,6 +34,7 @@ public final class ModeAnswers {
       AnalyzedStatement analyzed = statement.analyzed();
       if (!analyzed.mode().warnings().isEmpty()
           || hasPendingWarning(analyzed)
+          || analyzed.mode().description().hasLabels()
           || hasTypedExpression(analyzed)) {
         List<OneTimeWarning> pending = pendingWarnings(plan);
         request.decorateAnswer(answer -> completed(answer, plan, pending));
@@ -87,7 +89,7 @@ public final class ModeAnswers {
     String warning = "";
     for (int i = 0; i < Math.min(results.size(), plan.statements().size()); i++) {
       AnalyzedStatement statement = plan.statements().get(i).analyzed();
-      results.set(i, typed(results.get(i), statement.columns()));
+      results.set(i, typed(results.get(i), statement));
       warning = warning.isEmpty() ? String.join("; ", statement.mode().warnings()) : warning;
     }
     if (!pending.isEmpty()) {
@@ -106,14 +108,17 @@ public final class ModeAnswers {
             answer.warning().substring(notices).stripLeading()));
   }
 
-  private static StatementResult typed(StatementResult result, List<ColumnInfo> analyzed) {
+  private static StatementResult typed(StatementResult result, AnalyzedStatement statement) {
+    List<ColumnInfo> analyzed = statement.columns();
     RowSet rows = result.rows();
     if (rows == null || rows.columns().size() != analyzed.size()) {
       return result;
     }
     List<Column> columns = new ArrayList<>(rows.columns());
     for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).declaredType().isEmpty()
+      if (statement.mode().description().hasLabels()) {
+        columns.set(i, Descriptions.columnOf(statement, i));
+      } else if (columns.get(i).declaredType().isEmpty()
           || isTypedExpression(analyzed.get(i))
           || StoredTypeName.isStored(columns.get(i).declaredType())) {
         columns.set(

@@ -20,6 +20,7 @@ import dev.lockstep.sql.syntax.Respelling;
 import dev.lockstep.sql.syntax.SelectBy;
 import dev.lockstep.sql.syntax.SelectInto;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.UnquotedNames;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
@@ -235,6 +236,9 @@ public final class TextAnalysis implements AutoCloseable {
       String plain =
           DefaultSchema.withoutPrefixes(
               Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)));
+      if (present.dialect().isPostgresql()) {
+        plain = UnquotedNames.folded(plain);
+      }
       return DEFINITION.matcher(plain).lookingAt()
           ? Respelling.ofDefinition(plain)
           : SelectInto.asDefinition(plain);

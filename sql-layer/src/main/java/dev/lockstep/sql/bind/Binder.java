@@ -117,7 +117,7 @@ public final class Binder {
     QueryBinder queries = new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), known);
     queries.expressions().setViews(views);
     if (!isStored) {
-      queries.setImpliedNames(ImpliedNames.in(statement));
+      queries.setImpliedNames(ImpliedNames.in(statement, catalog.dialect()));
     }
     if (statement.tree().explained() instanceof StatementTree.SearchedChange) {
       queries.names().permitRowAddresses();

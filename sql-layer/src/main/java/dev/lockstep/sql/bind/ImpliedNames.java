@@ -1,9 +1,12 @@
 package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.PostgresLabels;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.TreeWalker;
@@ -19,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a result without an alias the name that PostgreSQL implies, such as {@code count} for
- * {@code count(*)}, if the statement uses that name. Other results keep their text as their label.
+ * {@code count(*)}, if the statement uses that name. Under PostgreSQL's dialect, the columns of
+ * views and subqueries always get it. Other results keep their text as their label in SQLite.
  */
 final class ImpliedNames extends TreeWalker<RuntimeException> {
   /** The queries of common tables and derived tables. */
@@ -33,7 +37,7 @@ final class ImpliedNames extends TreeWalker<RuntimeException> {
   private ImpliedNames() {}
 
   /** Returns the names by the spans of their results. */
-  static Map<Span, String> in(ParsedStatement statement) {
+  static Map<Span, String> in(ParsedStatement statement, ClientDialect dialect) {
     ImpliedNames found = new ImpliedNames();
     found.statement(statement.tree());
     List<Output> used = new ArrayList<>();
@@ -49,7 +53,44 @@ final class ImpliedNames extends TreeWalker<RuntimeException> {
         names.put(output.span(), of(output));
       }
     }
+    if (dialect.isPostgresql()) {
+      if (statement.tree() instanceof Definition.CreateView view && view.columns().isEmpty()) {
+        found.sources.add(view.query());
+      } else if (statement.tree() instanceof Definition.CreateTableAs table) {
+        found.sources.add(table.query());
+      }
+      found.sources.forEach(query -> addUniqueLabels(query.selects().get(0), names));
+    }
     return names;
+  }
+
+  /** SQLite would take the first of two columns with one name, so those keep their texts. */
+  private static void addUniqueLabels(QueryTree.Select select, Map<Span, String> names) {
+    Map<String, List<Output>> byLabel = new HashMap<>();
+    boolean hasStar = false;
+    for (Output output : select.isValues() ? List.<Output>of() : select.outputs()) {
+      if (output.expression().form() == Form.STAR) {
+        hasStar = true;
+      } else {
+        byLabel
+            .computeIfAbsent(SqlNames.lower(PostgresLabels.of(output)), label -> new ArrayList<>())
+            .add(output);
+      }
+    }
+    for (List<Output> outputs : byLabel.values()) {
+      Output output = outputs.get(0);
+      String label = PostgresLabels.of(output);
+      boolean namesColumn =
+          output
+              .expression()
+              .contains(node -> node.form() == Form.COLUMN && node.name().equals(label));
+      if (outputs.size() == 1
+          && output.alias() == null
+          && output.expression().form() != Form.COLUMN
+          && !(hasStar && namesColumn)) {
+        names.put(output.span(), label);
+      }
+    }
   }
 
   /**

@@ -100,7 +100,7 @@ final class Tables {
       boolean notNull = column.notNull() || (table.virtual() && column.hidden());
       columns.add(
           new Relation.Column(
-              column.name(), label, type, column.hidden(), notNull, Lineage.of(column)));
+              column.name(), label, type, column.hidden(), notNull, Lineage.of(table, column)));
     }
     return new Relation(columns, true, primaryKey);
   }

@@ -57,6 +57,7 @@ public final class Catalog {
 
   private final Connection connection;
   private final Map<String, CatalogTable> tables = new HashMap<>();
+  private final Map<String, TableModel> writtenTables = new HashMap<>();
   private final boolean standard;
   private final ClientDialect dialect;
 
@@ -151,14 +152,26 @@ public final class Catalog {
   /** Returns the type that the user wrote for a column, or ANY if that is not known. */
   public ColumnType writtenType(CatalogTable table, CatalogTable.Column column)
       throws SQLException {
-    String text = WrittenTexts.find(connection, table.createTable());
+    Definition.Column written = writtenColumn(table, column);
+    return written == null ? ColumnType.ANY : ColumnType.of(written.type().text());
+  }
+
+  /** Returns a column as the user defined it, or null if that is not known. */
+  public Definition.Column writtenColumn(CatalogTable table, CatalogTable.Column column)
+      throws SQLException {
     try {
-      return text == null
-          ? ColumnType.ANY
-          : ColumnType.of(
-              TableModel.parse(text, Dialect.EXTENDED).column(column.name()).type().text());
+      TableModel model = writtenTables.get(table.name());
+      if (model == null) {
+        String text = WrittenTexts.find(connection, table.createTable());
+        if (text == null) {
+          return null;
+        }
+        model = TableModel.parse(text, Dialect.EXTENDED);
+        writtenTables.put(table.name(), model);
+      }
+      return model.column(column.name());
     } catch (StatementException | InvalidStatementException unreadable) {
-      return ColumnType.ANY;
+      return null;
     }
   }
 

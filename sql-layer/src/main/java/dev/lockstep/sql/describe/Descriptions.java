@@ -1,9 +1,11 @@
 package dev.lockstep.sql.describe;
 
+import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.metadata.Nullability;
 import dev.lockstep.sql.metadata.ParameterTypes;
@@ -13,6 +15,8 @@ import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
 import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
+import dev.lockstep.sql.syntax.PostgresLabels;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,22 +27,46 @@ public final class Descriptions {
   /**
    * Describes a query or a change of rows, given the conversions that its lowering has asked for.
    */
-  public static StatementTypes of(BoundStatement statement, List<ParameterCoercion> coercions) {
+  public static StatementTypes of(BoundStatement statement, List<ParameterCoercion> coercions)
+      throws SQLException {
     DescribedTypes types = new DescribedTypes();
+    boolean isPostgresql = statement.site().dialect().isPostgresql();
+    PostgresTypes exact = new PostgresTypes(statement.site().catalog(), types);
+    List<String> labels = isPostgresql ? labelsOf(statement) : List.of();
     Nulls nulls = new Nulls();
     List<ResultColumn> columns = new ArrayList<>();
     if (statement.result().complete()) {
       for (Relation.Column column : statement.result().columns()) {
         columns.add(
             new ResultColumn(
-                types.of(column),
+                isPostgresql ? exact.ofResult(column) : types.of(column),
                 nulls.mayBeIn(column) ? Nullability.POSSIBLE : Nullability.NEVER,
-                isRowid(column.lineage())));
+                isRowid(column.lineage()),
+                isPostgresql ? labels.get(columns.size()) : null));
       }
     }
     ParameterTypes parameters = new ParameterTypes();
     new ParameterContexts(types, parameters).visit(statement);
     return new StatementTypes(columns, converted(parameters, coercions));
+  }
+
+  private static List<String> labelsOf(BoundStatement statement) {
+    List<String> labels = new ArrayList<>();
+    List<Results.Item> items =
+        statement instanceof BoundChange change
+            ? change.returning().items()
+            : statement instanceof BoundStatement.Read read
+                ? read.query().selects().get(0).results().items()
+                : List.of();
+    for (Results.Item item : items) {
+      for (int i = 0; i < item.values().size(); i++) {
+        labels.add(
+            item.label().isEmpty()
+                ? statement.result().columns().get(labels.size()).name()
+                : PostgresLabels.of(item.tree()));
+      }
+    }
+    return labels;
   }
 
   /** Describes the call of a routine. */

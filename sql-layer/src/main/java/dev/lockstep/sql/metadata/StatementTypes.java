@@ -29,12 +29,22 @@ public record StatementTypes(List<ResultColumn> columns, List<Parameter> paramet
             .toList());
   }
 
+  /** Whether the columns have labels and types that replace SQLite's. */
+  public boolean hasLabels() {
+    return !columns.isEmpty() && columns.get(0).label() != null;
+  }
+
   /**
    * A result column.
    *
    * @param rowid whether the column is a table's INTEGER PRIMARY KEY
+   * @param label PostgreSQL's name of the column; null unless the client has that dialect
    */
-  public record ResultColumn(ValueType type, Nullability nullability, boolean rowid) {
+  public record ResultColumn(ValueType type, Nullability nullability, boolean rowid, String label) {
+    public ResultColumn(ValueType type, Nullability nullability, boolean rowid) {
+      this(type, nullability, rowid, null);
+    }
+
     static final ResultColumn UNKNOWN = new ResultColumn(ValueType.ANY, Nullability.UNKNOWN, false);
   }
 

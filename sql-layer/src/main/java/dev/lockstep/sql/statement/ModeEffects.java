@@ -62,6 +62,16 @@ public record ModeEffects(
         originalSql, parameters, checks, all, oneTimeWarnings, resultTypes, description, rules);
   }
 
+  /** Returns a column with the label and type that the client's dialect gives it. */
+  public ColumnInfo shown(List<ColumnInfo> compiled, int index) {
+    ColumnInfo column = compiled.get(index);
+    if (!description.hasLabels() || description.columns().size() != compiled.size()) {
+      return column;
+    }
+    StatementTypes.ResultColumn described = description.columns().get(index);
+    return new ColumnInfo(described.label(), column.table(), described.type().declaration());
+  }
+
   public boolean isRewritten() {
     return originalSql != null;
   }

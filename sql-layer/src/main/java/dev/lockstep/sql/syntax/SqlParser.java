@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlToken;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -98,6 +99,10 @@ public final class SqlParser {
   /** Returns the lower-case table names in all FROM clauses parsed so far. */
   public Set<String> sources() {
     return queries.from.sources();
+  }
+
+  List<SqlToken> unquotedNames() {
+    return tokens.unquotedNames;
   }
 
   Map<Span, String> synonyms() {

@@ -38,6 +38,9 @@ final class TokenCursor {
   /** The spellings read so far that SQLite lacks, with SQLite's own. */
   final Map<Span, String> synonyms = new LinkedHashMap<>();
 
+  /** The names without quotes that have been read so far. */
+  final List<SqlToken> unquotedNames = new ArrayList<>();
+
   final HintParser hints = new HintParser(this);
 
   private final String sql;
@@ -287,12 +290,19 @@ final class TokenCursor {
 
   String name() throws StatementException {
     require(isName(0) || (isDump() && at("VALUES")));
-    return next();
+    return nextName();
   }
 
   /** Reads a name where no keyword could stand, so that even a reserved word needs no quotes. */
   String anyName() throws StatementException {
-    return type() == SqlToken.Type.WORD ? next() : name();
+    return type() == SqlToken.Type.WORD ? nextName() : name();
+  }
+
+  private String nextName() throws StatementException {
+    if (type() == SqlToken.Type.WORD) {
+      unquotedNames.add(tokens.get(position));
+    }
+    return next();
   }
 
   /** Reads {@code [schema.]name}. */

@@ -16,6 +16,7 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParameterSpelling;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.PostgresLabels;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.Span;
@@ -235,11 +236,14 @@ public final class FunctionFolding {
     }
   }
 
-  private static void keepLabel(QueryTree.Output output, EditedText text, boolean isClients) {
+  private void keepLabel(QueryTree.Output output, EditedText text, boolean isClients) {
     // In a body, the resolution of variables has given all labels that matter.
     if (isClients) {
       Expression value = output.expression().ungrouped();
       String label = value.form() == Form.CALL ? value.name() : text.original(output.span());
+      if (catalog.dialect().isPostgresql()) {
+        label = PostgresLabels.of(output);
+      }
       text.replace(output.span(), text.current(output.span()) + " AS " + SqlNames.quoted(label));
     }
   }

@@ -8,6 +8,7 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.PostgresLabels;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -79,7 +80,7 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
   }
 
   /** Gives the results aliases, so that hoisting their calls does not change their labels. */
-  private static String labelled(String sql) throws StatementException {
+  private String labelled(String sql) throws StatementException {
     StatementTree tree = ParsedStatement.of(sql, Dialect.EXTENDED).tree();
     QueryTree.Select select = ((StatementTree.Read) tree).query().selects().get(0);
     EditedText text = new EditedText(sql);
@@ -87,6 +88,9 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
       if (output.alias() == null && select.from().isEmpty() && !select.isValues()) {
         String value = output.span().in(sql);
         String label = output.expression().form() == Form.CALL ? output.expression().name() : value;
+        if (catalog.dialect().isPostgresql()) {
+          label = PostgresLabels.of(output);
+        }
         text.replace(output.span(), value + " AS " + SqlNames.quoted(label));
       }
     }
