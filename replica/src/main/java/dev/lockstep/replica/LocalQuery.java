@@ -127,6 +127,7 @@ final class LocalQuery {
         || statement.program() != null
         || statement.ofTheNode()
         || statement.usesChanges()
+        || statement.usesSettings()
         || statement.usesLastInsertRowid()
         || statement.dates() != DateUse.NONE) {
       return Optional.empty();

@@ -229,6 +229,7 @@ public sealed interface ClientMessage extends Message {
    *     allows results of any size. Since protocol version 2
    * @param waitsForRows whether a write in autocommit mode waits for the rows that open
    *     transactions at READ COMMITTED have written. Since protocol version 5
+   * @param settings the settings that the session has changed. Since protocol version 5
    */
   record Execute(
       SessionId session,
@@ -247,7 +248,8 @@ public sealed interface ClientMessage extends Message {
       RowsSeen seen,
       List<StatementCall> calls,
       boolean fitsAnswer,
-      boolean waitsForRows)
+      boolean waitsForRows,
+      SessionSettings settings)
       implements ClientMessage {
     /**
      * The first protocol version with the flag {@code fitsAnswer}, which requires all result rows
@@ -261,6 +263,7 @@ public sealed interface ClientMessage extends Message {
     // The flags of the byte that follows a step's own fields.
     private static final int READ_ONLY = 1;
     private static final int WAITS_FOR_ROWS = 2;
+    private static final int HAS_SETTINGS = 4;
 
     public Execute {
       if (transaction == 0 && fitsAnswer) {
@@ -275,7 +278,7 @@ public sealed interface ClientMessage extends Message {
       }
     }
 
-    /** Creates a request without the flags {@code fitsAnswer} and {@code waitsForRows}. */
+    /** Creates a request without settings, {@code fitsAnswer} and {@code waitsForRows}. */
     public Execute(
         SessionId session,
         long sequence,
@@ -309,7 +312,8 @@ public sealed interface ClientMessage extends Message {
           seen,
           calls,
           false,
-          false);
+          false,
+          SessionSettings.NONE);
     }
 
     @Override
@@ -329,7 +333,11 @@ public sealed interface ClientMessage extends Message {
         }
       }
       boolean waits = waitsForRows && out.version() >= Isolation.VERSION;
-      out.writeByte((readOnly ? READ_ONLY : 0) | (waits ? WAITS_FOR_ROWS : 0));
+      boolean hasSettings = settings.areSentBy(out);
+      out.writeByte((readOnly ? READ_ONLY : 0) | (waits ? WAITS_FOR_ROWS : 0) | (hasSettings ? HAS_SETTINGS : 0));
+      if (hasSettings) {
+        settings.encode(out);
+      }
       expectation.encode(out);
       keys.encode(out);
       out.writeVarInt(fetchSize);
@@ -352,10 +360,11 @@ public sealed interface ClientMessage extends Message {
       }
       TransactionParameters begin = (flags & BEGINS) == 0 ? null : TransactionParameters.decode(in);
       int access = in.readByte();
-      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS)) != 0) {
+      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS | HAS_SETTINGS)) != 0) {
         throw new ProtocolException("unknown flags of a request: " + access);
       }
       boolean readOnly = (access & READ_ONLY) != 0;
+      SessionSettings settings = (access & HAS_SETTINGS) == 0 ? SessionSettings.NONE : SessionSettings.decode(in);
       Expectation expectation = Expectation.decode(in);
       GeneratedKeys keys = GeneratedKeys.decode(in);
       int fetchSize = in.readNonNegativeInt(Integer.MAX_VALUE, "fetch size");
@@ -383,7 +392,7 @@ public sealed interface ClientMessage extends Message {
           seen,
           calls,
           (flags & FITS_ANSWER) != 0,
-          (access & WAITS_FOR_ROWS) != 0);
+          (access & WAITS_FOR_ROWS) != 0, settings);
     }
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * One completed request of a transaction (a step), with a hash of its result. After a failover the
  * client sends all steps to another node, which replays them and compares the results. {@code
- * keys}, {@code fetchSize}, {@code maxRows} and {@code calls} come from the step's {@link
+ * keys}, {@code fetchSize}, {@code maxRows}, {@code calls} and {@code settings} come from the step's {@link
  * ClientMessage.Execute}; {@code seen}, {@code numbers} and {@code lockedRows} come from its {@link
  * Receipt}.
  *
@@ -20,13 +20,15 @@ public record ScriptStep(
     Fingerprint seen,
     List<NumberRange> numbers,
     List<LockedRows> lockedRows,
-    List<Fetched> fetched) {
+    List<Fetched> fetched,
+    SessionSettings settings) {
   /** The first protocol version in which the steps of a script share the texts that recur. */
   private static final int SHARED_SQL_VERSION = 5;
 
   private static final int WANTS_KEYS = 1;
   private static final int HAS_NUMBERS = 2;
   private static final int HAS_LOCKED_ROWS = 4;
+  private static final int HAS_SETTINGS = 8;
 
   /**
    * How much of a result the client has received.
@@ -61,7 +63,7 @@ public record ScriptStep(
     }
   }
 
-  /** Creates a step without sequence values or locked rows. */
+  /** Creates a step without sequence values, locked rows or settings. */
   public ScriptStep(
       GeneratedKeys keys,
       int fetchSize,
@@ -69,27 +71,31 @@ public record ScriptStep(
       List<StatementCall> calls,
       Fingerprint seen,
       List<Fetched> fetched) {
-    this(keys, fetchSize, maxRows, calls, seen, List.of(), List.of(), fetched);
+    this(keys, fetchSize, maxRows, calls, seen, List.of(), List.of(), fetched, SessionSettings.NONE);
   }
 
   ScriptStep withoutLockedRows() {
-    return new ScriptStep(keys, fetchSize, maxRows, calls, seen, numbers, List.of(), fetched);
+    return new ScriptStep(keys, fetchSize, maxRows, calls, seen, numbers, List.of(), fetched, settings);
   }
 
   public void encode(WireWriter out) {
     if (out.version() >= SHARED_SQL_VERSION) {
       out.shareSql();
     }
+    boolean hasSettings = settings.areSentBy(out);
     out.writeByte(
         (keys.wanted() ? WANTS_KEYS : 0)
             | (numbers.isEmpty() ? 0 : HAS_NUMBERS)
-            | (lockedRows.isEmpty() ? 0 : HAS_LOCKED_ROWS));
+            | (lockedRows.isEmpty() ? 0 : HAS_LOCKED_ROWS) | (hasSettings ? HAS_SETTINGS : 0));
     keys.encodeColumns(out);
     if (!numbers.isEmpty()) {
       NumberRange.encodeAll(out, numbers);
     }
     if (!lockedRows.isEmpty()) {
       LockedRows.encodeAll(out, lockedRows);
+    }
+    if (hasSettings) {
+      settings.encode(out);
     }
     out.writeVarInt(fetchSize);
     out.writeVarLong(maxRows);
@@ -102,13 +108,14 @@ public record ScriptStep(
   public static ScriptStep decode(WireReader in) {
     in.shareSql();
     int flags = in.readByte();
-    if ((flags & ~(WANTS_KEYS | HAS_NUMBERS | HAS_LOCKED_ROWS)) != 0) {
+    if ((flags & ~(WANTS_KEYS | HAS_NUMBERS | HAS_LOCKED_ROWS | HAS_SETTINGS)) != 0) {
       throw new ProtocolException("unknown flags of a step: " + flags);
     }
     GeneratedKeys keys = GeneratedKeys.decodeColumns(in, (flags & WANTS_KEYS) != 0);
     List<NumberRange> numbers = (flags & HAS_NUMBERS) == 0 ? List.of() : NumberRange.decodeAll(in);
     List<LockedRows> lockedRows =
         (flags & HAS_LOCKED_ROWS) == 0 ? List.of() : LockedRows.decodeAll(in);
+    SessionSettings settings = (flags & HAS_SETTINGS) == 0 ? SessionSettings.NONE : SessionSettings.decode(in);
     int fetchSize = in.readNonNegativeInt(Integer.MAX_VALUE, "fetch size");
     long maxRows = in.readNonNegativeLong("row limit");
     Fingerprint seen = Fingerprint.decode(in);
@@ -118,6 +125,6 @@ public record ScriptStep(
       fetched.add(Fetched.decode(in));
     }
     return new ScriptStep(
-        keys, fetchSize, maxRows, StatementCall.decodeAll(in), seen, numbers, lockedRows, fetched);
+        keys, fetchSize, maxRows, StatementCall.decodeAll(in), seen, numbers, lockedRows, fetched, settings);
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.protocol.ClientMessage.Execute;
@@ -19,6 +20,7 @@ import java.util.List;
  * @param fetchSize the number of rows in a result's first batch, or 0 to let the node choose
  * @param maxRows the maximum number of rows of a result, or 0 for no limit
  * @param timeoutMillis the timeout of the whole request, or 0 for none
+ * @param settings what the session had changed when the request was made. A repetition keeps them
  */
 public record ExecutionRequest(
     boolean readOnly,
@@ -27,7 +29,13 @@ public record ExecutionRequest(
     int fetchSize,
     long maxRows,
     int timeoutMillis,
-    List<StatementCall> calls) {
+    List<StatementCall> calls,
+    SessionSettings settings) {
+
+  /** Creates a request without settings. */
+  public ExecutionRequest(boolean readOnly, Expectation expectation, GeneratedKeys keys, int fetchSize, long maxRows, int timeoutMillis, List<StatementCall> calls) {
+    this(readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, SessionSettings.NONE);
+  }
   /** Builds the message that runs this request in autocommit mode. */
   Execute message(
       ClientState state,
@@ -97,7 +105,7 @@ public record ExecutionRequest(
         seen,
         calls,
         fitsAnswer,
-        transaction == 0 && !readOnly && waitsForRows(state, options));
+        transaction == 0 && !readOnly && waitsForRows(state, options), settings);
   }
 
   private static boolean waitsForRows(ClientState state, ClientOptions options) {
@@ -141,19 +149,21 @@ public record ExecutionRequest(
 
   /** Returns a copy of a single-call request with different SQL and the same parameters. */
   public ExecutionRequest with(String sql) {
-    return new ExecutionRequest(
-        readOnly,
-        expectation,
-        keys,
-        fetchSize,
-        maxRows,
-        timeoutMillis,
-        List.of(new StatementCall(sql, calls.get(0).parameterRows())));
+    return with(expectation, new StatementCall(sql, calls.get(0).parameterRows()));
+  }
+
+  /** Returns a copy with another call. */
+  public ExecutionRequest with(Expectation result, StatementCall call) {
+    return new ExecutionRequest(readOnly, result, keys, fetchSize, maxRows, timeoutMillis, List.of(call), settings);
+  }
+
+  public ExecutionRequest with(SessionSettings changed) {
+    return changed.equals(settings) ? this : new ExecutionRequest(readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, changed);
   }
 
   /** Returns a read-only copy. */
   ExecutionRequest forReading() {
-    return new ExecutionRequest(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls);
+    return new ExecutionRequest(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, settings);
   }
 
   /** Returns whether the text shows nothing that a read-only transaction would refuse. */
@@ -179,11 +189,11 @@ public record ExecutionRequest(
 
   /** Returns a copy with a different fetch size, row limit and timeout. */
   ExecutionRequest limited(int firstRows, long rows, int millis) {
-    return new ExecutionRequest(readOnly, expectation, keys, firstRows, rows, millis, calls);
+    return new ExecutionRequest(readOnly, expectation, keys, firstRows, rows, millis, calls, settings);
   }
 
   /** Returns a copy with a different fetch size and no timeout. */
   ExecutionRequest again(int rows) {
-    return new ExecutionRequest(readOnly, expectation, keys, rows, maxRows, 0, calls);
+    return new ExecutionRequest(readOnly, expectation, keys, rows, maxRows, 0, calls, settings);
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.client;
 
+import java.util.Objects;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Cancel;
 import dev.lockstep.protocol.ClientMessage.ChangeMember;
@@ -247,9 +248,24 @@ final class Calls {
     if (denied != null || OF_THE_NODE.contains(message.type())) {
       return denied;
     }
+    Failure unusable = refusalOfSettings(message);
+    if (unusable != null) {
+      return unusable;
+    }
     return hasDatabase
         ? database.unavailable()
         : Failures.statement(SqlState.INVALID_CATALOG_NAME, "the connection has named no database");
+  }
+
+  private Failure refusalOfSettings(ClientMessage message) {
+    if (message instanceof Resume resume) {
+      return resume.steps().stream()
+          .map(step -> traits.refusal(step.settings()))
+          .filter(Objects::nonNull)
+          .findFirst()
+          .orElse(null);
+    }
+    return message instanceof Execute execute ? traits.refusal(execute.settings()) : null;
   }
 
   /**
@@ -413,6 +429,10 @@ final class Calls {
       }
       if (plan.databaseCommand() != null) {
         return database.first().cluster().execute(request, plan.databaseCommand());
+      }
+      if (plan.usesNamedLocks()) {
+        // The driver takes advisory locks beside its open transaction.
+        transactions.releaseLog();
       }
       if (plan.writes()) {
         if (known == null) {

@@ -190,12 +190,12 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     }
     ClientTraits traits;
     try {
-      traits = new ClientTraits(database, hello);
+      traits = new ClientTraits(database, hello, caller);
     } catch (ProtocolException e) {
       return refusal(
           FailureKind.STATEMENT,
           SqlState.INVALID_TIME_ZONE.code(),
-          "the property " + ZoneOffsets.PROPERTY + " is no time zone: " + e.getMessage());
+          "the property " + ZoneOffsets.PROPERTY + " is no time zone, or a setting is too large: " + e.getMessage());
     }
     long id = lastConnection.incrementAndGet();
     long cancelKey = random.nextLong();

@@ -1,5 +1,7 @@
 package dev.lockstep.server.command;
 
+import dev.lockstep.sql.runtime.function.SettingFunction;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
@@ -22,7 +24,7 @@ import java.util.List;
  * @param kind the category of the statement
  * @param rows the meaning of the returned rows
  * @param maxRows the maximum number of returned rows, or 0 for no limit
- * @param zone the time zone for {@code localtime}, or null for UTC
+ * @param session the time zone and the settings that the statement sees
  * @param numbers the reserved values that {@code nextval()} returns during a transaction step; set
  *     only on the step's first statement
  * @param schemaDigest the {@linkplain SqlMode#schemaDigest digest of the schema} for which the
@@ -36,7 +38,7 @@ public record StatementCommand(
     Kind kind,
     Rows rows,
     long maxRows,
-    ZoneOffsets zone,
+    SessionContext session,
     List<NumberRange> numbers,
     int schemaDigest,
     boolean plain) {
@@ -56,6 +58,9 @@ public record StatementCommand(
   private static final int HAS_NUMBERS = 4;
 
   private static final int HAS_SCHEMA_DIGEST = 0x80;
+
+  /** Stands before the first byte, which has no flag left, and is followed by settings. */
+  private static final int SETTINGS_PREFIX = 0x70;
 
   /** The categories of statements that replicas execute differently. */
   public enum Kind {
@@ -116,15 +121,15 @@ public record StatementCommand(
     this(call, kind, Rows.NONE, 0);
   }
 
-  /** Creates a statement whose local time zone is UTC. */
+  /** Creates a statement in UTC, without settings. */
   public StatementCommand(StatementCall call, Kind kind, Rows rows, long maxRows) {
-    this(call, kind, rows, maxRows, null);
+    this(call, kind, rows, maxRows, SessionContext.NONE);
   }
 
   /** Creates a statement without reserved sequence values. */
   public StatementCommand(
-      StatementCall call, Kind kind, Rows rows, long maxRows, ZoneOffsets zone) {
-    this(call, kind, rows, maxRows, zone, List.of(), 0, true);
+      StatementCall call, Kind kind, Rows rows, long maxRows, SessionContext session) {
+    this(call, kind, rows, maxRows, session, List.of(), 0, true);
   }
 
   /**
@@ -148,7 +153,7 @@ public record StatementCommand(
             first.kind,
             first.rows,
             first.maxRows,
-            first.zone,
+            first.session,
             List.copyOf(numbers),
             first.schemaDigest,
             first.plain));
@@ -156,21 +161,21 @@ public record StatementCommand(
   }
 
   public StatementCommand withCall(StatementCall other) {
-    return new StatementCommand(other, kind, rows, maxRows, zone, numbers, schemaDigest, plain);
+    return new StatementCommand(other, kind, rows, maxRows, session, numbers, schemaDigest, plain);
   }
 
   public StatementCommand withRows(Rows other) {
-    return new StatementCommand(call, kind, other, maxRows, zone, numbers, schemaDigest, plain);
+    return new StatementCommand(call, kind, other, maxRows, session, numbers, schemaDigest, plain);
   }
 
   public StatementCommand withSchemaDigest(int digest) {
-    return new StatementCommand(call, kind, rows, maxRows, zone, numbers, digest, plain);
+    return new StatementCommand(call, kind, rows, maxRows, session, numbers, digest, plain);
   }
 
   public StatementCommand withPlain(boolean isPlain) {
     return isPlain == plain
         ? this
-        : new StatementCommand(call, kind, rows, maxRows, zone, numbers, schemaDigest, isPlain);
+        : new StatementCommand(call, kind, rows, maxRows, session, numbers, schemaDigest, isPlain);
   }
 
   /**
@@ -196,6 +201,9 @@ public record StatementCommand(
 
   /** Returns the oldest log format in which replicas can run this statement. */
   int format() {
+    if (!session.settings().isEmpty()) {
+      return SettingFunction.FORMAT;
+    }
     if (isProgram()) {
       return RoutineProgram.FORMAT;
     }
@@ -208,7 +216,7 @@ public record StatementCommand(
     if (rows == Rows.ANY_SIZE) {
       return ANY_SIZE_FORMAT;
     }
-    if (zone != null) {
+    if (session.zone() != null) {
       return ZONE_FORMAT;
     }
     if (!numbers.isEmpty()) {
@@ -228,6 +236,11 @@ public record StatementCommand(
   }
 
   public void encode(WireWriter out) {
+    if (!session.settings().isEmpty()) {
+      out.writeByte(SETTINGS_PREFIX);
+      session.settings().encode(out);
+    }
+    ZoneOffsets zone = session.zone();
     out.writeByte(
         kind.code << 4
             | rows.code
@@ -249,6 +262,11 @@ public record StatementCommand(
 
   public static StatementCommand decode(WireReader in) {
     int shape = in.readByte();
+    SessionSettings settings = SessionSettings.NONE;
+    if (shape == SETTINGS_PREFIX) {
+      settings = SessionSettings.decodeOfEntry(in);
+      shape = in.readByte();
+    }
     int kind = (shape & ~HAS_SCHEMA_DIGEST) >>> 4;
     int rows = shape & 0xF & ~(HAS_ZONE | HAS_NUMBERS);
     if (kind >= Kind.VALUES.length || rows >= Rows.VALUES.length) {
@@ -262,7 +280,7 @@ public record StatementCommand(
         Kind.VALUES[kind],
         Rows.VALUES[rows],
         maxRows,
-        zone,
+        zone == null && settings.isEmpty() ? SessionContext.NONE : new SessionContext(zone, settings),
         numbers,
         (shape & HAS_SCHEMA_DIGEST) == 0 ? 0 : in.readInt(),
         true);

@@ -112,7 +112,7 @@ final class ProgramStatements {
       throw CallFrame.malformed();
     }
     StatementCall bound = new StatementCall(sql.text(), List.<Object[]>of(arguments));
-    return new StatementCommand(bound, kind, Rows.RESULT, rowsMax, call.zone());
+    return new StatementCommand(bound, kind, Rows.RESULT, rowsMax, call.session());
   }
 
   private StatementResult run(StatementCommand part, long number)

@@ -399,7 +399,7 @@ public final class StatementRunner {
     long[] updateCounts = new long[query ? 0 : parameterRows.size()];
     ReturnedRows returned =
         command.rows() == Rows.NONE ? null : new ReturnedRows(command, run, sink);
-    connection.setZone(offsets(command.zone()));
+    command.session().applyTo(connection);
     Iterator<Object[]> rows = parameterRows.iterator();
     for (int i = 0; rows.hasNext(); i++) {
       run.row = i;
@@ -444,13 +444,6 @@ public final class StatementRunner {
     if (run.isPart()) {
       connection.beginPart(run.part);
     }
-  }
-
-  private static LongToIntFunction offsets(ZoneOffsets zone) {
-    if (zone == null) {
-      return null;
-    }
-    return zone.equals(ZoneOffsets.LEFT_OUT) ? ScriptConnection.UNKNOWN_ZONE : zone::at;
   }
 
   private void execute(

@@ -1,5 +1,10 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.protocol.ZoneNames;
+import java.util.Map;
+import dev.lockstep.server.command.SessionContext;
+import dev.lockstep.sql.runtime.function.SettingFunction;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.FailureKind;
@@ -17,25 +22,50 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What a client's greeting means for its statements: its dialect, its time zone, and which errors
- * it retries.
+ * What a client's greeting means for its statements: its dialect, the first state of its
+ * session, and which errors it retries. Thread-safe.
  */
 public final class ClientTraits {
+
+  /** The value of {@code current_user} in a database without logins. */
+  private static final String ANONYMOUS = "anonymous";
+
+  /** The session that results from the settings of a request. */
+  private record Resolved(SessionSettings changed, SessionContext session) {}
+
   private final ServedDatabase database;
   private final ClientDialect dialect;
-  private final ZoneOffsets offsets;
+
+  /** The settings that no client can override. */
+  private final SessionSettings ofTheNode;
+
+  private final SessionContext first;
+
+  /** Most requests have the settings of the one before. */
+  private volatile Resolved latest;
 
   /** Whether the client resends a statement after {@link SqlModes#SCHEMA_CHANGED}. */
   private final boolean resends;
 
   /**
-   * @throws dev.lockstep.protocol.ProtocolException if the client's time zone is malformed
+   * @throws dev.lockstep.protocol.ProtocolException if the client's time zone or settings are malformed
    */
-  public ClientTraits(ServedDatabase database, Hello hello) {
+  public ClientTraits(ServedDatabase database, Hello hello, Caller caller) {
     String text = hello.properties().get(ZoneOffsets.PROPERTY);
     this.database = database;
     this.dialect = dialectOf(hello);
-    this.offsets = text == null ? null : ZoneOffsets.parse(text);
+    this.ofTheNode =
+        SessionSettings.of(
+            Map.of(
+                SettingFunction.USER,
+                caller.kind() == Caller.Kind.ANYBODY ? ANONYMOUS : caller.user(),
+                SettingFunction.VERSION,
+                database.options().productVersion()));
+    this.first =
+        new SessionContext(
+            text == null ? null : ZoneOffsets.parse(text),
+            SessionSettings.ofProperties(hello.properties()).with(ofTheNode));
+    this.latest = new Resolved(SessionSettings.NONE, first);
     this.resends = hello.versionMax() >= SqlModes.VERSION;
   }
 
@@ -56,15 +86,12 @@ public final class ClientTraits {
 
   /** Converts a plan of this client to the form that is stored in a log entry. */
   public List<StatementCommand> commands(Plan plan, long maxRows) {
-    return plan.commands(maxRows, offsets(), database.replica().format(), resends);
-  }
-
-  /**
-   * Returns the client's time zone, to be stored in the log entries of its writes. Returns null for
-   * UTC, or if the cluster's log format is too old to store time zones.
-   */
-  private ZoneOffsets offsets() {
-    return isAgreed() ? offsets : null;
+    SessionContext session = session(plan.settings());
+    return plan.commands(
+        maxRows,
+        isAgreed() ? session : new SessionContext(null, session.settings()),
+        database.replica().format(),
+        resends);
   }
 
   /**
@@ -72,7 +99,7 @@ public final class ClientTraits {
    * time zones yet; otherwise null. Applies to writes and to requests within a transaction.
    */
   public Failure refusal(Plan plan) {
-    return offsets == null || isAgreed() || !plan.namesZone()
+    return first.zone() == null || isAgreed() || !plan.namesZone()
         ? null
         : new Failure(
             FailureKind.BUSY,
@@ -81,21 +108,48 @@ public final class ClientTraits {
                 + " property localtime=UTC the driver wants no more");
   }
 
-  /** Returns a query of this client that stays out of the log. */
-  StatementCommand query(StatementCall call, long maxRows) {
-    return new StatementCommand(
-        call, StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, maxRows, offsets);
-  }
-
+  /** Whether the cluster's log format can store time zones. */
   private boolean isAgreed() {
     return database.replica().format() >= StatementCommand.ZONE_FORMAT;
   }
 
-  /**
-   * Sets the client's time zone on a read-only SQLite connection. Call after opening the
-   * connection's snapshot.
-   */
-  void useZone(SqliteReader reader) throws SQLException {
-    reader.setZone(offsets == null ? null : offsets::at);
+  /** Returns why the node cannot serve a request with these settings, or null. */
+  public Failure refusal(SessionSettings changed) {
+    String name = changed.get(SessionSettings.TIME_ZONE);
+    return name == null || (dialect.isPostgresql() && ZoneNames.zoneOf(name) != null)
+        ? null
+        : new Failure(
+            FailureKind.STATEMENT,
+            SqlState.INVALID_PARAMETER_VALUE.code(),
+            "the node cannot use the session's time zone; use RESET TIME ZONE");
+  }
+
+  /** Returns the time zone of a request with these settings, or null for UTC. */
+  public ZoneOffsets zone(SessionSettings changed) {
+    return session(changed).zone();
+  }
+
+  /** Returns the whole session of a request whose settings have no {@link #refusal}. */
+  SessionContext session(SessionSettings changed) {
+    if (changed.isEmpty()) {
+      return first;
+    }
+    Resolved known = latest;
+    if (!known.changed().equals(changed)) {
+      String name = changed.get(SessionSettings.TIME_ZONE);
+      ZoneOffsets zone;
+      if (name == null) {
+        zone = first.zone();
+      } else if (name.equals(known.changed().get(SessionSettings.TIME_ZONE))) {
+        zone = known.session().zone();
+      } else {
+        zone = ZoneOffsets.of(ZoneNames.zoneOf(name));
+      }
+      known =
+          new Resolved(
+              changed, new SessionContext(zone, first.settings().with(changed).with(ofTheNode)));
+      latest = known;
+    }
+    return known.session();
   }
 }

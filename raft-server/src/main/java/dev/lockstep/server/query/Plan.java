@@ -1,5 +1,8 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.server.command.SessionContext;
+import dev.lockstep.sql.runtime.function.SettingFunction;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.Limits;
@@ -55,6 +58,7 @@ import java.util.Set;
  *     Analysis#NO_VERSION} if they have no common version
  * @param schemaDigest see {@link Analysis#schemaDigest}
  * @param catalogDigest see {@link Analysis#catalogDigest}
+ * @param settings the settings that the request has brought
  */
 public record Plan(
     List<Statement> statements,
@@ -62,7 +66,8 @@ public record Plan(
     boolean usesSession,
     int schemaVersion,
     int schemaDigest,
-    int catalogDigest) {
+    int catalogDigest,
+    SessionSettings settings) {
   private static final Set<String> GROWING =
       Set.of("INSERT", "REPLACE", "UPDATE", "WITH", "CREATE", "ALTER");
 
@@ -170,7 +175,7 @@ public record Plan(
         usesSession,
         schemaVersion(analyses),
         schemaDigest(analyses),
-        catalogDigest(analyses));
+        catalogDigest(analyses), execute.settings());
   }
 
   /**
@@ -257,7 +262,7 @@ public record Plan(
       return this;
     }
     List<Statement> portable = statements.stream().map(Statement::withPortableCasts).toList();
-    return new Plan(portable, writes, usesSession, schemaVersion, schemaDigest, catalogDigest);
+    return new Plan(portable, writes, usesSession, schemaVersion, schemaDigest, catalogDigest, settings);
   }
 
   /**
@@ -664,14 +669,15 @@ public record Plan(
   /**
    * Converts the plan's statements to the form that is stored in a Raft log entry.
    *
-   * @param zone the client's time zone; null for UTC
+   * @param session the client's session, of which each statement gets what it can read
    * @param guardsDefinitions whether translated DDL is refused if its table changes first
    */
   List<StatementCommand> commands(
-      long maxRows, ZoneOffsets zone, int agreedFormat, boolean guardsDefinitions) {
+      long maxRows, SessionContext session, int agreedFormat, boolean guardsDefinitions) {
     List<StatementCommand> commands = new ArrayList<>(statements.size());
     int roomForTexts =
         agreedFormat < WrittenTexts.FORMAT ? 0 : Limits.STATEMENTS_MAX - statements.size();
+    boolean definesSettingReader = definesSettingReader();
     for (Statement statement : statements) {
       StatementCommand command =
           new StatementCommand(
@@ -679,9 +685,7 @@ public record Plan(
                   kind(statement.analyzed()),
                   rows(statement.analyzed()),
                   maxRows,
-                  zone == null || statement.analyzed().dates() != DateUse.NONE
-                      ? zone
-                      : ZoneOffsets.LEFT_OUT)
+                  neededBy(statement.analyzed(), session, definesSettingReader))
               .withPlain(statement.analyzed().plain() || agreedFormat < Mark.FORMAT);
       boolean guarded = guardsDefinitions || command.kind() != StatementCommand.Kind.DEFINITION;
       commands.add(command.withTableDigest(guarded ? statement.tableDigest() : 0, agreedFormat));
@@ -697,6 +701,30 @@ public record Plan(
       commands.set(0, commands.get(0).withSchemaDigest(guard));
     }
     return commands;
+  }
+
+  /**
+   * Whether a definition mentions a setting. The steps of such a definition are not compiled, but
+   * may evaluate it, as a new column's default.
+   */
+  private boolean definesSettingReader() {
+    for (Statement statement : statements) {
+      if (statement.analyzed().kind() == StatementKind.DDL
+          && statement.call().sql().contains(SettingFunction.NAME)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static SessionContext neededBy(
+      AnalyzedStatement statement, SessionContext session, boolean definesSettingReader) {
+    ZoneOffsets zone = session.zone();
+    return new SessionContext(
+        zone == null || statement.dates() != DateUse.NONE ? zone : ZoneOffsets.LEFT_OUT,
+        statement.usesSettings() || definesSettingReader
+            ? session.settings()
+            : SessionSettings.NONE);
   }
 
   private static StatementCommand.Kind kind(AnalyzedStatement statement) {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
@@ -73,7 +74,7 @@ public final class QueryRunner {
         execute.transaction() == 0 ? Plan.Purpose.AUTOCOMMIT : Plan.Purpose.TRANSACTION;
     Plan plan = statements.under(state.schemaVersion(), planned, reader, execute, purpose);
     results.setPlan(plan);
-    traits.useZone(reader);
+    traits.session(execute.settings()).applyTo(reader);
     if (plan.usesSession()) {
       setSession(reader, execute);
     }
@@ -119,7 +120,8 @@ public final class QueryRunner {
         () -> {
           ScriptContext script = new ScriptContext(tick.clockMillis(), tick.seed(), values);
           script.setStatementsRun(tick.statement());
-          return ReadOnlyCall.run(reader, traits.query(call, execute.maxRows()), script);
+          StatementCommand query = new StatementCommand(call, StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, execute.maxRows(), traits.session(execute.settings()));
+          return ReadOnlyCall.run(reader, query, script);
         });
   }
 

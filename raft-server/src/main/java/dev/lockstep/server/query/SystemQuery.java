@@ -59,12 +59,12 @@ public final class SystemQuery {
     Plan.Statement statement = plan.statements().get(0);
     if (plan.joinsSystemTables()) {
       return transaction.onSnapshot(
-          reader -> runOnSnapshot(reader, statement, maxRows, transaction));
+          reader -> runOnSnapshot(reader, plan, maxRows, transaction));
     }
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
       start(reader);
       try {
-        return runOn(reader, statement, maxRows, transaction);
+        return runOn(reader, plan, maxRows, transaction);
       } finally {
         finish();
       }
@@ -74,11 +74,11 @@ public final class SystemQuery {
   }
 
   private ServerMessage.Executed runOnSnapshot(
-      SqliteReader reader, Plan.Statement statement, long maxRows, ActiveTransaction transaction)
+      SqliteReader reader, Plan plan, long maxRows, ActiveTransaction transaction)
       throws RefusedException, SQLException {
     ServerMessage.Executed executed;
     try {
-      executed = runOn(reader, statement, maxRows, transaction);
+      executed = runOn(reader, plan, maxRows, transaction);
     } catch (RefusedException | RuntimeException e) {
       reader.hideSystem();
       throw e;
@@ -88,12 +88,13 @@ public final class SystemQuery {
   }
 
   private ServerMessage.Executed runOn(
-      SqliteReader reader, Plan.Statement statement, long maxRows, ActiveTransaction transaction)
+      SqliteReader reader, Plan plan, long maxRows, ActiveTransaction transaction)
       throws RefusedException, SQLException {
+    Plan.Statement statement = plan.statements().get(0);
     showSystem(reader, statement.analyzed().systemRead());
     try {
       PinnedState state = PinnedState.of(database, reader, 0);
-      traits.useZone(reader);
+      traits.session(plan.settings()).applyTo(reader);
       StatementResult result =
           reader.within(
               transaction.room(),

@@ -58,7 +58,7 @@ final class LockingWriteSteps {
                         StatementCommand.Kind.QUERY,
                         StatementCommand.Rows.RESULT,
                         0,
-                        write.zone())
+                        write.session())
                     .withPlain(write.plain()),
                 lock,
                 choice);

@@ -104,6 +104,7 @@ final class StepPlanner {
               analyzed.writes(),
               analyzed.columns(),
               analyzed.dates(),
+              analyzed.usesSettings(),
               analyzed.nodeValues(),
               analyzed.plain(),
               analyzed.lock(),

@@ -280,6 +280,6 @@ public final class StepRequests {
         resume.appliedIndexMin(),
         resume.maxStalenessMillis(),
         RowsSeen.NONE,
-        step.calls());
+        step.calls(), false, false, step.settings());
   }
 }

@@ -66,7 +66,7 @@ final class RoutineLock {
         StatementCommand.Kind.QUERY,
         StatementCommand.Rows.RESULT,
         isWrite ? 0 : part.maxRows(),
-        part.zone());
+        part.session());
   }
 
   /** Adds the result of a key query, and returns false if the rows have become too many. */

@@ -69,7 +69,7 @@ final class KeyFloors {
                       StatementCommand.Kind.QUERY,
                       StatementCommand.Rows.RESULT,
                       0,
-                      insert.zone())
+                      insert.session())
                   .withPlain(insert.plain())));
     }
   }

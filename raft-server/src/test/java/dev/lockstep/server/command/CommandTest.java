@@ -1,5 +1,6 @@
 package dev.lockstep.server.command;
 
+import dev.lockstep.protocol.SessionSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -147,14 +148,14 @@ final class CommandTest {
     ZoneOffsets zone = ZoneOffsets.parse(Base64.getEncoder().encodeToString(ZONE));
 
     check(
-        executing(new StatementCommand(new StatementCall("I"), Kind.CHANGE, Rows.RESULT, 0, zone)),
+        executing(new StatementCommand(new StatementCall("I"), Kind.CHANGE, Rows.RESULT, 0, new SessionContext(zone, SessionSettings.NONE))),
         "02 03 04 73686f70 "
             + SESSION_HEX
             + "05 e807 fffffffffffffffe 01 01 19 00 06 901c 02 01 0a 03 01 49 00 01");
     check(
         executing(
             new StatementCommand(
-                new StatementCall("I"), Kind.CHANGE, Rows.NONE, 0, ZoneOffsets.LEFT_OUT)),
+                new StatementCall("I"), Kind.CHANGE, Rows.NONE, 0, new SessionContext(ZoneOffsets.LEFT_OUT, SessionSettings.NONE))),
         "02 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 01 01 18 00 00 01 49 00 01");
   }
 

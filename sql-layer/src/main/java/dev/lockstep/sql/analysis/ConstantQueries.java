@@ -74,6 +74,7 @@ final class ConstantQueries implements AutoCloseable {
         || query.program() != null
         || query.ofTheNode()
         || query.usesChanges()
+        || query.usesSettings()
         || query.usesLastInsertRowid()
         || query.parameterCount() > 0
         || query.dates() != DateUse.NONE) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.error.ErrorLocation;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
@@ -445,6 +446,7 @@ public final class SqliteCompiler {
           .usesLastInsertRowid(program != null && program.calls("last_insert_rowid"))
           .usesChanges(
               program != null && (program.calls("changes") || program.calls("total_changes")))
+          .usesSettings(program != null && program.calls(SettingFunction.NAME))
           .dates(program == null ? DateUse.NONE : program.dates())
           .nodeValues(nodeValues)
           .columns(columns)

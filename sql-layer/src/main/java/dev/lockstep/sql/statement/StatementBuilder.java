@@ -14,6 +14,7 @@ public final class StatementBuilder {
   private int parameterCount;
   private boolean usesLastInsertRowid;
   private boolean usesChanges;
+  private boolean usesSettings;
   private DateUse dates = DateUse.NONE;
   private NodeValues nodeValues = NodeValues.NONE;
   private List<ColumnInfo> columns = List.of();
@@ -44,6 +45,7 @@ public final class StatementBuilder {
     parameterCount = original.parameterCount();
     usesLastInsertRowid = original.usesLastInsertRowid();
     usesChanges = original.usesChanges();
+    usesSettings = original.usesSettings();
     dates = original.dates();
     nodeValues = original.nodeValues();
     columns = original.columns();
@@ -84,6 +86,11 @@ public final class StatementBuilder {
 
   public StatementBuilder usesChanges(boolean value) {
     usesChanges = value;
+    return this;
+  }
+
+  public StatementBuilder usesSettings(boolean value) {
+    usesSettings = value;
     return this;
   }
 
@@ -175,6 +182,7 @@ public final class StatementBuilder {
         parameterCount,
         usesLastInsertRowid,
         usesChanges,
+        usesSettings,
         dates,
         nodeValues,
         columns,

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import java.util.Map;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.PreparedStatement;
@@ -46,6 +47,9 @@ public interface ScriptConnection {
    * @param offsets maps an epoch second to the client's UTC offset in seconds; null for UTC
    */
   void setZone(LongToIntFunction offsets) throws SQLException;
+
+  /** Sets what {@code current_setting()} and {@code current_user} read. */
+  void setSettings(Map<String, String> settings);
 
   /**
    * Sets whether the bytecode instructions that SQLite executes count towards the current command's

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import java.util.Map;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.RandomKey;
@@ -349,6 +350,11 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
         offsets == null || offsets == UNKNOWN_ZONE
             ? offsets
             : places.check(offsets, begin(), true));
+  }
+
+  @Override
+  public void setSettings(Map<String, String> settings) {
+    context.setSettings(settings);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
+import java.util.Map;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -53,6 +54,7 @@ public final class StatementContext {
   private TakenNumbers taken = TakenNumbers.NONE;
   private int statementNumber;
   private LongToIntFunction zone;
+  private Map<String, String> settings = Map.of();
   private int valueBytesMax = VALUE_BYTES_MAX;
   private BooleanSupplier stopping = () -> false;
 
@@ -124,6 +126,15 @@ public final class StatementContext {
   /** Returns the client's UTC offsets, or null for UTC. */
   LongToIntFunction zone() {
     return zone;
+  }
+
+  /** Sets what {@link SettingFunction} reads; empty if the statement has come without settings. */
+  public void setSettings(Map<String, String> newSettings) {
+    settings = newSettings;
+  }
+
+  Map<String, String> settings() {
+    return settings;
   }
 
   public void setSession(long lastInsertRowid, long changes, long totalChanges) {
