@@ -1,6 +1,7 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.bind.SchemaViews;
+import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
@@ -109,7 +110,7 @@ final class DatabaseMode {
 
   /** Binds and lowers a statement of the standard mode. */
   TranslatedStatement translate(ParsedStatement statement) throws StatementException, SQLException {
-    InformationSchema views = InformationSchema.of(statement, connection);
+    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
     if (views == null) {
       return translator.translate(statement);
     }
@@ -120,10 +121,15 @@ final class DatabaseMode {
     }
   }
 
+  BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
+    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
+    return translator.bind(statement, views == null ? SchemaViews.NONE : views);
+  }
+
   /** See {@link StandardTranslator#chooseOverloads}. */
   List<StoredCall> chooseOverloads(ParsedStatement statement, Map<String, SqlType> variables)
       throws StatementException, SQLException {
-    InformationSchema views = InformationSchema.of(statement, connection);
+    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
     return translator.chooseOverloads(
         statement, views == null ? SchemaViews.NONE : views, variables);
   }

@@ -22,6 +22,7 @@ public final class StatementBuilder {
   private InsertTarget insertTarget;
   private SystemRead systemRead;
   private Explanation explanation;
+  private PlanRequest planRequest;
   private AccessChange access;
   private RowLock lock;
   private boolean sharesLock;
@@ -53,6 +54,7 @@ public final class StatementBuilder {
     insertTarget = original.insertTarget();
     systemRead = original.systemRead();
     explanation = original.explanation();
+    planRequest = original.planRequest();
     access = original.access();
     lock = original.lock();
     sharesLock = original.sharesLock();
@@ -129,6 +131,11 @@ public final class StatementBuilder {
     return this;
   }
 
+  StatementBuilder planRequest(PlanRequest value) {
+    planRequest = value;
+    return this;
+  }
+
   StatementBuilder access(AccessChange value) {
     access = value;
     return this;
@@ -190,6 +197,7 @@ public final class StatementBuilder {
         insertTarget,
         systemRead,
         explanation,
+        planRequest,
         access,
         lock,
         sharesLock,
