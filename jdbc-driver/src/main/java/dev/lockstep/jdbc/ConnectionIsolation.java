@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
@@ -17,6 +18,9 @@ import java.util.Optional;
  * isolation} it is always SERIALIZABLE. Not thread-safe, except for the getters.
  */
 final class ConnectionIsolation {
+  static final String SETTING = "transaction_isolation";
+  static final String DEFAULT_SETTING = "default_transaction_isolation";
+
   private final LockstepConnection connection;
   private final ClusterClient client;
   private final boolean isFixed;
@@ -39,6 +43,15 @@ final class ConnectionIsolation {
   Isolation wanted() {
     Isolation own = ofTransaction;
     return own != null ? own : ofSession;
+  }
+
+  /** Adds the levels that differ from those of a new connection. */
+  SessionSettings addTo(SessionSettings settings) {
+    SessionSettings all = settings;
+    if (wanted() != initial) {
+      all = all.with(SETTING, wanted().sqlName());
+    }
+    return ofSession == initial ? all : all.with(DEFAULT_SETTING, ofSession.sqlName());
   }
 
   /** Returns the JDBC constant of the level that is in force. */

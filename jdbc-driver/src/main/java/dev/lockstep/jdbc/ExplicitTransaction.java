@@ -8,6 +8,7 @@ import java.util.Objects;
 /** Tracks a transaction that a BEGIN statement started in autocommit mode. Not thread-safe. */
 final class ExplicitTransaction {
   private final ClusterClient client;
+  private final ConnectionSession session;
   private boolean open;
 
   /**
@@ -19,7 +20,8 @@ final class ExplicitTransaction {
   /** The connection's latest conflict before BEGIN, or null. */
   private SQLException earlierConflict;
 
-  ExplicitTransaction(ClusterClient client) {
+  ExplicitTransaction(ClusterClient client, ConnectionSession session) {
+    this.session = session;
     this.client = client;
   }
 
@@ -60,12 +62,12 @@ final class ExplicitTransaction {
     check("commit", manual);
     if (isLost()) {
       open = false;
-      client.rollback();
+      session.end(false, client::rollback);
       throw DriverSqlState.TRANSACTION_LOST.exception(
           "the transaction had already been rolled back; nothing was committed", aborted());
     }
     try {
-      client.commit();
+      session.end(true, client::commit);
     } finally {
       open = false;
     }
@@ -74,11 +76,11 @@ final class ExplicitTransaction {
   private void rollback(boolean manual) throws SQLException {
     check("rollback", manual);
     open = false;
-    client.rollback();
+    session.end(false, client::rollback);
   }
 
   private void check(String what, boolean manual) throws SQLException {
-    if (!open && !(manual && client.isInTransaction())) {
+    if (!open && !(manual && (client.isInTransaction() || session.hasUncommittedChange()))) {
       throw DriverSqlState.NO_TRANSACTION.exception(
           "cannot " + what + " - no transaction is active");
     }

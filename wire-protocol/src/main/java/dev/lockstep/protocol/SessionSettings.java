@@ -22,14 +22,20 @@ public final class SessionSettings {
   /** The setting with the name of the session's time zone; see {@link ZoneNames}. */
   public static final String TIME_ZONE = "timezone";
 
-  /** The most settings that a client may send at once. */
+  /** The setting that limits a statement's wait for a lock; see {@link Timeouts}. */
+  public static final String LOCK_TIMEOUT = "lock_timeout";
+
+  /** The most settings that an application may change. */
   public static final int COUNT_MAX = 100;
 
-  /** The most bytes of names and values that a client may send at once. */
+  /** The most bytes of names and values that an application may set. */
   public static final int BYTES_MAX = 16 << 10;
 
-  /** A log entry has the first values, the changed ones, and a few that the node adds. */
-  private static final int ENTRY_FACTOR = 3;
+  /** A request also has a few settings that the driver adds. */
+  private static final int REQUEST_FACTOR = 2;
+
+  /** A log entry has the first values, those of the request, and a few that the node adds. */
+  private static final int ENTRY_FACTOR = 4;
 
   public static final SessionSettings NONE = new SessionSettings(new TreeMap<>());
 
@@ -70,6 +76,11 @@ public final class SessionSettings {
     return values.get(name);
   }
 
+  /** Returns how long a statement may wait for a lock, or 0 if the session sets no limit. */
+  public int lockTimeoutMillis() {
+    return Math.max(0, Timeouts.millis(get(LOCK_TIMEOUT)));
+  }
+
   public Map<String, String> values() {
     return values;
   }
@@ -95,8 +106,8 @@ public final class SessionSettings {
     return new SessionSettings(changed);
   }
 
-  /** Whether a client may send these settings. */
-  public boolean fitsRequest() {
+  /** Whether an application may have these settings. */
+  public boolean fitsSession() {
     return fits(1);
   }
 
@@ -134,7 +145,7 @@ public final class SessionSettings {
 
   /** Reads the settings of a request. */
   static SessionSettings decode(WireReader in) {
-    return of(Properties.decode(in)).checked(1);
+    return of(Properties.decode(in)).checked(REQUEST_FACTOR);
   }
 
   /** Reads the settings of a log entry. */

@@ -22,6 +22,9 @@ public final class SqlTraits {
       Set.of(
           "MILLISECOND", "MILLISECONDS", "SECOND", "SECONDS", "MINUTE", "MINUTES", "HOUR", "HOURS");
 
+  private static final Set<String> SESSION_VERBS = Set.of("SET", "RESET", "DISCARD");
+  private static final Set<String> SAVEPOINT_VERBS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
+
   /** The number of tokens in an amount such as {@code 1.5e-3}. */
   private static final int AMOUNT_TOKENS_MAX = 5;
 
@@ -35,6 +38,9 @@ public final class SqlTraits {
   private volatile Boolean needsWriter;
   private volatile Boolean namesLocks;
   private volatile Boolean namesForeignKeys;
+  private volatile Boolean mayChangeSession;
+  private volatile Boolean concernsSavepoint;
+  private volatile Boolean namesReadOnly;
 
   private SqlTraits(String sql) {
     this.sql = sql;
@@ -88,6 +94,44 @@ public final class SqlTraits {
       namesForeignKeys = mentions("foreign_keys");
     }
     return namesForeignKeys;
+  }
+
+  /** Returns whether the SQL may change a setting, or take or release an advisory lock. */
+  public boolean mayChangeSession() {
+    if (mayChangeSession == null) {
+      mayChangeSession =
+          beginsWith(SESSION_VERBS)
+              || mentions("set_config")
+              || mentions("advisory_")
+              || (sql.indexOf(';') >= 0
+                  && hasPair(
+                      sql, (token, next) -> token.is(";") && SESSION_VERBS.contains(next.keyword())));
+    }
+    return mayChangeSession;
+  }
+
+  /** Returns whether the SQL may set or release a savepoint, or roll back to one. */
+  public boolean concernsSavepoint() {
+    if (concernsSavepoint == null) {
+      concernsSavepoint = beginsWith(SAVEPOINT_VERBS);
+    }
+    return concernsSavepoint;
+  }
+
+  /** Returns whether the SQL may read the setting {@code transaction_read_only}. */
+  public boolean namesReadOnly() {
+    if (namesReadOnly == null) {
+      namesReadOnly = mentions("transaction_read_only");
+    }
+    return namesReadOnly;
+  }
+
+  private boolean beginsWith(Set<String> verbs) {
+    DriverSqlToken first = DriverSqlToken.next(sql, 0);
+    while (first != null && first.is(";")) {
+      first = DriverSqlToken.next(sql, first.end());
+    }
+    return first != null && verbs.contains(first.keyword());
   }
 
   /** Returns whether the SQL may change a table or view. */

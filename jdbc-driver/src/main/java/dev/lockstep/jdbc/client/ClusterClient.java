@@ -46,6 +46,7 @@ public final class ClusterClient implements AutoCloseable {
   private final RequestSender sender;
   private final TransactionRunner transactions;
   private final CursorFetcher cursors;
+  private final AdvisoryLocks advisoryLocks = new AdvisoryLocks(this);
   private final CancelScope scope = new CancelScope();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicBoolean released = new AtomicBoolean();
@@ -173,6 +174,19 @@ public final class ClusterClient implements AutoCloseable {
       if (local != null) {
         return local;
       }
+      Execution execution = executeAtNode(request, follower);
+      state.namedLocks.executed(request, execution);
+      return execution;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Sends a request in autocommit mode. An open transaction is not affected. */
+  Execution executeAtNode(ExecutionRequest request, boolean follower) throws SQLException {
+    lock.lock();
+    try {
+      checkOpen();
       Exchange.Answer answer =
           ConditionalDefinitions.run(
               request,
@@ -189,9 +203,23 @@ public final class ClusterClient implements AutoCloseable {
           LockLeases.shared().drop(this);
         }
       }
-      Execution execution = new Execution(request, sender.executed(answer), null, answer.link());
-      state.namedLocks.executed(request, execution);
-      return execution;
+      return new Execution(request, sender.executed(answer), null, answer.link());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  public AdvisoryLocks advisoryLocks() {
+    return advisoryLocks;
+  }
+
+  /** Fails with 25P02 if an error has ended the transaction, and no rollback has followed. */
+  public void checkTransactionNotEnded() throws SQLException {
+    lock.lock();
+    try {
+      if (state.transaction != null) {
+        state.transaction.checkNotEnded();
+      }
     } finally {
       lock.unlock();
     }

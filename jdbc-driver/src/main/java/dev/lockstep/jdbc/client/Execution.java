@@ -1,5 +1,7 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.protocol.RowReader;
+import java.util.Arrays;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
@@ -67,10 +69,29 @@ public final class Execution {
 
   /** Returns one row with one text, for a query that the driver answered itself. */
   public static Execution ofText(ExecutionRequest request, String label, String value) {
-    RowBatch row = RowBatch.of(List.<Object[]>of(new Object[] {value}));
-    RowSet rows = new RowSet(false, List.of(new Column(label, "", "TEXT")), row, 0);
+    return ofRow(request, List.of(new Column(label, "", "TEXT")), new Object[] {value}, "");
+  }
+
+  /** Returns one row, for a query that the driver answered itself. */
+  public static Execution ofRow(ExecutionRequest request, List<Column> columns, Object[] row, String warning) {
+    RowSet rows = new RowSet(false, columns, RowBatch.of(List.<Object[]>of(row)), 0);
     return new Execution(
-        request, new Executed(0, false, List.of(StatementResult.ofRows(rows))), null, null);
+        request, new Executed(0, false, List.of(StatementResult.ofRows(rows)), warning), null, null);
+  }
+
+  /** Returns the values of a query that has given one row. */
+  public Object[] firstRow() {
+    RowSet rows = results.get(0).rows();
+    RowReader reader = new RowReader(rows.batch(), rows.columns().size());
+    reader.next();
+    Object[] values = new Object[rows.columns().size()];
+    Arrays.setAll(values, reader::value);
+    return values;
+  }
+
+  /** Returns the number of results that have rows other than generated keys. */
+  public long countResultSets() {
+    return results.stream().filter(each -> each.rows() != null && !each.rows().generatedKeys()).count();
   }
 
   /** Returns the node's warning message, or an empty string if there is none. */

@@ -161,6 +161,11 @@ public record ExecutionRequest(
     return changed.equals(settings) ? this : new ExecutionRequest(readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, changed);
   }
 
+  /** Returns a copy whose timeout is at most this one, unless that is 0. */
+  public ExecutionRequest within(int millis) {
+    return millis == 0 || (timeoutMillis != 0 && timeoutMillis <= millis) ? this : limited(fetchSize, maxRows, millis);
+  }
+
   /** Returns a read-only copy. */
   ExecutionRequest forReading() {
     return new ExecutionRequest(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, settings);

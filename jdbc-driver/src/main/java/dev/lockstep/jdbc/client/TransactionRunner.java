@@ -41,7 +41,8 @@ final class TransactionRunner {
     boolean first = state.transaction == null;
     if (first) {
       // A named lock can expire unnoticed, so what is read under it must be certified.
-      Isolation level = state.namedLocks.holdsAny() ? Isolation.SERIALIZABLE : state.isolation;
+      boolean holdsLock = state.namedLocks.holdsAny() || client.advisoryLocks().hasLockOfSession();
+      Isolation level = holdsLock ? Isolation.SERIALIZABLE : state.isolation;
       state.transaction = new Transaction(state, options, request, level);
     }
     Transaction transaction = state.transaction;

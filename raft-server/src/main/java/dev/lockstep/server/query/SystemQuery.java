@@ -59,7 +59,6 @@ public final class SystemQuery {
    */
   public ServerMessage.Executed run(Plan plan, long maxRows, ActiveTransaction transaction)
       throws RefusedException, SQLException, TransactionLostException {
-    Plan.Statement statement = plan.statements().get(0);
     if (plan.joinsSystemTables()) {
       return transaction.onSnapshot(
           reader -> runOnSnapshot(reader, plan, maxRows, transaction));

@@ -1,5 +1,6 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.Receipt;
@@ -165,7 +166,10 @@ final class OpenTransaction {
   /** Waits until the statement should try again to get its locks. */
   private void await(Request request, LockWaitException wait, long waitedMillis)
       throws TransactionLostException, RefusedException {
-    int timeoutMillis = wait.timeoutMillis();
+    int timeoutMillis =
+        wait.timeoutMillis() == 0 && request.message() instanceof Execute step
+            ? step.settings().lockTimeoutMillis()
+            : wait.timeoutMillis();
     if (timeoutMillis > 0
         && !request.await(wait.outcome(), Math.max(1, timeoutMillis - waitedMillis))) {
       throw new RefusedException(
@@ -178,7 +182,7 @@ final class OpenTransaction {
       active.waited(request.await(wait.outcome()));
     } catch (RowLockedException e) {
       // A statement with a timeout is retried here. A retry by the driver would restart its time.
-      if (timeoutMillis == 0) {
+      if (timeoutMillis == 0 || (wait.timeoutMillis() == 0 && !e.waits())) {
         throw refusal(e);
       }
     }

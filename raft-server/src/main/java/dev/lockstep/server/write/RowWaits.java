@@ -32,6 +32,8 @@ public final class RowWaits {
       return;
     }
     long millisMax = database.transactions().limits().turnMillisMax();
+    int ofSession = write.settings().lockTimeoutMillis();
+    millisMax = ofSession == 0 ? millisMax : Math.min(millisMax, ofSession);
     try (WrittenRows.Wait wait =
         database.transactions().writtenRows().await(traits.commands(plan, write.maxRows()))) {
       if (!wait.end().isDone() && !awaitCounted(request, wait, millisMax)) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Source;
@@ -27,12 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the meaning of a name in an expression. */
 final class NameBinder {
+  private static final String USER =
+      "(" + SettingFunction.NAME + "('" + SettingFunction.USER + "', FALSE))";
+
   /** The functions without parentheses. SQLite does not reserve the words, so a column wins. */
   private static final Map<String, String> BARE_FUNCTIONS =
-      Map.of("localtime", "CURRENT_TIME", "current_schema", "(current_schema())");
-
-  private static final Set<String> ABOUT_SESSION =
-      Set.of("current_user", "session_user", "current_role", "current_catalog");
+      Map.of("localtime", "CURRENT_TIME", "current_schema", "(current_schema())", "current_user", USER, "session_user", USER, "current_role", USER);
 
   private final ExpressionBinder expressions;
   private final NameErrors errors;
@@ -53,14 +54,13 @@ final class NameBinder {
     hasRowAddresses = true;
   }
 
-  /** Binds a function such as {@code current_catalog}. Only the database's name is known. */
+  /** Binds {@code current_catalog} or {@code current_database()}. */
   Bound aboutSession(Expression node, Scope scope) throws StatementException, SQLException {
     String name = SqlNames.lower(node.name());
     Site site = expressions.site();
     // A stored definition would keep the name when it is restored into another database.
     boolean isKnown =
-        site.destination() == Site.Destination.STATEMENT
-            && (name.equals("current_catalog") || name.equals("current_database"));
+        site.destination() == Site.Destination.STATEMENT;
     Optional<String> database = isKnown ? site.catalog().databaseName() : Optional.empty();
     if (database.isEmpty()) {
       MissingFunctions.refuse(name);
@@ -119,7 +119,7 @@ final class NameBinder {
       return new Bound(node, expressions.source(), SqlType.BOOLEAN, List.of());
     } else if (BARE_FUNCTIONS.containsKey(word)) {
       return inlined(BARE_FUNCTIONS.get(word), node, scope);
-    } else if (ABOUT_SESSION.contains(word)) {
+    } else if (word.equals("current_catalog")) {
       return aboutSession(node, scope);
     } else if (hasRowAddresses
         && SqlNames.same("ctid", node.name())

@@ -32,9 +32,7 @@ public final class MissingFunctions {
           new Missing(
               "\\w*to_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
               "for text search, use an FTS5 table and MATCH"),
-          new Missing(
-              "pg_(try_)?advisory_\\w+",
-              "use lockstep_lock() and lockstep_unlock(), or lock a row with FOR UPDATE"),
+          new Missing("pg_(try_)?advisory_\\w+_shared", "take the exclusive lock"),
           new Missing("pg_notify", "read the changes from a feed"),
           new Missing(
               "pg_trigger_depth", "keep a trigger from firing itself with UPDATE OF or WHEN (…)"),
@@ -44,13 +42,16 @@ public final class MissingFunctions {
               "st_\\w+|ll_to_earth|earth_(distance|box)",
               "store coordinates as numbers, and index them with an R*Tree"),
           new Missing(
-              "(current|session)_user|current_role",
-              "bind the name; DatabaseMetaData.getUserName() gives it"),
+              "(current|session)_user|current_role|current_setting",
+              "it needs the standard mode, and current_user takes no parentheses"),
           new Missing(
               "current_(database|catalog)",
               "it works only in queries and writes of the standard mode, not in stored"
-                  + " definitions"),
-          new Missing("current_setting|set_config", "bind the value as a parameter"));
+                  + " definitions"));
+
+  /** The functions that change the session. The driver executes them, since it keeps that. */
+  private static final Pattern OF_THE_DRIVER =
+      Pattern.compile("set_config|pg_(try_)?advisory_\\w+");
 
   private MissingFunctions() {}
 
@@ -61,6 +62,14 @@ public final class MissingFunctions {
         throw Refusal.unsupported(
             "the function " + name + " is not supported; " + missing.remedy());
       }
+    }
+    if (OF_THE_DRIVER.matcher(name).matches()) {
+      throw Refusal.unsupported(
+          "the function "
+              + name
+              + " is not supported here; in the standard mode, the JDBC driver runs it as SELECT "
+              + name
+              + "(…), without other expressions or clauses, and outside routines and batches");
     }
   }
 }

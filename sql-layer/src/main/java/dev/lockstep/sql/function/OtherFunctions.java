@@ -44,6 +44,16 @@ final class OtherFunctions {
           scalar("current_schema()", "Always `public`", "current_schema()::text")
               .with(Volatility.STABLE)
               .with(takes().definedAs("CAST('public' AS TEXT)")),
+          scalar(
+                  "current_setting(name[, missing_ok])",
+                  "A setting of the session",
+                  "current_setting('app.user', TRUE)")
+              .with(Volatility.STABLE)
+              .unreserved()
+              .nodesOnly()
+              .with(
+                  takes(STRING).definedAs("lockstep_setting(?1, FALSE)"),
+                  takes(STRING, ParameterType.BOOLEAN).definedAs("lockstep_setting(?1, ?2)")),
           scalar("last_insert_rowid()", "The rowid of the last inserted row", "last_insert_rowid()")
               .with(Volatility.STABLE)
               .with(takes().returns(SqlType.BIGINT)),
@@ -73,7 +83,17 @@ final class OtherFunctions {
               .with(takes().returns(SqlType.DYNAMIC)),
           scalar("total_changes()", "The rows that the session changed", "total_changes()")
               .with(Volatility.STABLE)
-              .with(takes().returns(SqlType.COUNT)));
+              .with(takes().returns(SqlType.COUNT)),
+          scalar("version()", "`PostgreSQL 15.0`, and Lockstep's version", "left(version(), 15)")
+              .with(Volatility.STABLE)
+              .unreserved()
+              .nodesOnly()
+              .with(
+                  takes()
+                      .definedAs(
+                          "('PostgreSQL ' || lockstep_setting('server_version', FALSE)"
+                              + " || ' (Lockstep ' || lockstep_setting('lockstep.version', FALSE)"
+                              + " || ')')")));
 
   static final List<SqlFunction> FULL_TEXT =
       List.of(

@@ -33,6 +33,7 @@ final class UnlistedFunctions {
                       .loweredBy(UnlistedFunctions::cell)),
           internal("lockstep_in_message(value)")
               .with(takes(ANY).returns(SqlType.TEXT).loweredBy(Concatenations::inMessage)),
+          asWritten("lockstep_setting(name, missing_ok)", SqlType.TEXT).with(SqlFunction.Volatility.STABLE),
           asWritten("lockstep_fits(value, type[, column])", SqlType.DYNAMIC),
           asWritten("lockstep_error(message)", SqlType.NULL),
           asWritten(

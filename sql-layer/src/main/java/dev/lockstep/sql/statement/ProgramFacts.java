@@ -169,6 +169,7 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
         .parameterCount(code.parameters())
         .usesLastInsertRowid(all.stream().anyMatch(AnalyzedStatement::usesLastInsertRowid))
         .usesChanges(all.stream().anyMatch(AnalyzedStatement::usesChanges))
+        .usesSettings(all.stream().anyMatch(AnalyzedStatement::usesSettings))
         .dates(all.stream().map(AnalyzedStatement::dates).reduce(DateUse.NONE, ProgramFacts::max))
         .plain(all.stream().allMatch(AnalyzedStatement::plain))
         .cost(cost());

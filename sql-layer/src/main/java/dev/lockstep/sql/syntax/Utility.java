@@ -57,4 +57,7 @@ public sealed interface Utility {
    * @param value without quotes; the items of a list are joined by commas
    */
   record Setting(String name, String value, boolean isQuery) implements Utility {}
+
+  /** SHOW, with the setting's name in lower case. */
+  record Show(String name) implements Utility {}
 }

@@ -72,6 +72,7 @@ final class UtilityParser {
           case "VACUUM", "ANALYZE", "ANALYSE" -> maintain(verb);
           case "SET" -> set();
           case "RESET" -> reset();
+          case "SHOW" -> show();
           case "SELECT" -> setConfig();
           default -> null;
         };
@@ -264,6 +265,30 @@ final class UtilityParser {
         : null;
   }
 
+  private Utility show() throws StatementException {
+    if (tokens.accept("TIME", "ZONE")) {
+      return new Utility.Show("timezone");
+    } else if (tokens.accept("TRANSACTION", "ISOLATION", "LEVEL")) {
+      return new Utility.Show("transaction_isolation");
+    } else if (tokens.accept("SESSION", "AUTHORIZATION")) {
+      return new Utility.Show("session_authorization");
+    }
+    String name = settingName();
+    return name == null ? null : new Utility.Show(name);
+  }
+
+  /** Reads a name with any number of dots. Returns null at the end of the statement. */
+  private String settingName() throws StatementException {
+    StringJoiner name = new StringJoiner(".");
+    do {
+      if (tokens.atEnd()) {
+        return null;
+      }
+      name.add(SqlNames.lower(tokens.next()));
+    } while (tokens.accept("."));
+    return name.toString();
+  }
+
   private Utility set() throws StatementException {
     if (!atAssignment(1)) {
       tokens.acceptAny("SESSION", "LOCAL");
@@ -278,12 +303,11 @@ final class UtilityParser {
     } else if (!atAssignment(1) && tokens.accept("SCHEMA")) {
       return setting("search_path");
     }
-    ObjectName name = operand();
+    String name = settingName();
     if (!tokens.acceptAny("=", "TO") || tokens.atEnd()) {
       return null;
     }
-    String schema = name.schema() == null ? "" : name.schema() + ".";
-    return new Utility.Setting(SqlNames.lower(schema + name.name()), values(), false);
+    return new Utility.Setting(name, values(), false);
   }
 
   private boolean atAssignment(int ahead) {

@@ -27,7 +27,7 @@ public record Hints(String remainder, StatementTree tree, List<String> warnings)
 
   private static final Pattern VERBS =
       Pattern.compile(
-          "(?i)CREATE|ALTER|DROP|COMMENT|GRANT|SET|RESET|LOCK|CLUSTER|ANALY[SZ]E|VACUUM|REINDEX"
+          "(?i)CREATE|ALTER|DROP|COMMENT|GRANT|SET|RESET|SHOW|LOCK|CLUSTER|ANALY[SZ]E|VACUUM|REINDEX"
               + "|SELECT\\s+(pg_catalog\\.)?set_config");
 
   private static final Pattern DEFINITION = Pattern.compile("(?i)CREATE|ALTER|DROP");

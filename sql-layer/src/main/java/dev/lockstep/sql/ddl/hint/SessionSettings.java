@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.hint;
 
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Utility;
@@ -10,8 +11,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Handles SET and {@code set_config}. A connection has no such settings, so a value is accepted
- * only if it changes no result, or describes what Lockstep does anyway.
+ * Handles SHOW, and the SET and {@code set_config} that reach a node. The driver keeps the settings
+ * that have an effect. So a value is accepted here only if it changes no result, or describes what
+ * Lockstep does anyway.
  */
 final class SessionSettings {
 
@@ -55,6 +57,19 @@ final class SessionSettings {
         setting.isQuery() ? query : "", List.of(warning(setting.name(), setting.value())));
   }
 
+  static Hints show(String name) throws StatementException {
+    if (name.equals("all")) {
+      throw Refusal.unsupported("SHOW ALL is not supported; name a setting");
+    }
+    return new Hints(
+        "SELECT %s(%s, FALSE) AS \"%s\""
+            .formatted(
+                SettingFunction.NAME,
+                Words.string(name),
+                SettingFunction.spellingOf(name).replace("\"", "\"\"")),
+        List.of());
+  }
+
   /** Returns the warning for a harmless setting, and refuses any other. */
   private static String warning(String name, String value) throws StatementException {
     String ignored = "the setting " + name + " is ignored: ";
@@ -63,6 +78,12 @@ final class SessionSettings {
       return ignored + "the node's limits and Statement.setQueryTimeout apply";
     } else if (TUNING.matcher(name).matches()) {
       return ignored + "it changes no result";
+    } else if (name.contains(".")) {
+      throw Refusal.unsupported(
+          "the setting "
+              + name
+              + " is not supported here; the JDBC driver sets it, outside routines and batches,"
+              + " to a constant with SET or to any value with SELECT set_config(…)");
     } else if (fixed == null) {
       throw Refusal.unsupported(
           "the setting "

@@ -68,6 +68,8 @@ record Utilities(String sql, Catalog catalog) {
       return catalog.isUsed("verbose")
           ? new Hints(sql, List.of())
           : maintain(new Utility.Maintain(false, true, List.of()));
+    } else if (utility instanceof Utility.Show show) {
+      return SessionSettings.show(show.name());
     }
     return SessionSettings.translate((Utility.Setting) utility);
   }

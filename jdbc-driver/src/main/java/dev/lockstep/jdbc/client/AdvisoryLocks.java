@@ -1,0 +1,170 @@
+package dev.lockstep.jdbc.client;
+
+import dev.lockstep.jdbc.error.DriverLog;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.StatementCall;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A connection's advisory locks. Each is a named lock, which is taken and released by an autocommit
+ * write beside the open transaction. The cluster sees a lock once, and this class counts how often
+ * and for how long the application holds it. Not thread-safe.
+ */
+public final class AdvisoryLocks {
+
+  /** Waits without a limit, as far as no deadlock is possible. */
+  public static final int NO_LIMIT = -1;
+
+  private static final String PREFIX = "advisory:";
+  private static final int LONGEST_WAIT_MILLIS = 3_600_000;
+  private static final int RELEASED_AT_ONCE_MAX = 100;
+
+  private final ClusterClient client;
+
+  /** How often each lock is held until it is released by name. */
+  private final Map<String, Integer> ofSession = new HashMap<>();
+
+  /** The locks that end with the transaction, oldest first. */
+  private final List<String> ofTransaction = new ArrayList<>();
+
+  AdvisoryLocks(ClusterClient client) {
+    this.client = client;
+  }
+
+  boolean hasLockOfSession() {
+    return !ofSession.isEmpty();
+  }
+
+  /** Returns a mark for {@link #releaseSince}, which is 0 when a transaction begins. */
+  public int mark() {
+    return ofTransaction.size();
+  }
+
+  /**
+   * Takes a lock, and returns false if another session has held it all the time.
+   *
+   * @param waitMillis how long to wait, or {@link #NO_LIMIT}
+   * @param timeoutMillis the statement's timeout, or 0
+   */
+  public boolean lock(String key, boolean endsWithTransaction, int waitMillis, int timeoutMillis)
+      throws SQLException {
+    if (!holds(key) && !acquire(key, waitMillis, timeoutMillis)) {
+      return false;
+    }
+    if (!endsWithTransaction) {
+      ofSession.merge(key, 1, Integer::sum);
+    } else if (!ofTransaction.contains(key)) {
+      ofTransaction.add(key);
+    }
+    return true;
+  }
+
+  private boolean holds(String key) {
+    return ofSession.containsKey(key) || ofTransaction.contains(key);
+  }
+
+  private boolean acquire(String key, int waitMillis, int timeoutMillis) throws SQLException {
+    int limit = waitMillis;
+    if (limit == NO_LIMIT && (client.isInTransaction() || hasLockOfSession())) {
+      // Nobody looks for a cycle of waiting sessions, so one that may be in a cycle gives up.
+      limit = client.options().transaction().turnMillisMax();
+    }
+    double seconds = (limit == NO_LIMIT ? LONGEST_WAIT_MILLIS : limit) / 1000.0;
+    try {
+      boolean locked;
+      do {
+        locked = isDone("SELECT lockstep_lock(?, ?)", timeoutMillis, PREFIX + key, seconds);
+      } while (!locked && limit == NO_LIMIT);
+      return locked;
+    } catch (SQLException e) {
+      if (DriverSqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
+        giveUp(e);
+      }
+      throw e;
+    }
+  }
+
+  /** Releases one hold of the session. Returns false if it had none, or the lock has expired. */
+  public boolean unlock(String key) throws SQLException {
+    if (!ofSession.containsKey(key)) {
+      return false;
+    }
+    ofSession.compute(key, (same, count) -> count == 1 ? null : count - 1);
+    return release(List.of(key));
+  }
+
+  /** Releases all holds of the session, but none of the transaction. */
+  public void unlockAll() throws SQLException {
+    Set<String> keys = new LinkedHashSet<>(ofSession.keySet());
+    ofSession.clear();
+    release(keys);
+  }
+
+  /**
+   * Releases what the transaction has taken since a mark. Throws nothing, because the transaction's
+   * outcome is what the caller must report.
+   *
+   * <p>The release has a higher sequence number than the commit. So even a commit whose outcome is
+   * unknown is applied before it, or never.
+   */
+  public void releaseSince(int mark) {
+    if (mark >= ofTransaction.size()) {
+      return;
+    }
+    List<String> later = ofTransaction.subList(mark, ofTransaction.size());
+    List<String> keys = List.copyOf(later);
+    later.clear();
+    try {
+      release(keys);
+    } catch (SQLException e) {
+      DriverLog.fine("advisory locks end with their connection", e);
+    }
+  }
+
+  /** Releases those of the locks that have no hold left. Returns false if the first had expired. */
+  private boolean release(Collection<String> keys) throws SQLException {
+    List<String> names = keys.stream().filter(key -> !holds(key)).map(PREFIX::concat).toList();
+    boolean wasInterrupted = Thread.interrupted();
+    try {
+      boolean wasHeld = true;
+      for (int start = 0; start < names.size(); start += RELEASED_AT_ONCE_MAX) {
+        List<String> part =
+            names.subList(start, Math.min(names.size(), start + RELEASED_AT_ONCE_MAX));
+        String calls = String.join(", ", Collections.nCopies(part.size(), "lockstep_unlock(?)"));
+        wasHeld &= isDone("SELECT " + calls, 0, part.toArray());
+      }
+      return wasHeld;
+    } catch (SQLException e) {
+      giveUp(e);
+      throw e;
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Closes the connection, which would otherwise renew a lock that the application knows nothing of. */
+  private void giveUp(SQLException reason) {
+    DriverLog.fine("the state of an advisory lock is unknown, so the connection is closed", reason);
+    client.close();
+  }
+
+  private boolean isDone(String sql, int timeoutMillis, Object... parameters) throws SQLException {
+    StatementCall call = new StatementCall(sql, List.<Object[]>of(parameters));
+    ExecutionRequest request =
+        new ExecutionRequest(
+            false, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, timeoutMillis, List.of(call));
+    return Long.valueOf(1).equals(client.executeAtNode(request, false).firstRow()[0]);
+  }
+}
