@@ -1,5 +1,7 @@
 package dev.lockstep.replica;
 
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.jdbc.spi.LocalReplica.Column;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.sql.analysis.StatementCompiler;
@@ -61,11 +63,16 @@ final class LocalQuery {
   private static final int DEPTH_MAX = 500;
 
   private final AnalyzedStatement statement;
+
+  /** Throws if a value needs the session's zone, so that a node answers. Null if there is none. */
+  private final SessionZone zone;
+
   private final List<Column> columns;
   private final String warning;
   private volatile long remoteUntilNanos = System.nanoTime();
 
-  private LocalQuery(AnalyzedStatement statement) {
+  private LocalQuery(AnalyzedStatement statement, boolean hasSessionZone) {
+    this.zone = hasSessionZone ? new SessionZone(ScriptConnection.UNKNOWN_ZONE) : null;
     this.statement = statement;
     this.columns =
         statement.columns().stream()
@@ -136,7 +143,7 @@ final class LocalQuery {
     Program program = Program.explain(file, statement.sql());
     return tables == null || tables.isEmpty() || REMOTE_FUNCTIONS.stream().anyMatch(program::calls)
         ? Optional.empty()
-        : Optional.of(new LocalQuery(statement));
+        : Optional.of(new LocalQuery(statement, compiler.dialect().isPostgresql()));
   }
 
   String sql() {
@@ -163,8 +170,8 @@ final class LocalQuery {
     }
     try {
       return TypedValues.convertRow(
-          parameters, statement.mode().checks(), statement.mode().parameters());
-    } catch (InvalidValueException e) {
+          parameters, statement.mode().checks(), statement.mode().parameters(), zone);
+    } catch (InvalidValueException | IllegalStateException e) {
       throw new RemoteReadException(RemoteReason.ERROR);
     }
   }

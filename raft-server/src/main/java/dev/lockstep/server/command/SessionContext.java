@@ -27,6 +27,6 @@ public record SessionContext(ZoneOffsets zone, SessionSettings settings) {
     if (zone == null) {
       return null;
     }
-    return zone.equals(ZoneOffsets.LEFT_OUT) ? ScriptConnection.UNKNOWN_ZONE : zone::at;
+    return zone.equals(ZoneOffsets.LEFT_OUT) ? ScriptConnection.UNKNOWN_ZONE : zone;
   }
 }

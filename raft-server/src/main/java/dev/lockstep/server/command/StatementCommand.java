@@ -201,7 +201,7 @@ public record StatementCommand(
 
   /** Returns the oldest log format in which replicas can run this statement. */
   int format() {
-    if (!session.settings().isEmpty()) {
+    if (!session.settings().isEmpty() || (session.zone() != null && session.zone().isComplete())) {
       return SettingFunction.FORMAT;
     }
     if (isProgram()) {

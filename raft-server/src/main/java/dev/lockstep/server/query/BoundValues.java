@@ -1,5 +1,6 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Failures;
@@ -22,23 +23,23 @@ final class BoundValues {
    *
    * @param index the statement's position in the request, for error reporting
    */
-  static StatementCall converted(StatementCall call, AnalyzedStatement statement, int index)
+  static StatementCall converted(StatementCall call, AnalyzedStatement statement, int index, SessionZone zone)
       throws RefusedException {
     ModeEffects mode = statement.mode();
     if (mode.parameters().isEmpty() && mode.checks().isEmpty() && !call.hasTypedValues()) {
       return call;
     }
     try {
-      return call.mapRows((row, number) -> converted(row, mode, index, number));
+      return call.mapRows((row, number) -> converted(row, mode, zone, index, number));
     } catch (ProtocolException e) {
       throw new RefusedException(Failures.entryTooLarge(e.getMessage()));
     }
   }
 
-  private static Object[] converted(Object[] row, ModeEffects mode, int statement, int rowNumber)
+  private static Object[] converted(Object[] row, ModeEffects mode, SessionZone zone, int statement, int rowNumber)
       throws RefusedException {
     try {
-      return TypedValues.convertRow(row, mode.checks(), mode.parameters());
+      return TypedValues.convertRow(row, mode.checks(), mode.parameters(), zone);
     } catch (InvalidValueException e) {
       throw new RefusedException(Failures.statement(SqlErrors.of(e), statement, rowNumber));
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.protocol.ZoneNames;
 import java.util.Map;
 import dev.lockstep.server.command.SessionContext;
@@ -124,9 +125,9 @@ public final class ClientTraits {
             "the node cannot use the session's time zone; use RESET TIME ZONE");
   }
 
-  /** Returns the time zone of a request with these settings, or null for UTC. */
-  public ZoneOffsets zone(SessionSettings changed) {
-    return session(changed).zone();
+  /** Returns the zone for the values of a request, or null if the dialect has none. */
+  SessionZone zone(SessionSettings changed) {
+    return dialect.isPostgresql() ? new SessionZone(session(changed).zone()) : null;
   }
 
   /** Returns the whole session of a request whose settings have no {@link #refusal}. */
@@ -143,7 +144,7 @@ public final class ClientTraits {
       } else if (name.equals(known.changed().get(SessionSettings.TIME_ZONE))) {
         zone = known.session().zone();
       } else {
-        zone = ZoneOffsets.of(ZoneNames.zoneOf(name));
+        zone = ZoneOffsets.ofAllYears(ZoneNames.zoneOf(name));
       }
       known =
           new Resolved(

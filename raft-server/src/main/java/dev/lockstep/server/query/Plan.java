@@ -1,5 +1,6 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.protocol.SessionSettings;
@@ -131,9 +132,10 @@ public record Plan(
    * @param analyses the analysis of each call
    * @throws RefusedException if a statement is not allowed here
    */
-  public static Plan of(Execute execute, List<Analysis> analyses, Purpose purpose)
+  public static Plan of(Execute execute, List<Analysis> analyses, Purpose purpose, ClientTraits traits)
       throws RefusedException {
     List<Statement> statements = new ArrayList<>(execute.calls().size());
+    SessionZone zone = traits.zone(execute.settings());
     boolean writes = false;
     boolean usesSession = false;
     for (int i = 0; i < execute.calls().size(); i++) {
@@ -163,7 +165,7 @@ public record Plan(
         usesSession |= statement.usesLastInsertRowid() || statement.usesChanges();
         statements.add(
             new Statement(
-                BoundValues.converted(single(own, statement), statement, i),
+                BoundValues.converted(single(own, statement), statement, i, zone),
                 statement,
                 analyses.get(i).tableDigests().getOrDefault(each.sql(), 0),
                 analyses.get(i).textUpdates().getOrDefault(index++, List.of())));
@@ -738,7 +740,7 @@ public record Plan(
       AnalyzedStatement statement, SessionContext session, boolean definesSettingReader) {
     ZoneOffsets zone = session.zone();
     return new SessionContext(
-        zone == null || statement.dates() != DateUse.NONE ? zone : ZoneOffsets.LEFT_OUT,
+        zone == null || statement.dates().needs(zone.isComplete()) ? zone : ZoneOffsets.LEFT_OUT,
         statement.usesSettings() || definesSettingReader
             ? session.settings()
             : SessionSettings.NONE);

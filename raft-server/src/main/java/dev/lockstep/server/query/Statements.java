@@ -55,7 +55,7 @@ public final class Statements {
       return null;
     }
     try {
-      Plan plan = Plan.of(execute, analyses, Plan.Purpose.AUTOCOMMIT);
+      Plan plan = Plan.of(execute, analyses, Plan.Purpose.AUTOCOMMIT, traits);
       checkExplained(plan);
       return plan;
     } catch (RefusedException e) {
@@ -149,7 +149,7 @@ public final class Statements {
     BatchAnalysis<RuntimeException, RuntimeException> batch =
         new BatchAnalysis<>(
             traits, permissions, texts -> traits.analyzer().analyzeBatch(texts, patience));
-    return Plan.of(execute, batch.of(execute.calls()), purpose);
+    return Plan.of(execute, batch.of(execute.calls()), purpose, traits);
   }
 
   /**
@@ -175,7 +175,7 @@ public final class Statements {
         throw new RefusedException(Failures.ofAnalysis(e, analyses.size()));
       }
     }
-    Plan there = Plan.of(execute, analyses, purpose);
+    Plan there = Plan.of(execute, analyses, purpose, traits);
     if (there.writes()) {
       throw new RefusedException(
           Failures.unavailable("the statement writes since the schema has changed"));

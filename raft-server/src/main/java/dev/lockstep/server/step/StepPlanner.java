@@ -114,7 +114,7 @@ final class StepPlanner {
   }
 
   private Plan planOf(Execute execute, List<Analysis> analyses) throws RefusedException {
-    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION)
+    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION, traits)
         .forFormat(database.replica().format());
   }
 

@@ -93,6 +93,12 @@ final class TextFunctions {
                       .loweredBy(Concatenations::format)),
           scalar("glob(pattern, s)", "`s GLOB pattern`", "glob('p*', name)")
               .with(takes(STRING, STRING).returns(SqlType.BOOLEAN)),
+          scalar("hashtext(s)", "A hash of 32 bits", "hashtext(name)")
+              .unreserved()
+              .inJava(takes(TEXT).returns(SqlType.INTEGER)),
+          scalar("hashtextextended(s, seed)", "A hash of 64 bits", "hashtextextended(name, 0)")
+              .unreserved()
+              .inJava(takes(TEXT, ParameterType.BIGINT).returns(SqlType.BIGINT)),
           scalar("initcap(s)", "Each word with a capital first", "initcap(name)")
               .inJava(takes(TEXT).returns(SqlType.TEXT)),
           scalar("instr(s, part)", "Where the part begins, or 0", "instr(name, 'a')")

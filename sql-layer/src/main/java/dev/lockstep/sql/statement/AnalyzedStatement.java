@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  * @param parameterCount the highest parameter number
  * @param usesLastInsertRowid whether it or a trigger calls {@code last_insert_rowid()}
  * @param usesChanges whether it or a trigger calls {@code changes()} or {@code total_changes()}
+ * @param usesSettings whether it, a view, a default or a trigger reads a setting or the user's name
  * @param dates how it may depend on the client's time zone
  * @param nodeValues the node-local values that it reads; none if it {@code writes}
  * @param columns the result columns; empty if it returns no rows, and for PRAGMAs
@@ -45,6 +46,7 @@ public record AnalyzedStatement(
     int parameterCount,
     boolean usesLastInsertRowid,
     boolean usesChanges,
+    boolean usesSettings,
     DateUse dates,
     NodeValues nodeValues,
     List<ColumnInfo> columns,

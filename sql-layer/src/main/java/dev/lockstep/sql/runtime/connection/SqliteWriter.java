@@ -1,5 +1,7 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.runtime.function.SettingFunction;
+import java.util.Map;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
@@ -325,6 +327,11 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
   }
 
   @Override
+  public void setSettings(Map<String, String> settings) {
+    context.setSettings(settings);
+  }
+
+  @Override
   public void beginPart(long part) {
     context.beginPart(part);
   }
@@ -435,6 +442,9 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     }
     if (isDue.test(ForeignKeysFunction.FORMAT)) {
       ForeignKeysFunction.register(connection, this::enforcesForeignKeys);
+    }
+    if (isDue.test(SettingFunction.FORMAT)) {
+      SettingFunction.register(connection, context);
     }
     functionsFormat = format;
   }

@@ -54,6 +54,7 @@ public final class FunctionFamilies {
     Map<String, Integer> formats = new HashMap<>();
     formats.put(CurrentValueFunctions.GET, CurrentValueFunctions.FORMAT);
     formats.put(CurrentValueFunctions.SET, CurrentValueFunctions.FORMAT);
+    formats.put(SettingFunction.NAME, SettingFunction.FORMAT);
     formats.put(ForeignKeysFunction.NAME, ForeignKeysFunction.FORMAT);
     ZoneFunctions.NAMES.forEach(name -> formats.put(name, ZoneFunctions.FORMAT));
     for (FunctionFamily family : ALL) {
