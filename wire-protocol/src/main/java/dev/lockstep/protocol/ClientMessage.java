@@ -278,6 +278,11 @@ public sealed interface ClientMessage extends Message {
       }
     }
 
+    /** Creates a request without settings. */
+    public Execute(SessionId session, long sequence, long transaction, TransactionParameters begin, boolean readOnly, Expectation expectation, GeneratedKeys keys, int fetchSize, long maxRows, int timeoutMillis, Consistency consistency, long appliedIndexMin, int maxStalenessMillis, RowsSeen seen, List<StatementCall> calls, boolean fitsAnswer, boolean waitsForRows) {
+      this(session, sequence, transaction, begin, readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, consistency, appliedIndexMin, maxStalenessMillis, seen, calls, fitsAnswer, waitsForRows, SessionSettings.NONE);
+    }
+
     /** Creates a request without settings, {@code fitsAnswer} and {@code waitsForRows}. */
     public Execute(
         SessionId session,

@@ -63,6 +63,11 @@ public record ScriptStep(
     }
   }
 
+  /** Creates a step without settings. */
+  public ScriptStep(GeneratedKeys keys, int fetchSize, long maxRows, List<StatementCall> calls, Fingerprint seen, List<NumberRange> numbers, List<LockedRows> lockedRows, List<Fetched> fetched) {
+    this(keys, fetchSize, maxRows, calls, seen, numbers, lockedRows, fetched, SessionSettings.NONE);
+  }
+
   /** Creates a step without sequence values, locked rows or settings. */
   public ScriptStep(
       GeneratedKeys keys,
