@@ -25,6 +25,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Executor;
@@ -48,6 +49,8 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   private final MomentFormat moments;
   private final boolean readsFollowers;
+  private final ConnectionSession session;
+  private final SessionRunner sessionRunner;
   private final ExplicitTransaction explicit;
   private final ConnectionIsolation isolation;
   private final Savepoints savepoints = new Savepoints(this);
@@ -63,7 +66,10 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     this.client = client;
 
     this.moments = settings.momentFormat();
-    this.explicit = new ExplicitTransaction(client);
+    this.session =
+        new ConnectionSession(client, settings.isPostgresql() ? ZoneId.systemDefault() : null);
+    this.sessionRunner = new SessionRunner(this, client, session);
+    this.explicit = new ExplicitTransaction(client, session);
     this.isolation =
         new ConnectionIsolation(this, client, settings.get(ConnectionProperty.ISOLATION));
     this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
@@ -120,7 +126,8 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     checkOpen();
     explicit.forget();
     savepoints.transactionEnded();
-    client.rollback();
+    session.end(false, client::rollback);
+    session.discard();
     client.setForeignKeys(true);
     isolation.reset();
     autoCommit = true;
@@ -138,6 +145,11 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
         statement.execute(sql);
       }
     }
+  }
+
+  /** Returns the zone that SET TIME ZONE changes, or null without the dialect of PostgreSQL. */
+  ZoneId sessionZone() {
+    return session.zone();
   }
 
   ConnectionIsolation isolation() {
@@ -184,20 +196,29 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       return control(control, request);
     }
     explicit.checkNotLost();
+    Execution ofSession = sessionRunner.execute(request);
+    if (ofSession != null) {
+      return ofSession;
+    }
     return request.calls().size() == 1
-        ? ForeignKeysPragma.execute(client, request, this::executeNow)
-        : executeNow(request);
+        ? ForeignKeysPragma.execute(client, request, this::send)
+        : send(request);
   }
 
-  private Execution executeNow(ExecutionRequest request) throws SQLException {
+  /** Sends a request to the cluster, with the session's settings. */
+  Execution send(ExecutionRequest plain) throws SQLException {
+    ExecutionRequest request = sessionRunner.withSettings(plain);
     boolean follower = readOnly && readsFollowers;
     client.setIsolation(isolation.wanted());
     try {
       for (int attempt = 1; ; attempt++) {
         try {
-          return isTransactional()
-              ? client.executeStep(request, follower)
-              : client.execute(request, follower);
+          if (!isTransactional()) {
+            return client.execute(request, follower);
+          }
+          Execution step = client.executeStep(request, follower);
+          session.executed(request.calls().get(0).sql());
+          return step;
         } catch (SQLException e) {
           if (!SqlModes.SCHEMA_CHANGED.equals(e.getSQLState()) || attempt == ATTEMPTS_MAX) {
             throw e;
@@ -206,6 +227,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       }
     } finally {
       explicit.executed();
+      session.followConflict();
     }
   }
 
@@ -357,7 +379,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     checkManual("commit");
     savepoints.transactionEnded();
     isolation.transactionEnded();
-    client.commit();
+    session.end(true, client::commit);
   }
 
   @Override
@@ -365,7 +387,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     checkManual("roll back");
     savepoints.transactionEnded();
     isolation.transactionEnded();
-    client.rollback();
+    session.end(false, client::rollback);
   }
 
   @Override

@@ -47,7 +47,7 @@ final class PostgresResultSet extends LockstepResultSet {
         facts,
         scrolls,
         editor);
-    this.sessionZone = ZoneId.systemDefault();
+    this.sessionZone = statement.lockstepConnection().sessionZone();
   }
 
   private PostgresType type(int column) {

@@ -1,7 +1,5 @@
 package dev.lockstep.replica;
 
-import dev.lockstep.sql.runtime.connection.ScriptConnection;
-import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.jdbc.spi.LocalReplica.Column;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.sql.analysis.StatementCompiler;
@@ -10,7 +8,9 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rows.TableUse;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * A query whose result depends only on copied tables and its parameters. It is analysed, and
@@ -75,7 +76,8 @@ final class LocalQuery {
     this.zone = hasSessionZone ? new SessionZone(ScriptConnection.UNKNOWN_ZONE) : null;
     this.statement = statement;
     this.columns =
-        statement.columns().stream()
+        IntStream.range(0, statement.columns().size())
+            .mapToObj(i -> statement.mode().shown(statement.columns(), i))
             .map(
                 column ->
                     new Column(
