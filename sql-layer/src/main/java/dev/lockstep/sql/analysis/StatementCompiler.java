@@ -60,7 +60,7 @@ public final class StatementCompiler {
     return mode;
   }
 
-  ClientDialect dialect() {
+  public ClientDialect dialect() {
     return mode.catalog().dialect();
   }
 
