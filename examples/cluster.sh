@@ -59,7 +59,8 @@ start_cluster() {
       --cluster example --node "n$node" --members "$members" --data "$1/n$node" --database shop --sql-mode standard
   done
   await_ports
-  url="jdbc:lockstep://$clients/shop?sqlMode=standard"
+  # Several examples read a row and then write it, which needs serializable transactions.
+  url="jdbc:lockstep://$clients/shop?dialect=postgresql&isolation=serializable"
   echo "Started three nodes: $url"
 }
 

@@ -123,7 +123,8 @@ export function listTables() {
   return query(`SELECT name, type FROM sqlite_schema
     WHERE type IN ('table', 'view') AND name NOT GLOB 'sqlite_*'
       AND name NOT GLOB 'lockstep_type_*' AND name NOT GLOB 'lockstep_routine_*'
-      AND name NOT GLOB 'lockstep_trigger_*' ORDER BY name COLLATE NOCASE`);
+      AND name NOT GLOB 'lockstep_trigger_*' AND name <> 'lockstep_schema'
+    ORDER BY name COLLATE NOCASE`);
 }
 
 /** @param {string} table */

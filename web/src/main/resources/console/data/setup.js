@@ -22,7 +22,7 @@ export function loadSetup() {
 export function jdbcUrl(report, database, tls) {
   const hosts = report.nodes.map(({ address }) => address).join(",");
   const properties = [
-    leadingStatus(report)["setting.sqlMode"] === "standard" && "sqlMode=standard",
+    leadingStatus(report)["setting.sqlMode"] === "standard" && "dialect=postgresql",
     tls && "sslrootcert=ca.crt",
   ]
     .filter(Boolean)

@@ -73,7 +73,7 @@ function urlNotes(report, { tls }, user) {
  */
 function driverCard({ driver }, user) {
   const example = `try (Connection connection = DriverManager.getConnection(url${user && ", user, password"})) {
-  System.out.println(connection.getMetaData().getDatabaseProductVersion());
+  System.out.println(connection.getMetaData().getDriverName());
 }`;
   return card(
     {

@@ -163,7 +163,7 @@ public final class DevCommand implements Callable<Integer> {
     out.println(
         "  JDBC URL  "
             + cluster.jdbcUrl()
-            + (mode == SqlModeFlag.STANDARD ? "?sqlMode=standard" : ""));
+            + (mode == SqlModeFlag.STANDARD ? "?dialect=postgresql" : ""));
     out.println("  SQL mode  " + mode);
     out.println(
         "  Data      "

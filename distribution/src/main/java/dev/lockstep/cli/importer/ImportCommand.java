@@ -221,6 +221,11 @@ public final class ImportCommand implements Callable<Integer> {
   private String send(ProgressLine progress) throws IOException, SQLException, ImportException {
     Import source = source();
     Properties properties = login.properties();
+    if (DatabaseUrl.hasPostgresDialect(url)) {
+      // The rows must not depend on this machine's time zone, nor their names on the dialect.
+      properties.setProperty("dialect", "lockstep");
+      properties.setProperty("sqlMode", "standard");
+    }
     if (csv.rawValues) {
       // Without this property, the driver rejects numbers that SQLite would round.
       properties.setProperty("decimals", "rounded");

@@ -121,7 +121,7 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
         .formatted(
             Hosts.clientAddresses(nodes),
             shared.database(),
-            shared.isStandardMode() ? "sqlMode=standard&" : "",
+            shared.isStandardMode() ? "dialect=postgresql&" : "",
             authority.replace("%2F", "/").replace("+", "%20"));
   }
 

@@ -89,6 +89,11 @@ public final class DatabaseUrl {
     }
   }
 
+  public static boolean hasPostgresDialect(String given) {
+    return given.startsWith(PREFIX + "postgresql:")
+        || given.matches("(?i).*[?&]dialect=postgresql(&.*)?");
+  }
+
   public static boolean namesDatabase(String given) {
     return given.startsWith(PREFIX) || place(given).contains("/");
   }
@@ -97,7 +102,7 @@ public final class DatabaseUrl {
   public static String withDatabase(String url, String database) {
     String name = URLEncoder.encode(database, StandardCharsets.UTF_8);
     String place = place(url);
-    if (place.matches(PREFIX + "(sqlite:)?embedded:.*")) {
+    if (place.matches(PREFIX + "(sqlite:|postgresql:)?embedded:.*")) {
       // Of two values of a property, the last one counts.
       return url + (url.contains("?") ? "&" : "?") + "database=" + name;
     }

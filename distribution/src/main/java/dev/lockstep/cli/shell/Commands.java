@@ -1,5 +1,6 @@
 package dev.lockstep.cli.shell;
 
+import dev.lockstep.sql.catalog.SchemaName;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.csv.RowImport;
 import dev.lockstep.cli.login.DatabaseUrl;
@@ -83,7 +84,9 @@ final class Commands {
           + RoutineView.ROUTINE_PREFIX
           + "*' AND name NOT GLOB '"
           + RoutineView.TRIGGER_PREFIX
-          + "*' ORDER BY name";
+          + "*' AND name <> '"
+          + SchemaName.VIEW
+          + "' ORDER BY name";
 
   private static final String TYPES =
       "SELECT substr(name, %s) AS name, sql AS definition FROM sqlite_schema WHERE name GLOB '%s*' ORDER BY 1"

@@ -140,6 +140,8 @@ final class SourceConfig extends AbstractConfig {
     Properties properties = new Properties();
     properties.setProperty("ApplicationName", "lockstep-kafka");
     properties.setProperty("readOnly", "true");
+    // Records must not depend on the dialect in a URL that was copied from an application.
+    properties.setProperty("dialect", "lockstep");
     if (getString(USER) != null) {
       properties.setProperty("user", getString(USER));
     }

@@ -30,9 +30,9 @@ final class PostgresCatalog {
 
   private static final String COLUMNS =
       """
-      SELECT table_name, column_name, ordinal_position, udt_name, data_type,
-        coalesce(character_maximum_length, numeric_precision),
-        coalesce(numeric_scale, datetime_precision),
+      SELECT table_name, column_name, ordinal_position, udt_name, udt_schema,
+        coalesce('(' || CASE udt_name WHEN 'numeric' THEN numeric_precision || ',' || numeric_scale
+          ELSE CAST(coalesce(character_maximum_length, datetime_precision) AS TEXT) END || ')', ''),
         is_nullable, column_default, is_identity, generation_expression
       FROM information_schema.columns
       WHERE table_schema NOT IN ('information_schema', 'pg_catalog')
@@ -49,7 +49,7 @@ final class PostgresCatalog {
 
   private static final String ROUTINES =
       """
-      SELECT routine_name, specific_name, remarks, returns_set, type_udt_name, data_type
+      SELECT routine_name, specific_name, remarks, returns_set, type_udt_name, type_udt_schema
       FROM information_schema.routines
       WHERE routine_type = ? AND routine_name LIKE ? ORDER BY 1, 2
       """;
@@ -57,12 +57,12 @@ final class PostgresCatalog {
   private static final String PARAMETERS =
       """
       SELECT specific_name, coalesce(parameter_name, '$' || ordinal_position), ordinal_position,
-        parameter_mode, udt_name, data_type
+        parameter_mode, udt_name, udt_schema
       FROM information_schema.parameters ORDER BY 1, 3
       """;
 
   /** The types that count as user-defined because extensions bring them. */
-  private static final Set<String> OF_EXTENSIONS = Set.of("citext", "any");
+  private static final Set<String> OF_EXTENSIONS = Set.of("citext", "_citext", "any");
 
   /** A table, view, sequence or index. {@code type} is JDBC's word for it. */
   record Relation(String name, String type) {}
@@ -72,7 +72,7 @@ final class PostgresCatalog {
       String table,
       String name,
       long position,
-      PostgresColumnType type,
+      PostgresType type,
       boolean nullable,
       String expression,
       boolean identity,
@@ -99,11 +99,11 @@ final class PostgresCatalog {
       String specificName,
       String remarks,
       boolean returnsRows,
-      PostgresColumnType result) {}
+      PostgresType result) {}
 
   /** A parameter, whose mode is IN, OUT or INOUT. */
   record Parameter(
-      String specificName, String name, long position, String mode, PostgresColumnType type) {}
+      String specificName, String name, long position, String mode, PostgresType type) {}
 
   private final Catalog catalog;
 
@@ -141,25 +141,25 @@ final class PostgresCatalog {
                 row.getString(1),
                 row.getString(2),
                 row.getLong(3),
-                type(row, 4, row.getObject(6, Long.class), row.getObject(7, Long.class)),
-                row.getString(8).equals("YES"),
-                row.getString(row.getString(11) == null ? 9 : 11),
-                row.getString(10).equals("YES"),
-                row.getString(11) != null),
+                type(row, 4, row.getString(6)),
+                row.getString(7).equals("YES"),
+                row.getString(row.getString(10) == null ? 8 : 10),
+                row.getString(9).equals("YES"),
+                row.getString(10) != null),
         Catalog.pattern(tablePattern),
         Catalog.pattern(columnPattern));
   }
 
-  /** Reads a type from its internal name, and the {@code data_type} that follows it. */
-  private static PostgresColumnType type(ResultSet row, int column, Long size, Long scale)
-      throws SQLException {
+  /** Reads a type from its internal name, and the schema that follows it. Null stays null. */
+  private static PostgresType type(ResultSet row, int column, String arguments) throws SQLException {
     String name = row.getString(column);
     if (name == null) {
       return null;
     }
-    boolean isEnum =
-        row.getString(column + 1).equals("USER-DEFINED") && !OF_EXTENSIONS.contains(name);
-    return new PostgresColumnType(name, isEnum, size, scale);
+    boolean isArray = name.startsWith("_");
+    return row.getString(column + 1).equals("pg_catalog") || OF_EXTENSIONS.contains(name)
+        ? PostgresTypeInfo.builtIn(name, arguments)
+        : PostgresTypeInfo.ofEnum(name, isArray);
   }
 
   /** Returns the keys of all tables, ordered by table and name. */
@@ -197,7 +197,7 @@ final class PostgresCatalog {
                 row.getString(2),
                 row.getString(3),
                 row.getString(4).equals("YES"),
-                type(row, 5, null, null)),
+                type(row, 5, "")),
         kind,
         Catalog.pattern(pattern));
   }
@@ -213,7 +213,7 @@ final class PostgresCatalog {
                     row.getString(2),
                     row.getLong(3),
                     row.getString(4),
-                    type(row, 5, null, null)))
+                    type(row, 5, "")))
         .stream()
         .collect(Collectors.groupingBy(Parameter::specificName));
   }

@@ -168,22 +168,22 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   }
 
   private static Object[] columnRow(PostgresCatalog.Column column, Remarks remarks) {
-    PostgresColumnType type = column.isSerial() ? column.type().asSerial() : column.type();
+    PostgresType type = column.isSerial() ? PostgresTypeInfo.asSerial(column.type()) : column.type();
     return row(
         column.table(),
         column.name(),
-        type.jdbcType(),
+        (long) type.jdbcType(),
         type.name(),
-        type.columnSize(),
+        (long) type.precision(),
         null,
-        type.digits(),
+        PostgresTypeInfo.digits(type),
         10L,
         (long) (column.nullable() ? columnNullable : columnNoNulls),
         inAnyCase(remarks.ofColumns()).get(column.name()),
         column.expression(),
         null,
         null,
-        type.octets(),
+        PostgresTypeInfo.octets(type),
         column.position(),
         column.nullable() ? "YES" : "NO",
         null,
@@ -224,17 +224,17 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
     List<Object[]> rows = new ArrayList<>();
     for (Key key : schemaFor(catalog, schema) == null ? List.<Key>of() : primaryKeys(table)) {
       for (PostgresCatalog.Column column : described.columns(Catalog.exactly(key.table()), null)) {
-        PostgresColumnType type = column.type();
+        PostgresType type = column.type();
         if (key.columns().contains(column.name())) {
           rows.add(
               row(
                   (long) scope,
                   column.name(),
-                  type.jdbcType(),
+                  (long) type.jdbcType(),
                   type.name(),
-                  type.columnSize(),
+                  (long) type.precision(),
                   null,
-                  type.digits(),
+                  PostgresTypeInfo.digits(type),
                   (long) bestRowNotPseudo));
         }
       }
@@ -316,13 +316,13 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
 
   @Override
   public ResultSet getTypeInfo() throws SQLException {
-    Stream<PostgresColumnType> enums =
-        described.enums().stream().map(name -> new PostgresColumnType(name, true, null, null));
+    Stream<PostgresType> enums =
+        described.enums().stream().map(name -> PostgresTypeInfo.ofEnum(name, false));
     return result(
         ResultShape.TYPE_INFO,
-        Stream.concat(PostgresColumnType.builtIn(), enums)
-            .sorted(Comparator.comparing(PostgresColumnType::jdbcType))
-            .map(PostgresColumnType::info)
+        Stream.concat(PostgresTypeInfo.listed(), enums)
+            .sorted(Comparator.comparing(PostgresType::jdbcType))
+            .map(PostgresTypeInfo::row)
             .toList());
   }
 
@@ -401,7 +401,7 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
               default -> functionReturn;
             };
         List<Object> row = new ArrayList<>(List.of(routine.name(), each.name(), mode));
-        Collections.addAll(row, each.type().jdbcType(), each.type().name(), null, null, null, null);
+        Collections.addAll(row, (long) each.type().jdbcType(), each.type().name(), null, null, null, null);
         row.add((long) procedureNullableUnknown);
         row.addAll(Collections.nCopies(isFunction ? 2 : 5, null));
         Collections.addAll(row, each.position(), "", routine.specificName());

@@ -6,10 +6,8 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Connection;
 import org.flywaydb.core.internal.database.base.Table;
 
-/** Flyway's connection to Lockstep. The schema is always {@code main}, alias {@code public}. */
+/** Flyway's connection to Lockstep. The only schema is {@code main}, alias {@code public}, and may have one further name. */
 final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> {
-  private static final String SCHEMA = "main";
-
   /** The lock timeout: one week, longer than any concurrent migration. */
   private static final int WAIT_SECONDS = 604_800;
 
@@ -27,14 +25,14 @@ final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> 
   }
 
   @Override
-  protected String getCurrentSchemaNameOrSearchPath() {
-    return SCHEMA;
+  protected String getCurrentSchemaNameOrSearchPath() throws SQLException {
+    return getJdbcConnection().getSchema();
   }
 
   @Override
   public LockstepSchema getSchema(String name) {
     return new LockstepSchema(
-        jdbcTemplate, database, name.equalsIgnoreCase("public") ? SCHEMA : name);
+        jdbcTemplate, database, name.equalsIgnoreCase("public") ? LockstepSchema.MAIN : name);
   }
 
   /**

@@ -1,13 +1,23 @@
 package dev.lockstep.flyway;
 
+import org.flywaydb.core.api.configuration.Configuration;
+import java.util.Arrays;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
-/** The schema {@code main}: it cannot be created or dropped, only filled and emptied. */
+/**
+ * The schema {@code main}, which can only be filled and emptied. In the standard mode, creating
+ * another schema gives {@code main} a second name, provided that the database is empty.
+ */
 final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable> {
+  static final String MAIN = "main";
+
+  /** The view that stores the second name. */
+  private static final String NAME_VIEW = "lockstep_schema";
+
   /**
    * Excludes the internal tables of SQLite and Lockstep, which share the {@code sqlite_} prefix.
    */
@@ -34,6 +44,7 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
           || ' IF EXISTS main."' || replace(name, '"', '""') || '"'
       FROM pragma_table_list AS listed
       WHERE schema = 'main' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
+        AND name <> 'lockstep_schema'
       ORDER BY CASE
           WHEN type IN ('table', 'shadow') THEN 4
         WHEN name GLOB 'lockstep_trigger_*' THEN -1
@@ -49,8 +60,15 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
   }
 
   @Override
-  protected boolean doExists() {
-    return name.equals("main");
+  protected boolean doExists() throws SQLException {
+    return name.equals(MAIN) || name.equalsIgnoreCase(secondName());
+  }
+
+  /** Returns the name that a migration has given to the schema, or null. */
+  private String secondName() throws SQLException {
+    return jdbcTemplate.queryForInt("SELECT count(*) FROM pragma_table_list(?)", NAME_VIEW) == 0
+        ? null
+        : jdbcTemplate.queryForString("SELECT name FROM " + NAME_VIEW);
   }
 
   @Override
@@ -59,13 +77,19 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
   }
 
   @Override
-  protected void doCreate() {
-    throw new FlywayException("Lockstep has the schema main only; cannot create " + name);
+  protected void doCreate() throws SQLException {
+    if (!"standard".equals(jdbcTemplate.getConnection().getClientInfo("sqlMode"))) {
+      throw new FlywayException("Lockstep has the schema main only; cannot create " + name);
+    }
+    jdbcTemplate.execute("CREATE SCHEMA IF NOT EXISTS " + database.quote(name));
   }
 
   @Override
   protected void doDrop() throws SQLException {
     doClean();
+    if (!name.equals(MAIN)) {
+      jdbcTemplate.execute("DROP SCHEMA IF EXISTS " + database.quote(name));
+    }
   }
 
   /**
@@ -75,6 +99,10 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
    */
   @Override
   protected void doClean() throws SQLException {
+    if (!doExists()) {
+      return;
+    }
+    checkOwnership();
     boolean foreignKeys = jdbcTemplate.queryForBoolean("PRAGMA foreign_keys");
     setForeignKeys(false);
     try {
@@ -87,6 +115,20 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
       if (!jdbcTemplate.getConnection().isClosed()) {
         setForeignKeys(foreignKeys);
       }
+    }
+  }
+
+  /** Refuses to clean {@code public} if that would also wipe a schema that Flyway does not manage. */
+  private void checkOwnership() throws SQLException {
+    String second = secondName();
+    Configuration configuration = database.getConfiguration();
+    if (second != null
+        && name.equals(MAIN)
+        && !second.equalsIgnoreCase(configuration.getDefaultSchema())
+        && Arrays.stream(configuration.getSchemas()).noneMatch(second::equalsIgnoreCase)) {
+      throw new FlywayException(
+          "public is also the schema %s, which clean would wipe; if it is yours, add it to Flyway's schemas"
+              .formatted(second));
     }
   }
 
@@ -111,7 +153,10 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
 
   @Override
   protected LockstepTable[] doAllTables() throws SQLException {
-    return jdbcTemplate.queryForStringList(TABLES, name).stream()
+    if (!doExists()) {
+      return new LockstepTable[0];
+    }
+    return jdbcTemplate.queryForStringList(TABLES, MAIN).stream()
         .map(this::getTable)
         .toArray(LockstepTable[]::new);
   }

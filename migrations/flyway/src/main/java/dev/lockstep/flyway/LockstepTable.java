@@ -16,9 +16,9 @@ final class LockstepTable extends Table<LockstepFlywayDatabase, LockstepSchema> 
 
   @Override
   protected boolean doExists() throws SQLException {
-    return jdbcTemplate.queryForInt(
+    return schema.exists() && jdbcTemplate.queryForInt(
             "SELECT count(*) FROM pragma_table_list WHERE schema = ? AND name = ? COLLATE NOCASE",
-            schema.getName(),
+            LockstepSchema.MAIN,
             name)
         > 0;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.error.Refusal;
@@ -95,6 +96,11 @@ final class ScriptSchema implements Workspace, AutoCloseable {
         }
       }
     }
+  }
+
+  /** See {@link Catalog#schemaName}. */
+  String name() {
+    return compiler.mode().catalog().schemaName();
   }
 
   boolean isCopied() {

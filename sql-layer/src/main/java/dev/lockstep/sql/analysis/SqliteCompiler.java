@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analysis;
 
+import dev.lockstep.sql.catalog.SchemaName;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.error.ErrorLocation;
 import dev.lockstep.sql.error.Refusal;
@@ -132,7 +133,7 @@ public final class SqliteCompiler {
       return false;
     }
     String name = SqlNames.lower(TextRules.definedName(definition));
-    return !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
+    return !name.equals(SchemaName.VIEW) && !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
   }
 
   /** Takes note of DDL that has run since this compiler was created. */

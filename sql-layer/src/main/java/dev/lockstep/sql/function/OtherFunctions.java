@@ -1,5 +1,6 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.text.Words;
 import static dev.lockstep.sql.function.Overload.takes;
 import static dev.lockstep.sql.function.ParameterType.REAL;
 import static dev.lockstep.sql.function.SqlFunction.scalar;
@@ -41,9 +42,9 @@ final class OtherFunctions {
           scalar("changes()", "The rows that the last write changed", "changes()")
               .with(Volatility.STABLE)
               .with(takes().returns(SqlType.COUNT)),
-          scalar("current_schema()", "Always `public`", "current_schema()::text")
+          scalar("current_schema()", "`public`, or the name from `CREATE SCHEMA`", "current_schema()::text")
               .with(Volatility.STABLE)
-              .with(takes().definedAs("CAST('public' AS TEXT)")),
+              .with(takes().definedBy(call -> "CAST(" + Words.string(call.site().catalog().schemaName()) + " AS TEXT)")),
           scalar(
                   "current_setting(name[, missing_ok])",
                   "A setting of the session",

@@ -20,7 +20,7 @@ final class CatalogViews {
 
   private static final Map<String, Source> OF_CATALOG =
       Map.ofEntries(
-          Map.entry("pg_namespace", schema -> namespaces()),
+          Map.entry("pg_namespace", CatalogViews::namespaces),
           Map.entry("pg_database", schema -> database(schema)),
           Map.entry("pg_class", ClassViews::classes),
           Map.entry("pg_attribute", ClassViews::attributes),
@@ -63,7 +63,7 @@ final class CatalogViews {
 
   private static final Map<String, Source> OF_INFORMATION_SCHEMA =
       Map.ofEntries(
-          Map.entry("schemata", schema -> RelationViews.schemata()),
+          Map.entry("schemata", RelationViews::schemata),
           Map.entry("tables", RelationViews::tables),
           Map.entry("views", RelationViews::views),
           Map.entry("columns", RelationViews::columns),
@@ -155,12 +155,12 @@ final class CatalogViews {
         .text("udt_name", column -> column.type().internalName());
   }
 
-  static List<String> schemas() {
-    return List.of(NAME, View.SCHEMA, InformationSchema.NAME);
+  static List<String> schemas(DescribedSchema schema) {
+    return Stream.of(Stream.of(NAME), schema.names(), Stream.of(InformationSchema.NAME)).flatMap(names -> names).toList();
   }
 
-  private static View<?> namespaces() {
-    return new View<>(schemas()).oid("oid", name -> name).text("nspname", name -> name);
+  private static View<?> namespaces(DescribedSchema schema) {
+    return new View<>(schemas(schema)).oid("oid", name -> name).text("nspname", name -> name);
   }
 
   private static View<?> database(DescribedSchema schema) throws SQLException {

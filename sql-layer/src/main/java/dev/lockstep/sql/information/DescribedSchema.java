@@ -1,5 +1,7 @@
 package dev.lockstep.sql.information;
 
+import java.util.stream.Stream;
+import dev.lockstep.sql.catalog.SchemaName;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ClientDialect;
@@ -56,6 +58,7 @@ final class DescribedSchema {
   private boolean isOfTheUser(StoredDefinition object) throws SQLException {
     if (object.name().startsWith("sqlite_")
         || object.name().startsWith(UserTypes.VIEW_PREFIX)
+        || object.name().equals(SchemaName.VIEW)
         || RoutineView.parse(object.sql()) != null
         || TemporaryObjects.isMarker(object.name())) {
       return false;
@@ -63,6 +66,11 @@ final class DescribedSchema {
     return object.sql().startsWith("CREATE TABLE")
         ? !SequenceUpdate.isSequence(object.sql()) && catalog.isTable(object.name())
         : !Feed.isView(object.sql());
+  }
+
+  /** Returns {@code public}, and its second name if it has one. */
+  Stream<String> names() {
+    return Stream.of(View.SCHEMA, catalog.schemaName()).distinct();
   }
 
   Catalog catalog() {

@@ -98,6 +98,7 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
           .at(table.span());
     }
     return view(table)
+        .inSchema(schema().catalog().schemaName())
         .subquery(
             column -> needsAllColumns || names.contains(column),
             schema().catalog().databaseName().orElse(View.CATALOG));

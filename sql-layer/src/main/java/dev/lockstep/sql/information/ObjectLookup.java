@@ -96,7 +96,13 @@ record ObjectLookup(Expression node, String type) {
           put(oids, oid + "[]", oid + "[]");
         }
       }
-      default -> CatalogViews.schemas().forEach(name -> oids.put(name, name));
+      default -> CatalogViews.schemas(schema).forEach(name -> oids.put(name, name));
+    }
+    String prefix = View.SCHEMA + ".";
+    for (String name : List.copyOf(oids.keySet())) {
+      if (name.startsWith(prefix)) {
+        oids.put(key(schema.catalog().schemaName()) + "." + name.substring(prefix.length()), oids.get(name));
+      }
     }
     return oids;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.information;
 
+import java.util.stream.Stream;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.List;
@@ -8,8 +9,8 @@ import java.util.List;
 final class RelationViews {
   private RelationViews() {}
 
-  static View<?> schemata() {
-    return new View<>(List.of(InformationSchema.NAME, View.SCHEMA))
+  static View<?> schemata(DescribedSchema described) {
+    return new View<>(Stream.concat(Stream.of(InformationSchema.NAME), described.names()).toList())
         .text("catalog_name", schema -> View.CATALOG)
         .text("schema_name", schema -> schema)
         .text("schema_owner", schema -> null);

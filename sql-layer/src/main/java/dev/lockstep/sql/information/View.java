@@ -1,5 +1,6 @@
 package dev.lockstep.sql.information;
 
+import dev.lockstep.sql.catalog.SchemaName;
 import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.text.Words;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ final class View<T> {
   /** The value of all catalog columns, until {@link #subquery} puts in the database's name. */
   static final String CATALOG = "main";
 
-  static final String SCHEMA = "public";
+  /** The value of schema columns, until {@link #inSchema} puts in a second name. */
+  static final String SCHEMA = SchemaName.PUBLIC;
 
   private enum Kind {
     CONSTANT,
@@ -133,6 +135,20 @@ final class View<T> {
           row -> row < own ? column.value().apply(row) : further.apply(row - own));
     }
     return both;
+  }
+
+  /** Shows the user's objects under this name of their schema. */
+  View<T> inSchema(String name) {
+    columns.replaceAll(
+        column ->
+            column.name().matches(".*(_schema|namespace)|schema(name)?")
+                ? new Column(
+                    column.name(),
+                    column.type(),
+                    column.kind(),
+                    row -> SCHEMA.equals(column.value().apply(row)) ? name : column.value().apply(row))
+                : column);
+    return this;
   }
 
   private IntFunction<?> valueOf(String name) {

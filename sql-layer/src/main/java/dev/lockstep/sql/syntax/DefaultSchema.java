@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Removes the prefix {@code public.}, which names the only schema, and the {@code pg_catalog.} of
+ * Removes the prefix {@code public.}, or that of the only schema's second name, and the {@code pg_catalog.} of
  * built-in functions and types. This precedes parsing, so it holds for every kind of statement.
  */
 public final class DefaultSchema {
+  private static final String PUBLIC = "public";
   private static final Pattern MENTION = Pattern.compile("(?i)public|pg_catalog|_pg_");
 
   /** Leaves out operators such as + and =, whose precedence differs inside OPERATOR(…). */
@@ -24,22 +25,34 @@ public final class DefaultSchema {
 
   private final Words words;
 
+  /** The schema's second name, or {@code public} if it has none. */
+  private final String name;
+
   /** The lower-case names that the statement may give to common tables. */
   private final Set<String> commonTables = new HashSet<>();
 
   /** The offsets at which {@code public} is the table of a column. */
   private final Set<Integer> qualifiers = new HashSet<>();
 
-  private DefaultSchema(String sql) {
+  private DefaultSchema(String sql, String name) {
+    this.name = name;
     words = new Words(sql, ClientTokens.of(sql));
-    if (IntStream.range(0, words.size()).anyMatch(i -> isPrefix(i, "public"))
+    if (IntStream.range(0, words.size()).anyMatch(this::isOwnPrefix)
         && IntStream.range(0, words.size()).anyMatch(this::mayHideName)) {
       findLocalNames();
     }
   }
 
   public static String withoutPrefixes(String sql) {
-    return MENTION.matcher(sql).find() ? new DefaultSchema(withPlainOperators(sql)).edited() : sql;
+    return withoutPrefixes(sql, PUBLIC);
+  }
+
+  /** Like {@link #withoutPrefixes(String)}, for a schema that also has this name. */
+  public static String withoutPrefixes(String sql, String name) {
+    boolean mentionsSchema =
+        MENTION.matcher(sql).find()
+            || (!name.equals(PUBLIC) && SqlNames.lower(sql).contains(SqlNames.lower(name)));
+    return mentionsSchema ? new DefaultSchema(withPlainOperators(sql), name).edited() : sql;
   }
 
   /** Replaces {@code OPERATOR(pg_catalog.||)} with {@code ||}. */
@@ -57,13 +70,18 @@ public final class DefaultSchema {
     return words.replaceEach(
         i -> {
           String schema = replacement(i);
-          return schema == null && i > 0 && "".equals(replacement(i - 1)) ? "" : schema;
+          if (schema != null) {
+            return schema;
+          } else if (i > 0 && "".equals(replacement(i - 1))) {
+            return "";
+          }
+          return name.equals(PUBLIC) ? null : new SchemaMentions(words, name).respelled(i);
         });
   }
 
   /** Returns what replaces the schema at an index, or null if the token stays. */
   private String replacement(int index) {
-    if (isPrefix(index, "public") && !qualifiers.contains(words.tokens().get(index).start())) {
+    if (isOwnPrefix(index) && !qualifiers.contains(words.tokens().get(index).start())) {
       return commonTables.contains(SqlNames.lower(words.unquoted(index + 2))) ? "main" : "";
     }
     if (isPrefix(index, "information_schema") && words.isSymbol(index + 3, '(')) {
@@ -77,6 +95,10 @@ public final class DefaultSchema {
         : null;
   }
 
+  private boolean isOwnPrefix(int index) {
+    return isPrefix(index, PUBLIC) || isPrefix(index, name);
+  }
+
   private boolean isPrefix(int index, String schema) {
     return words.afterName(index) == index + 3
         && SqlNames.same(words.unquoted(index), schema)
@@ -85,14 +107,14 @@ public final class DefaultSchema {
 
   private boolean mayHideName(int index) {
     return words.are(index, "WITH")
-        || (words.afterName(index) == index + 1 && SqlNames.same(words.unquoted(index), "public"));
+        || (words.afterName(index) == index + 1 && (SqlNames.same(words.unquoted(index), PUBLIC) || SqlNames.same(words.unquoted(index), name)));
   }
 
   private void findLocalNames() {
     // Functions and types have no schema in the grammar, so their prefixes become blanks.
     StringBuilder parsable = new StringBuilder(words.sql());
     for (int i = 1; i < words.size(); i++) {
-      if ((isPrefix(i, "public") || isPrefix(i, "pg_catalog"))
+      if ((isOwnPrefix(i) || isPrefix(i, "pg_catalog"))
           && (words.isSymbol(i + 3, '(') || words.isSymbol(i - 1, ':') || words.are(i - 1, "AS"))) {
         for (int at = words.tokens().get(i).start(); at < words.tokens().get(i + 1).end(); at++) {
           parsable.setCharAt(at, ' ');

@@ -23,11 +23,11 @@ public sealed interface Utility {
   /** CREATE EXTENSION. */
   record CreateExtension(ObjectName name) implements Utility {}
 
-  /** CREATE SCHEMA without elements. */
-  record CreateSchema(String name) implements Utility {}
+  /** CREATE SCHEMA without elements. A name without quotes is in lower case. */
+  record CreateSchema(boolean ifNotExists, String name) implements Utility {}
 
-  /** DROP SCHEMA IF EXISTS. */
-  record DropSchema(String name) implements Utility {}
+  /** DROP SCHEMA. */
+  record DropSchema(boolean ifExists, String name, boolean cascades) implements Utility {}
 
   /** DROP … IF EXISTS for a kind of object that cannot be created, such as "MATERIALIZED VIEW". */
   record DropAbsent(String kind) implements Utility {}

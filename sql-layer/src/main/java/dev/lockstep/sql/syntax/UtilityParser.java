@@ -90,13 +90,18 @@ final class UtilityParser {
       skipRest();
       return name == null ? null : new Utility.CreateExtension(name);
     } else if (tokens.accept("SCHEMA")) {
-      tokens.accept("IF", "NOT", "EXISTS");
+      boolean ifNotExists = tokens.accept("IF", "NOT", "EXISTS");
       ObjectName name = operand();
       return name == null || (tokens.accept("AUTHORIZATION") && operand() == null)
           ? null
-          : new Utility.CreateSchema(name.name());
+          : new Utility.CreateSchema(ifNotExists, folded(name));
     }
     return withRest(tokens.accept("STATISTICS"), Plain.STATISTICS);
+  }
+
+  private static String folded(ObjectName name) {
+    boolean isQuoted = name.span().end() - name.span().start() > name.name().length();
+    return isQuoted ? name.name() : SqlNames.lower(name.name());
   }
 
   private Utility alter() throws StatementException {
@@ -117,10 +122,11 @@ final class UtilityParser {
       return withRest(true, Plain.CHANGE_EXTENSION);
     } else if (tokens.accept("STATISTICS")) {
       return withRest(true, Plain.STATISTICS);
-    } else if (tokens.accept("SCHEMA", "IF", "EXISTS")) {
+    } else if (tokens.accept("SCHEMA")) {
+      boolean ifExists = tokens.accept("IF", "EXISTS");
       ObjectName name = operand();
-      tokens.acceptAny("CASCADE", "RESTRICT");
-      return name == null ? null : new Utility.DropSchema(name.name());
+      boolean cascades = !tokens.accept("RESTRICT") && tokens.accept("CASCADE");
+      return name == null ? null : new Utility.DropSchema(ifExists, name.name(), cascades);
     } else if (tokens.accept("TRIGGER")) {
       return dropTrigger();
     }

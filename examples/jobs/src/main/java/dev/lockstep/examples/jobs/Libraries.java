@@ -27,7 +27,7 @@ final class Libraries {
 
   static HikariDataSource pool(String url) {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url + "?sqlMode=standard");
+    config.setJdbcUrl(url + "?dialect=postgresql&isolation=serializable");
     return new HikariDataSource(config);
   }
 
@@ -37,15 +37,15 @@ final class Libraries {
   }
 
   /**
-   * Loads Quartz's settings. The JDBC URL sets {@code requireRollback}, because Quartz keeps using
-   * a transaction after an error.
+   * Loads Quartz's settings. Quartz keeps using a transaction after an error, so it needs {@code
+   * requireRollback}, which the dialect implies.
    */
   static Properties quartzSettings(String url, String instance) throws IOException {
     Properties settings = new Properties();
     try (InputStream file = Libraries.class.getResourceAsStream("/quartz.properties")) {
       settings.load(file);
     }
-    settings.setProperty("org.quartz.dataSource.lockstep.URL", url + "?requireRollback=true");
+    settings.setProperty("org.quartz.dataSource.lockstep.URL", url + "?dialect=postgresql&isolation=serializable");
     // Set the instance id explicitly. Quartz's AUTO setting would give the same id to processes
     // that start on one host in the same millisecond.
     settings.setProperty("org.quartz.scheduler.instanceId", instance);

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.ddl.hint;
 
+import dev.lockstep.sql.catalog.Catalog;
+import java.util.Arrays;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -35,7 +37,7 @@ final class SessionSettings {
   private static final Map<String, Fixed> FIXED =
       Map.of(
           "search_path",
-              new Fixed("|(.*,)?[ \"]*(public|main)[ \"]*(,.*)?", "the only schema is public"),
+              new Fixed("", "the only schema is public, unless CREATE SCHEMA has named it"),
           "timezone",
               new Fixed(
                   "(etc/)?(utc|gmt)|\\+?0+(:00)?|local", "times are in UTC, so use AT TIME ZONE"),
@@ -51,10 +53,14 @@ final class SessionSettings {
 
   private SessionSettings() {}
 
-  static Hints translate(Utility.Setting setting) throws StatementException {
+  static Hints translate(Utility.Setting setting, Catalog catalog) throws StatementException {
+    boolean namesSchema =
+        setting.name().equals("search_path")
+            && Arrays.stream(setting.value().split(",", -1))
+                .anyMatch(each -> catalog.isThisSchema(each.replace("\"", "").strip()));
     String query = "SELECT " + Words.string(setting.value()) + " AS set_config";
     return new Hints(
-        setting.isQuery() ? query : "", List.of(warning(setting.name(), setting.value())));
+        setting.isQuery() ? query : "", List.of(warning(setting.name(), namesSchema ? "default" : setting.value())));
   }
 
   static Hints show(String name) throws StatementException {

@@ -47,9 +47,9 @@ record Utilities(String sql, Catalog catalog) {
     } else if (utility instanceof Utility.CreateExtension create) {
       return createExtension(create.name());
     } else if (utility instanceof Utility.CreateSchema create) {
-      return skipIf(isThisSchema(create.name()), "the schema public exists already");
+      return new SchemaNaming(catalog).create(create);
     } else if (utility instanceof Utility.DropSchema drop) {
-      return skipIf(!isThisSchema(drop.name()), "nothing is dropped: the only schema is public");
+      return new SchemaNaming(catalog).drop(drop);
     } else if (utility instanceof Utility.DropAbsent drop) {
       return Hints.skip("nothing is dropped: Lockstep has no " + drop.kind());
     } else if (utility instanceof Utility.DropTrigger drop) {
@@ -71,7 +71,7 @@ record Utilities(String sql, Catalog catalog) {
     } else if (utility instanceof Utility.Show show) {
       return SessionSettings.show(show.name());
     }
-    return SessionSettings.translate((Utility.Setting) utility);
+    return SessionSettings.translate((Utility.Setting) utility, catalog);
   }
 
   private static String warning(Utility.Plain statement) {
@@ -155,11 +155,7 @@ record Utilities(String sql, Catalog catalog) {
     return SqlNames.lower(name.name()).matches(".+_(seq|pkey|key)\\d*");
   }
 
-  private static boolean isOfThisSchema(ObjectName name) {
-    return name.schema() == null || isThisSchema(name.schema());
-  }
-
-  private static boolean isThisSchema(String schema) {
-    return SqlNames.same("public", schema) || SqlNames.same("main", schema);
+  private boolean isOfThisSchema(ObjectName name) {
+    return name.schema() == null || catalog.isThisSchema(name.schema());
   }
 }

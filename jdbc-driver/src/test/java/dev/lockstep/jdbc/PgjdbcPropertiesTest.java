@@ -1,0 +1,84 @@
+package dev.lockstep.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.lockstep.jdbc.link.ReadTarget;
+import dev.lockstep.protocol.Isolation;
+import java.sql.SQLException;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PgjdbcPropertiesTest {
+  /** Puts the dialect last, where it must still count. */
+  private static ConnectionSettings with(String properties) throws SQLException {
+    return ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties + "&dialect=postgresql", null);
+  }
+
+  @Test
+  void dialectChangesDefaultsOnly() throws SQLException {
+    ConnectionSettings implied = with("");
+    ConnectionSettings explicit = with("isolation=serializable&requireRollback=false");
+
+    assertThat(implied.get(ConnectionProperty.SQL_MODE)).isTrue();
+    assertThat(implied.get(ConnectionProperty.REQUIRE_ROLLBACK)).isTrue();
+    assertThat(implied.get(ConnectionProperty.ISOLATION)).contains(Isolation.READ_COMMITTED);
+    assertThat(explicit.get(ConnectionProperty.REQUIRE_ROLLBACK)).isFalse();
+    assertThat(explicit.get(ConnectionProperty.ISOLATION)).contains(Isolation.SERIALIZABLE);
+  }
+
+  @Test
+  void urlMayNameTheDialectButNeverBelongsToPgjdbc() throws SQLException {
+    String url = "jdbc:lockstep:postgresql://a,[::1]:7/db";
+    Properties without = new Properties();
+    without.setProperty("dialect", "lockstep");
+
+    assertThat(ConnectionUrl.parse(url, null).isPostgresql()).isTrue();
+    assertThat(ConnectionUrl.parse(url, without).isPostgresql()).isFalse();
+    assertThat(ConnectionUrl.forPgjdbc(ConnectionUrl.parse(url, null).nodes(), "db"))
+        .isEqualTo("jdbc:postgresql://a:7400,[::1]:7/db");
+    assertThat(ConnectionUrl.isAccepted("jdbc:postgresql://a/db?dialect=postgresql")).isFalse();
+  }
+
+  @Test
+  void propertiesOfPgjdbcAreMapped() throws SQLException {
+    ConnectionSettings settings =
+        with(
+            "stringtype=unspecified&targetServerType=preferSecondary"
+                + "&options=-c+search_path=app+-c%20app.user=o'neil\\%20jr%20--lock-timeout=5s");
+
+    assertThat(settings.warnings()).isEmpty();
+    assertThat(settings.get(ConnectionProperty.TARGET_SERVER_TYPE))
+        .isEqualTo(ReadTarget.PREFER_FOLLOWER);
+    assertThat(settings.searchPath()).isEqualTo("app");
+    assertThat(settings.openingStatements())
+        .containsExactly("SET app.user = 'o''neil jr'", "SET lock_timeout = '5s'");
+  }
+
+  @Test
+  void unknownPropertiesWarnWithoutShowingAPassword() throws SQLException {
+    assertThat(with("serverTimezone=UTC&gssEncMode=disable&password=a&rest=b").warnings())
+        .containsExactly(
+            "the property 'serverTimezone' is unknown, and is ignored",
+            "the property 'gssEncMode' is unknown, and is ignored",
+            "a property after the password is unknown, and is ignored");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gssEncMode=require, concerns security",
+    "channelBinding=require, concerns security",
+    "authenticationPluginClassName=a.B, concerns security",
+    "socketFactory=a.B, concerns security",
+    "sslcert=client.crt, use sslmode",
+    "isolaton=serializable, was isolation meant",
+    "options=fast, -c name=value"
+  })
+  void whatCouldMisleadIsRefused(String property, String message) {
+    assertThatExceptionOfType(SQLException.class)
+        .isThrownBy(() -> with(property))
+        .withMessageContaining(message);
+  }
+}

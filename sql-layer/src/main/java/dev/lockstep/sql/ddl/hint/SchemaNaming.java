@@ -1,0 +1,92 @@
+package dev.lockstep.sql.ddl.hint;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.SchemaName;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Utility;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Translates CREATE SCHEMA and DROP SCHEMA, which give the only schema a {@linkplain SchemaName
+ * second name} and take it away. Both need an empty database: nothing tells which name an object
+ * was created under, so a tool that empties "its" schema would remove those of others too.
+ */
+record SchemaNaming(Catalog catalog) {
+  /** The tables that migration tools create before the first migration runs. */
+  private static final Set<String> HISTORY =
+      Set.of("flyway_schema_history", "databasechangelog", "databasechangeloglock");
+
+  private static final Set<String> RESERVED = Set.of("information_schema", "lockstep", "temp");
+
+  Hints create(Utility.CreateSchema create) throws StatementException, SQLException {
+    String name = create.name();
+    if (catalog.isThisSchema(name)) {
+      // A connection with currentSchema names the schema before the first migration can.
+      if (!create.ifNotExists() && isSecondName(name) && firstObject() != null) {
+        throw Refusal.of(SqlState.DUPLICATE_SCHEMA, "the schema " + name + " exists already");
+      }
+      return Hints.skip("the schema " + name + " exists already");
+    } else if (RESERVED.contains(SqlNames.lower(name)) || SqlNames.lower(name).startsWith("pg_")) {
+      throw Refusal.unsupported("the name " + name + " is reserved; give the schema another");
+    } else if (!catalog.schemaName().equals(SchemaName.PUBLIC)) {
+      throw further(name, "the schema of this database is " + catalog.schemaName());
+    }
+    String object = firstObject();
+    if (object != null) {
+      throw further(name, "this database already has " + object + " in public");
+    }
+    return new Hints(
+        SchemaName.view(name),
+        List.of("the schema " + name + " is another name for public: a database has one schema"));
+  }
+
+  private static StatementException further(String name, String obstacle) {
+    return Refusal.unsupported(
+        "further schemas are not supported, and %s; use that schema, or give %s a database of its own with CREATE DATABASE"
+            .formatted(obstacle, name));
+  }
+
+  Hints drop(Utility.DropSchema drop) throws StatementException, SQLException {
+    String name = drop.name();
+    if (!catalog.isThisSchema(name)) {
+      if (!drop.ifExists()) {
+        throw Refusal.of(SqlState.INVALID_SCHEMA_NAME, "there is no schema " + name);
+      }
+      return Hints.skip("nothing is dropped: the only schema is " + catalog.schemaName());
+    } else if (!isSecondName(name)) {
+      throw Refusal.unsupported(
+          "the schema public cannot be dropped; drop its tables, or the database");
+    }
+    String object = firstObject();
+    if (object == null) {
+      return new Hints("DROP VIEW " + SchemaName.VIEW, List.of());
+    }
+    String problem = "the schema " + name + " still has " + object;
+    throw drop.cascades()
+        ? Refusal.unsupported(
+            problem
+                + ", and CASCADE would drop all of public with it; drop the objects by name, or the"
+                + " database")
+        : Refusal.of(SqlState.DEPENDENT_OBJECTS_STILL_EXIST, problem);
+  }
+
+  private boolean isSecondName(String name) {
+    return SqlNames.same(name, catalog.schemaName()) && !SqlNames.same(name, SchemaName.PUBLIC);
+  }
+
+  /** Returns a table, view, sequence, type or routine, or null if there is none. */
+  private String firstObject() throws SQLException {
+    return catalog.tableNames().stream()
+        .filter(name -> !name.startsWith("sqlite_") && !name.equals(SchemaName.VIEW))
+        .filter(name -> !HISTORY.contains(SqlNames.lower(name)))
+        .map(name -> name.replaceFirst("^lockstep_(type|routine)_", "the $1 "))
+        .sorted()
+        .findFirst()
+        .orElse(null);
+  }
+}
