@@ -1,14 +1,20 @@
 package dev.lockstep.testkit.postgres;
 
 import java.math.BigDecimal;
+import java.sql.Date;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Time;
+import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.util.Calendar;
 import java.util.HexFormat;
+import java.util.TimeZone;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -40,6 +46,18 @@ record BoundValue(String type, String text) {
       case "time" -> statement.setObject(number, LocalTime.parse(text));
       case "timestamp" -> statement.setObject(number, LocalDateTime.parse(text));
       case "timestamptz" -> statement.setObject(number, OffsetDateTime.parse(text));
+      case "Timestamp" -> statement.setTimestamp(number, Timestamp.from(instant()), calendar());
+      case "Date" -> statement.setDate(number, new Date(instant().toEpochMilli()), calendar());
+      case "Time" -> statement.setTime(number, new Time(instant().toEpochMilli()), calendar());
+      case "java.util.Date" ->
+          statement.setObject(number, java.util.Date.from(instant()), Types.TIMESTAMP);
+      case "timestamp-text" -> statement.setObject(number, text, Types.TIMESTAMP);
+      case "timestamps", "timestamptzs" ->
+          bindArray(
+              statement,
+              number,
+              type.replaceFirst("s$", ""),
+              new Timestamp[] {Timestamp.from(instant())});
       case "texts" -> bindArray(statement, number, "text", text.split(",", -1));
       case "integers" ->
           bindArray(
@@ -49,6 +67,17 @@ record BoundValue(String type, String text) {
               Stream.of(text.split(",", -1)).map(Integer::valueOf).toArray(Integer[]::new));
       default -> throw new IllegalArgumentException("no such type of parameter: " + type);
     }
+  }
+
+  /** Reads a text such as {@code 2026-01-31T10:00:00Z}, which may be followed by a zone. */
+  private Instant instant() {
+    return Instant.parse(text.split(" ", 2)[0]);
+  }
+
+  /** Returns a calendar in the zone that follows the instant, or null. */
+  private Calendar calendar() {
+    String[] parts = text.split(" ", 2);
+    return parts.length == 1 ? null : Calendar.getInstance(TimeZone.getTimeZone(parts[1]));
   }
 
   private static void bindArray(
