@@ -59,7 +59,8 @@ final class ArrayLiteral {
     } else if (element instanceof Number || element instanceof Boolean) {
       return element.toString();
     }
-    Object value = Parameters.of(element, moments);
+    String instant = moments.hasSessionZone() ? PostgresMoments.element(element) : null;
+    Object value = instant == null ? Parameters.of(element, moments) : instant;
     return value instanceof byte[] bytes
         ? "\\x" + HexFormat.of().formatHex(bytes)
         : String.valueOf(value instanceof ReadMoment moment ? moment.written() : value);

@@ -16,6 +16,7 @@ import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.protocol.scram.ScramPassword;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -177,13 +178,24 @@ final class ConnectionSettings {
     return List.copyOf(warnings);
   }
 
+  /** Returns the time zone with which the session begins, or null for UTC. */
+  private ZoneOffsets zoneOffsets() {
+    if (isPostgresql()) {
+      return ZoneOffsets.ofAllYears(ZoneId.systemDefault());
+    }
+    return get(ConnectionProperty.LOCAL_TIME)
+        ? ZoneOffsets.of(get(ConnectionProperty.TIME_ZONE))
+        : null;
+  }
+
   /** Returns the format in which this connection stores dates and times. */
   MomentFormat momentFormat() {
     return new MomentFormat(
         get(ConnectionProperty.TIME_ZONE),
         get(ConnectionProperty.DATE_TIME_FORMAT),
         get(ConnectionProperty.DATE_TIME_PATTERN).orElse(null),
-        get(ConnectionProperty.DATE_TIME_OBJECTS));
+        get(ConnectionProperty.DATE_TIME_OBJECTS),
+        isPostgresql());
   }
 
   /** Returns the database's URL without further properties, which may include a password. */
@@ -227,10 +239,7 @@ final class ConnectionSettings {
     if (!application.isEmpty()) {
       properties.put(ConnectionProperty.APPLICATION_NAME.name(), application);
     }
-    ZoneOffsets zone =
-        get(ConnectionProperty.LOCAL_TIME)
-            ? ZoneOffsets.of(get(ConnectionProperty.TIME_ZONE))
-            : null;
+    ZoneOffsets zone = zoneOffsets();
     if (zone != null) {
       properties.put(ZoneOffsets.PROPERTY, zone.toText());
     }

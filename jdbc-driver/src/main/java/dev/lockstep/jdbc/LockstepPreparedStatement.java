@@ -479,7 +479,10 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setDate(int index, Date value) throws SQLException {
-    set(index, Parameters.of(value, moments()), Date.class);
+    set(
+        index,
+        moments().hasSessionZone() ? PostgresMoments.of(value) : Parameters.of(value, moments()),
+        Date.class);
   }
 
   @Override
@@ -489,7 +492,12 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       return;
     }
     MomentFormat there = moments().in(calendar);
-    set(index, there.stored(Moment.local(value, there.zone()).toLocalDate()), Date.class);
+    set(
+        index,
+        there.hasSessionZone()
+            ? PostgresMoments.of(value, there.zone())
+            : there.stored(Moment.local(value, there.zone()).toLocalDate()),
+        Date.class);
   }
 
   @Override
@@ -519,6 +527,10 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       return;
     }
     MomentFormat there = moments().in(calendar);
+    if (there.hasSessionZone()) {
+      set(index, PostgresMoments.of(value, there.zone()), Timestamp.class);
+      return;
+    }
     Object converted = Parameters.of(value, there);
     if (!lockstepConnection().isStandardMode()) {
       set(index, converted);

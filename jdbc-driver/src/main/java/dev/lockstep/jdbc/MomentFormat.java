@@ -26,13 +26,19 @@ import java.util.Calendar;
  * @param form the storage format, which also determines how numbers are read
  * @param pattern a custom text format, or null; SQLite's formats are always readable too
  * @param asText whether {@code getObject} returns the stored text
+ * @param hasSessionZone whether the node reads a bound text without an offset as a local time
  */
-record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, boolean asText) {
+record MomentFormat(
+    ZoneId zone,
+    DateTimeForm form,
+    DateTimeFormatter pattern,
+    boolean asText,
+    boolean hasSessionZone) {
   /** The date added to a time of day in formats that cannot store a time alone. */
   private static final LocalDate FIRST_DAY = LocalDate.EPOCH;
 
   MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
-    this(zone, form, pattern, false);
+    this(zone, form, pattern, false, false);
   }
 
   /** Returns the default format: SQLite's date and time text. */
@@ -41,7 +47,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
   }
 
   MomentFormat in(ZoneId other) {
-    return new MomentFormat(other, form, pattern, asText);
+    return new MomentFormat(other, form, pattern, asText, hasSessionZone);
   }
 
   /** Returns this format in the calendar's zone, or unchanged if the calendar is null. */

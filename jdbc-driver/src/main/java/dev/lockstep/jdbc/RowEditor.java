@@ -1,12 +1,14 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -249,7 +251,7 @@ final class RowEditor {
     List<String> conditions = new ArrayList<>();
     for (Map.Entry<Integer, TableColumn> entry : selected().entrySet()) {
       TableColumn column = entry.getValue();
-      Object value = row.value(entry.getKey());
+      Object value = comparand(row, entry.getKey());
       if (column.key() && value == null) {
         // A NULL key does not identify a row: SQLite allows any number of rows with a NULL key.
         throw DriverSqlState.NOT_SUPPORTED.exception(
@@ -268,6 +270,17 @@ final class RowEditor {
       }
     }
     change.text.append(" WHERE ").append(allOf(conditions));
+  }
+
+  /** Returns a stored value such that the node reads it as the same. An instant gets its offset. */
+  private Object comparand(RowReader row, int index) {
+    Object value = row.value(index);
+    boolean isInstant =
+        StandardTypes.of(columns.get(index).declaredType()).jdbcType()
+            == Types.TIMESTAMP_WITH_TIMEZONE;
+    return isInstant && value != null && connection.moments().hasSessionZone()
+        ? value + "+00"
+        : value;
   }
 
   /** Joins conditions with AND, in groups because SQLite limits expression depth to 1,000. */

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.protocol.BoundInstant;
 import dev.lockstep.protocol.DoublePrecision;
 import dev.lockstep.protocol.ParameterCodec;
 import java.math.BigDecimal;
@@ -18,7 +19,10 @@ final class TypedParameters {
   private TypedParameters() {}
 
   static Object of(Object value, MomentFormat moments) throws SQLException {
-    if (value instanceof Double real) {
+    BoundInstant instant = moments.hasSessionZone() ? PostgresMoments.of(value) : null;
+    if (instant != null) {
+      return instant;
+    } else if (value instanceof Double real) {
       return new DoublePrecision(real);
     } else if (value instanceof BigInteger integer) {
       return of(new BigDecimal(integer), moments);
@@ -40,7 +44,10 @@ final class TypedParameters {
    */
   static Object of(Object value, int jdbcType, int scale, MomentFormat moments)
       throws SQLException {
-    if (ArrayLiteral.isArray(value)) {
+    BoundInstant instant = moments.hasSessionZone() ? PostgresMoments.of(value, jdbcType) : null;
+    if (instant != null) {
+      return instant;
+    } else if (ArrayLiteral.isArray(value)) {
       return ArrayLiteral.format(value, moments);
     }
     Object plain = Parameters.of(value, jdbcType, scale, moments);

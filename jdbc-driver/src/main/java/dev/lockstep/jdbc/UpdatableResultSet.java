@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.StandardTypes;
+import dev.lockstep.protocol.BoundInstant;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.ValueInfo;
@@ -89,7 +90,11 @@ abstract class UpdatableResultSet extends NavigableResultSet {
             ? ArrayLiteral.format(value, moments())
             : Parameters.of(value, jdbcType, scale, moments());
     change(column, plain);
-    if (editor.isStandardMode() && (plain instanceof Number || plain instanceof LongDecimal)) {
+    BoundInstant instant = moments().hasSessionZone() ? PostgresMoments.of(given, jdbcType) : null;
+    if (instant != null) {
+      edits.setParameter(column - 1, instant);
+    } else if (editor.isStandardMode()
+        && (plain instanceof Number || plain instanceof LongDecimal)) {
       Object typed = TypedParameters.of(value, jdbcType, scale, moments());
       if (!(typed instanceof DependentValue)) {
         edits.setParameter(column - 1, typed);

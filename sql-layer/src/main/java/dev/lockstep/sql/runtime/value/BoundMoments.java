@@ -55,10 +55,14 @@ final class BoundMoments {
         : Timestamps.text(local);
   }
 
+  /** Returns the local time with its offset. A {@code java.sql.Date} gives only its day. */
   private static String withOffset(
       TemporalAccessor instant, SessionZone zone, boolean showsZeroMinutes)
       throws InvalidValueException {
     LocalDateTime local = local(instant, zone);
+    if (Timestamps.isStoredDate(Timestamps.withoutOffset(instant.toString()))) {
+      return Timestamps.text(local.toLocalDate());
+    }
     int offset = (int) ChronoUnit.SECONDS.between(inUtc(instant), local);
     return SessionZone.text(local, offset, showsZeroMinutes);
   }
