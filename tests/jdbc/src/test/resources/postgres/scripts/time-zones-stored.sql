@@ -144,7 +144,7 @@ Berlin> wall timestamp
 Berlin> 2026-07-02 01:30:00
 Los Angeles> wall timestamp
 Los Angeles> 2026-07-01 16:30:00
-DO $$ DECLARE at TIMESTAMPTZ := '2026-07-01 23:30+00'; BEGIN
+DO $$ DECLARE at TIMESTAMPTZ := TIMESTAMPTZ '2026-07-01 23:30+00'; BEGIN
   CREATE TABLE made (id INT); INSERT INTO log VALUES (30, at, at, NULL); END $$
 SELECT * FROM log ORDER BY id
 > id int4 | at timestamptz | noted timestamp | memo text

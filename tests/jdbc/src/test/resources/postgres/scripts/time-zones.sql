@@ -489,6 +489,7 @@ SELECT id FROM sale WHERE sold = ANY ('{2026-02-01 00:30, 2026-03-07 10:30+00}':
 Berlin> id int4
 Berlin> 1
 Berlin> 4
+SELECT (ARRAY['2026-07-01 12:00']::timestamptz[])[1] AS a, (ARRAY['2026-07-01 12:00+05']::timestamp[])[1] AS b, (ARRAY[noted]::timestamptz[])[1] AS c FROM sale WHERE id = 1
 SELECT (ARRAY[sold, noted])[2] AS a FROM sale WHERE id = 1
 > a timestamptz
 > 2026-02-01 00:30:00+00
@@ -564,7 +565,7 @@ Los Angeles> -08:45:00 | 06:15:00 | 296 days 16:45:00 | 2026-10-24 09:00:00-07
 Los Angeles> -238 days -23:00:00 | 21:30:00 | 65 days 02:30:00 | 2025-07-11 03:30:00-07
 Los Angeles> 237 days 22:15:00 | -01:45:00 | 304 days 00:45:00 | 2027-06-27 00:00:00-07
 Los Angeles> NULL | NULL | NULL | NULL
-SELECT age(sold, '2025-12-31') AS a, age(sold, noted) AS b, age(sold, TIMESTAMPTZ '2025-07-01 00:00+00') AS c FROM sale WHERE id IN (1, 3) ORDER BY id
+SELECT age(sold, '2025-12-31') AS a, age(sold, noted - INTERVAL '3 hours') AS b, age(sold, TIMESTAMPTZ '2025-07-01 00:00+00') AS c FROM sale WHERE id IN (1, 3) ORDER BY id
 > a interval | b interval | c interval
 > 1 mon 23:30:00 | -01:00:00 | 6 mons 30 days 23:30:00
 > 9 mons 25 days 00:45:00 | -01:45:00 | 1 year 3 mons 24 days 00:45:00

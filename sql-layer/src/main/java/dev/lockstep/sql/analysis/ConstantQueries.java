@@ -96,9 +96,10 @@ final class ConstantQueries implements AutoCloseable {
         List<Value> row = new ArrayList<>();
         for (int i = 0; i < query.columns().size(); i++) {
           Object stored = result.getObject(i + 1);
-          String sql =
-              VariableType.of(types.isEmpty() ? ColumnType.ANY : types.get(i))
-                  .typed(literal(stored));
+          ColumnType type = types.isEmpty() ? ColumnType.ANY : types.get(i);
+          // Without its offset, an instant would be read in the session's time zone.
+          boolean isInstant = stored != null && type.variant() == ColumnType.Variant.WITH_ZONE;
+          String sql = VariableType.of(type).typed(literal(isInstant ? stored + "+00" : stored));
           characters += sql.length();
           if (characters > CHARACTERS_MAX || rows.size() == ROWS_MAX) {
             throw tooMuch();

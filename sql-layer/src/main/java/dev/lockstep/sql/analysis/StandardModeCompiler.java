@@ -98,7 +98,9 @@ final class StandardModeCompiler {
       if (DefinitionPlanner.plans(statement.tree())) {
         return definitions.analyze(statement);
       }
-      AnalyzedStatement lowered = new Lowering(compiler).ofStatement(statement);
+      AnalyzedStatement lowered =
+          UtcDefinitions.addWarnings(
+              new Lowering(compiler).ofStatement(statement), statement.tree(), compiler);
       AnalyzedStatement folded = withTriggers(written.tree(), lowered);
       return List.of(
           functions.hasFolded() || !folded.sql().equals(lowered.sql())

@@ -31,7 +31,7 @@ record ArrayCall(Call call, ArrayType type, Use use) {
         CommonTypes.isOpen(element) || (element.is(Kind.DATE) && common.is(Kind.TIMESTAMP));
     return converts && !element.is(Kind.NULL)
         ? call.conversions().convert(element, type.element(), use, null)
-        : element.sql();
+        : call.zones().toward(element, common).sql();
   }
 
   private String converted(Operand value, ColumnType custom) throws StatementException {

@@ -7,6 +7,7 @@ import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +61,13 @@ public record ModeEffects(
     List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
     return new ModeEffects(
         originalSql, parameters, checks, all, oneTimeWarnings, resultTypes, description, rules);
+  }
+
+  /** Returns a copy without some warnings. */
+  public ModeEffects withoutWarnings(Predicate<String> unwanted) {
+    List<String> kept = warnings.stream().filter(unwanted.negate()).toList();
+    return new ModeEffects(
+        originalSql, parameters, checks, kept, oneTimeWarnings, resultTypes, description, rules);
   }
 
   /** Returns a column with the label and type that the client's dialect gives it. */

@@ -43,6 +43,8 @@ public final class ArrayValues extends Representation {
       sql = call("round", source, sql);
     } else if (from.is(Kind.BOOLEAN) && to.is(Kind.TEXT)) {
       sql = "replace(replace(" + sql + ", 't', 'true'), 'f', 'false')";
+    } else if (context.zones().apply() && to.isMoment()) {
+      sql = inZone(sql, from, to);
     }
     boolean fits =
         source.element().sql().equals(element.sql())
@@ -50,6 +52,17 @@ public final class ArrayValues extends Representation {
             || (from.is(Kind.INTEGER) && element.equals(ColumnType.BIGINT));
     return operand.with(
         fits ? sql : converted(context, sql, target, use, column), SqlType.of(target));
+  }
+
+  /** Prepares an array for its conversion to one of dates or times, which knows only UTC. */
+  private String inZone(String array, SqlType from, SqlType to) throws StatementException {
+    if (to.hasZone()) {
+      return from.hasZone() ? array : context.zones().call("lockstep_instants", array);
+    } else if (from.hasZone()) {
+      throw Refusal.unsupported(
+          "an array of TIMESTAMPTZ cannot become one of local times; cast its elements");
+    }
+    return from.is(Kind.TEXT) ? "lockstep_without_offset(" + array + ")" : array;
   }
 
   /** Converts a literal now, and any other SQL when it runs. */

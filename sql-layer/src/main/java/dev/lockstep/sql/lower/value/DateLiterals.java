@@ -23,7 +23,7 @@ public final class DateLiterals {
         || !(type.is(SqlType.Kind.DATE) || type.is(SqlType.Kind.TIMESTAMP))) {
       return literal;
     }
-    String text = EPOCH.matcher(written).replaceFirst("1970-01-01");
+    String text = EPOCH.matcher(written).replaceFirst("1970-01-01 00:00Z");
     text = YEAR_FIRST.matcher(text).replaceFirst("$1-$2-$3");
     text = MONTH_FIRST.matcher(text).replaceFirst("$3-$1-$2");
     return SHORT_OFFSET

@@ -9,8 +9,11 @@ import static dev.lockstep.sql.runtime.compute.FunctionFamily.invalid;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
 
 import dev.lockstep.sql.runtime.compute.StandardFunctions.Body;
+import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.runtime.value.Timestamps;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -45,10 +48,7 @@ public final class DateFamily {
               2,
               checked(a -> Timestamps.text(ZoneHistory.of(text(a[1])).toUtc(moment(a[0])))))
           .since(5)
-          .strict(
-              "lockstep_without_offset",
-              1,
-              a -> a[0] instanceof String text ? Timestamps.withoutOffset(text) : a[0]);
+          .strict("lockstep_without_offset", 1, a -> withoutOffset(a[0]));
 
   /** PostgreSQL counts from here, which decides how it rounds floating-point seconds. */
   private static final LocalDateTime ORIGIN = LocalDateTime.of(2000, 1, 1, 0, 0);
@@ -64,6 +64,14 @@ public final class DateFamily {
             InvalidValueException.DATETIME_OVERFLOW, "the date or time is out of range");
       }
     };
+  }
+
+  /** Drops the offset of a timestamp, or of each one in an array. Other values stay. */
+  private static Object withoutOffset(Object value) throws InvalidValueException {
+    boolean isArray = value instanceof String text && text.startsWith("{");
+    ColumnType type =
+        isArray ? ColumnType.of(ArrayType.of(ColumnType.TIMESTAMP)) : ColumnType.TIMESTAMP;
+    return new SessionZone(null).prepare(value, type);
   }
 
   private static LocalDateTime moment(Object value) throws InvalidValueException {
