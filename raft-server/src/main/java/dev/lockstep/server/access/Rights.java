@@ -23,6 +23,12 @@ public record Rights(int database, Map<String, Integer> tables) {
     return Privilege.SUPERUSER.in(database);
   }
 
+  private int on(String table) {
+    int rights = database | tables.getOrDefault(table, 0);
+    boolean mayAdvance = Privilege.SELECT.in(rights) && Privilege.UPDATE.in(rights);
+    return mayAdvance ? rights | Privilege.USAGE.bit() : rights;
+  }
+
   /** Describes a missing privilege, or returns null if all required ones are granted. */
   public String missing(RequiredRights required) {
     if (isSuperuser()) {
@@ -39,12 +45,12 @@ public record Rights(int database, Map<String, Integer> tables) {
       return "the privilege CREATE is needed";
     }
     for (Map.Entry<String, Integer> table : required.tables().entrySet()) {
-      int missing = table.getValue() & ~(database | tables.getOrDefault(table.getKey(), 0));
+      int missing = table.getValue() & ~on(table.getKey());
       if (missing != 0) {
         String object =
             Privilege.EXECUTE.in(missing)
                 ? table.getKey().replaceFirst(RoutineView.ROUTINE_PREFIX, "routine ")
-                : "table " + table.getKey();
+                : (Privilege.USAGE.in(missing) ? "sequence " : "table ") + table.getKey();
         return "permission denied for "
             + object
             + ": "

@@ -25,6 +25,7 @@ public final class Users {
   private final List<Entry> entries;
   private final Map<String, Entry> users = new TreeMap<>();
   private final Map<String, String> ids = new HashMap<>();
+  private final Set<String> withoutLogin = new HashSet<>();
   private final Map<String, List<Entry>> byGrantee = new HashMap<>();
 
   /** The effective rights by user, computed lazily because there may be many users. */
@@ -40,7 +41,7 @@ public final class Users {
    * A row of the table of users and rights.
    *
    * @param kind {@code user}, {@code id}, {@code role}, {@code database}, {@code table}, {@code
-   *     secret} or {@link #CLUSTER}
+   *     secret}, {@link AccessTable#NO_LOGIN} or {@link #CLUSTER}
    * @param object the role that the grantee has, or the table that the rights are for
    * @param rights a set of {@link Privilege}s
    * @param verifier the user's password verifier, or null if there is no password; for the kinds
@@ -63,6 +64,8 @@ public final class Users {
         users.put(entry.grantee(), entry);
       } else if (entry.kind().equals("id")) {
         ids.put(entry.grantee(), entry.verifier());
+      } else if (entry.kind().equals(AccessTable.NO_LOGIN) && entry.verifier() != null) {
+        withoutLogin.add(entry.grantee());
       } else if (entry.kind().equals("secret")) {
         unknown = entry.verifier();
       }
@@ -116,7 +119,11 @@ public final class Users {
   public boolean hasAdministrator() {
     return entries.stream().anyMatch(entry -> entry.kind().equals(CLUSTER))
         || users.values().stream()
-            .anyMatch(entry -> entry.verifier() != null && rightsOf(entry.grantee()).isSuperuser());
+            .anyMatch(entry -> mayLogIn(entry) && rightsOf(entry.grantee()).isSuperuser());
+  }
+
+  private boolean mayLogIn(Entry user) {
+    return user.verifier() != null && !withoutLogin.contains(user.grantee());
   }
 
   /**
@@ -126,7 +133,7 @@ public final class Users {
   public ScramVerifier verifierOf(String user) {
     Entry entry = users.get(user);
     ScramVerifier known =
-        entry == null || entry.verifier() == null ? null : ScramVerifier.parse(entry.verifier());
+        entry == null || !mayLogIn(entry) ? null : ScramVerifier.parse(entry.verifier());
     return known != null ? known : ScramVerifier.ofUnknown(user, secret);
   }
 

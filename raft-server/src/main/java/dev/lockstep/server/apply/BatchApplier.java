@@ -16,6 +16,7 @@ import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
+import dev.lockstep.server.execute.Violations;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReplicaFault;
@@ -426,7 +427,10 @@ final class BatchApplier {
       failedAtCommit = last.index();
       SqlError error = failure.error();
       last.setOutcome(
-          new Failed(Cause.STATEMENT, error.sqlState(), error.vendorCode(), error.message(), 0, 0));
+          new Failed(Cause.STATEMENT, error.sqlState(), error.vendorCode(), error.message(), 0, 0)
+              .with(
+                  Violations.atCommit(
+                      error, last.changingTexts(), connection.writer().connection())));
       rollback(commands);
       return null;
     }

@@ -63,9 +63,17 @@ public sealed interface CommandResult {
    * @param vendorCode SQLite's primary result code, or 0
    * @param statement the zero-based index of the failing statement
    * @param row the zero-based index of the failing parameter row
+   * @param violation null unless this node has seen the write violate a constraint. It is neither
+   *     encoded nor compared
    */
   record Failed(
-      Cause cause, String sqlState, int vendorCode, String message, int statement, int row)
+      Cause cause,
+      String sqlState,
+      int vendorCode,
+      String message,
+      int statement,
+      int row,
+      Violation violation)
       implements CommandResult {
     private static final int MESSAGE_CHARS_MAX = Limits.ERROR_MESSAGE_BYTES_MAX / 4;
 
@@ -80,6 +88,37 @@ public sealed interface CommandResult {
 
     public Failed(Cause cause, String sqlState, String message) {
       this(cause, sqlState, 0, message, 0, 0);
+    }
+
+    public Failed(
+        Cause cause, String sqlState, int vendorCode, String message, int statement, int row) {
+      this(cause, sqlState, vendorCode, message, statement, row, null);
+    }
+
+    /** Adds a violation, which may be null, unless this failure is another one. */
+    public Failed with(Violation found) {
+      return found != null && sqlState.startsWith("23") && message.startsWith(found.message())
+          ? new Failed(cause, sqlState, vendorCode, message, statement, row, found)
+          : this;
+    }
+
+    private List<Object> encoded() {
+      return List.of(cause, sqlState, vendorCode, message, statement, row);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Failed failed && encoded().equals(failed.encoded());
+    }
+
+    @Override
+    public int hashCode() {
+      return encoded().hashCode();
+    }
+
+    @Override
+    public String toString() {
+      return "Failed" + encoded();
     }
 
     @Override

@@ -127,12 +127,14 @@ final class ProgramStatements {
   }
 
   void beginBlock() throws SQLException {
+    run.script().openBlocks++;
     if (savepoints != null) {
       savepoints.begin();
     }
   }
 
   void keepBlock() throws SQLException {
+    run.script().openBlocks--;
     if (savepoints != null) {
       savepoints.keep();
     }
@@ -140,6 +142,7 @@ final class ProgramStatements {
 
   /** See {@link BlockSavepoints#undo}. */
   boolean undoBlock() throws SQLException {
+    run.script().openBlocks--;
     return savepoints == null || savepoints.undo();
   }
 }

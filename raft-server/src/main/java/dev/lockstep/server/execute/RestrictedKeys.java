@@ -13,7 +13,7 @@ final class RestrictedKeys {
   /** The code decides which handler of a routine runs, so older entries keep the old one. */
   static final int FORMAT = 5;
 
-  private static final String MESSAGE = "FOREIGN KEY constraint failed";
+  static final String MESSAGE = "FOREIGN KEY constraint failed";
 
   private RestrictedKeys() {}
 

@@ -3,6 +3,7 @@ package dev.lockstep.server.execute;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.Violation;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.feed.ReplacedTables;
@@ -34,6 +35,15 @@ public final class ScriptContext {
 
   /** Whether a statement may have created a temporary table or view. */
   boolean hasTemporaryObjects;
+
+  /** Whether the requests of a commit are being run again, whose errors no client will see. */
+  boolean isReplay;
+
+  /** How many blocks with handlers are open in the running program. */
+  int openBlocks;
+
+  /** What the latest failed write of the running request has violated, or null. */
+  Violation violation;
 
   private Digest difference = Digest.ZERO;
 

@@ -215,6 +215,7 @@ public final class ScriptRunner {
         throw new Interrupted();
       }
       Step step = steps.get(i);
+      script.isReplay = true;
       try {
         Digest found = digestOf(runStep(step.statements(), script));
         if (!found.equals(step.seen())) {
@@ -223,6 +224,8 @@ public final class ScriptRunner {
         }
       } catch (TransactionAbortedException e) {
         throw new TransactionAbortedException(changed(i));
+      } finally {
+        script.isReplay = false;
       }
     }
     return -1;
@@ -365,6 +368,8 @@ public final class ScriptRunner {
     SessionValues before = script.values();
     numbers = new StepNumbers(list.get(0).numbers());
     connection.writer().setNumbers(numbers);
+    script.openBlocks = 0;
+    script.violation = null;
     if (savepoint) {
       connection.savepoint();
     }
@@ -386,12 +391,12 @@ public final class ScriptRunner {
       return new CommandResult.Executed(results, run.warning());
     } catch (SQLException e) {
       script.setValues(before);
-      Failed failed = failed(e, list, run);
+      Failed failed = failed(e, list, run).with(script.violation);
       undo(failed, savepoint, run);
       return failed;
     } catch (StatementRefused e) {
       script.setValues(before);
-      Failed failed = failed(e, run);
+      Failed failed = failed(e, run).with(script.violation);
       undo(failed, savepoint, run);
       return failed;
     } catch (RowidCheckNeeded doubt) {

@@ -4,7 +4,6 @@ import com.google.common.base.Ascii;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
@@ -36,7 +35,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongToIntFunction;
 
 /** Executes one SQL statement, once for each set of parameter values, and encodes its result. */
 public final class StatementRunner {
@@ -73,6 +71,9 @@ public final class StatementRunner {
    * write runs. Null on a read-only connection.
    */
   private final FullTextSettings fullText;
+
+  /** Null on a read-only connection. */
+  private final Violations violations;
 
   private RowSink sink = RowSink.NOWHERE;
 
@@ -118,6 +119,7 @@ public final class StatementRunner {
       FullTextSettings fullText) {
     this.fullText = fullText;
     this.connection = connection;
+    this.violations = connection instanceof SqliteWriter writer ? new Violations(writer) : null;
     this.schema = schema;
     this.rowids = rowids;
     this.inserted = inserted;
@@ -417,11 +419,16 @@ public final class StatementRunner {
           throw new StatementRefused(refusal.sqlState(), refusal.getMessage());
         }
       } catch (SQLException e) {
-        if (!query) {
-          // A failed write may roll back on all replicas alike, as with an exhausted counter.
-          connection.forgetRollbacks();
+        SQLException cause = connection.causeOf(e);
+        try {
+          noteViolation(cause, command, parameters, run);
+        } finally {
+          if (!query) {
+            // A failed write may roll back on all replicas alike, as with an exhausted counter.
+            connection.forgetRollbacks();
+          }
         }
-        throw connection.causeOf(e);
+        throw cause;
       } finally {
         connection.deferCaptureErrors(false);
         connection.countOperations(false);
@@ -437,10 +444,28 @@ public final class StatementRunner {
     return new StatementResult(updateCounts, returned == null ? null : returned.toRowSet());
   }
 
-  private void beginStatement(Run run) {
+  private void noteViolation(
+      SQLException failure, StatementCommand command, Object[] parameters, Run run)
+      throws SQLException {
     ScriptContext script = run.script;
-    int number = run.isPart() ? script.statementsRun() - 1 : script.nextStatement();
-    connection.beginStatement(script.clockMillis(), script.seed(), number);
+    if (command.kind() == Kind.CHANGE && !script.isReplay) {
+      connection.countOperations(false);
+      Runnable rewind = script.openBlocks > 0 ? null : () -> rewind(run);
+      script.violation = violations.of(failure, command.call().sql(), parameters, rewind);
+    }
+  }
+
+  private void beginStatement(Run run) {
+    if (!run.isPart()) {
+      run.script.nextStatement();
+    }
+    rewind(run);
+  }
+
+  /** Sets the clock and the random numbers to the beginning of the current statement. */
+  private void rewind(Run run) {
+    ScriptContext script = run.script;
+    connection.beginStatement(script.clockMillis(), script.seed(), script.statementsRun() - 1);
     if (run.isPart()) {
       connection.beginPart(run.part);
     }
@@ -517,6 +542,9 @@ public final class StatementRunner {
   /** Clears schema caches. Call after DDL and after its rollback. */
   void schemaMayHaveChanged() {
     knownColumns.clear();
+    if (violations != null) {
+      violations.schemaMayHaveChanged();
+    }
     indexedDates = null;
     schemaUsesSession = null;
     if (rowids != null && schema.isBeingDefined()) {

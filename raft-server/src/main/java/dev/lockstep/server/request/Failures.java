@@ -7,10 +7,12 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.Violation;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.sql.catalog.ViolationMessages;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
@@ -264,10 +266,23 @@ public final class Failures {
         StatementRefused.isResultTooLarge(failed) ? Limits.RESULT_TOO_LARGE : failed.vendorCode(),
         failed.cause() == CommandResult.Cause.TRANSACTION_LOST
             ? withRemedy(failed.sqlState(), failed.message())
-            : withAdvice(failed.message()),
+            : withAdvice(failed.message()) + detail(failed.violation()),
         failed.statement(),
         failed.row(),
         Topology.UNKNOWN);
+  }
+
+  /** Returns the line that names a violated constraint, in the layout of PostgreSQL's driver. */
+  private static String detail(Violation violation) {
+    if (violation == null) {
+      return "";
+    }
+    Violation.Key key = violation.key();
+    String words =
+        key == null
+            ? ViolationMessages.of(violation.message(), violation.definitions())
+            : ViolationMessages.ofForeignKey(key.child(), key.ordinal(), key.byParent());
+    return words == null ? "" : "\n  Detail: " + cut(words);
   }
 
   private static String cut(String message) {

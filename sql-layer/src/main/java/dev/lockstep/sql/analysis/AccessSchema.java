@@ -134,7 +134,7 @@ final class AccessSchema implements AutoCloseable {
       return statement.program().<SQLException, SQLException>required(this::required);
     }
     if (statement.access() != null) {
-      return RequiredRights.SUPERUSER;
+      return statement.access().isOnObjects() ? RequiredRights.CREATE : RequiredRights.SUPERUSER;
     }
     if (statement.systemRead() != null) {
       return ofSystem(statement);
@@ -198,6 +198,8 @@ final class AccessSchema implements AutoCloseable {
     if (number != null && number.counter() != null) {
       // Whoever may insert can advance the table's counter anyway.
       return new RequiredRights(Map.of(number.sequence(), Privilege.INSERT.bit()), 0);
+    } else if (number != null) {
+      return new RequiredRights(Map.of(number.sequence(), Privilege.USAGE.bit()), 0);
     }
     Program program;
     try {
@@ -234,7 +236,7 @@ final class AccessSchema implements AutoCloseable {
       return RequiredRights.SUPERUSER;
     }
     for (String sequence : sequences) {
-      tables.merge(sequence, Privilege.UPDATE.bit() | Privilege.SELECT.bit(), (a, b) -> a | b);
+      tables.merge(sequence, Privilege.USAGE.bit(), (a, b) -> a | b);
     }
     int database = 0;
     for (String address : program.virtualTables()) {

@@ -7,10 +7,13 @@ import static dev.lockstep.sql.runtime.stored.AccessTable.INSERT_INTO;
 import static dev.lockstep.sql.runtime.stored.AccessTable.TABLE;
 import static dev.lockstep.sql.runtime.stored.AccessTable.UPDATE;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.FormatGate;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.statement.AccessChange;
@@ -58,7 +61,10 @@ public final class AccessStatements {
   static boolean isMeantBy(StatementShape shape) {
     return switch (shape.word(0)) {
       case "GRANT", "REVOKE" -> true;
-      case "CREATE", "DROP", "ALTER" -> isUser(shape.word(1)) || shape.word(1).equals("DATABASE");
+      case "CREATE", "DROP", "ALTER" ->
+          isUser(shape.word(1))
+              || shape.word(1).equals("DATABASE")
+              || (shape.word(1).equals("DEFAULT") && shape.word(2).equals("PRIVILEGES"));
       default -> false;
     };
   }
@@ -104,8 +110,21 @@ public final class AccessStatements {
 
   static AnalyzedStatement analyze(Connection connection, StatementShape shape)
       throws StatementException, SQLException {
-    StatementTree tree = new SqlParser(shape.sql(), Dialect.EXTENDED).parseStatement();
-    if (tree instanceof DatabaseCommand command) {
+    return analyze(
+        new SqlParser(shape.sql(), Dialect.EXTENDED).parseStatement(), connection, shape);
+  }
+
+  private static AnalyzedStatement analyze(
+      StatementTree tree, Connection connection, StatementShape shape)
+      throws StatementException, SQLException {
+    if (tree instanceof AccessCommand.InPart part) {
+      AnalyzedStatement change = analyze(part.command(), connection, shape);
+      return change.withMode(change.mode().withWarnings(part.warnings()), List.of());
+    } else if (tree instanceof AccessCommand.SequenceRights rights) {
+      return new SequenceGrants(connection).of(rights);
+    } else if (tree instanceof AccessCommand.DefaultRights rights) {
+      return new SequenceGrants(connection).of(rights);
+    } else if (tree instanceof DatabaseCommand command) {
       return database(command, shape);
     } else if (tree instanceof AccessCommand.CreateUser create) {
       return create(create);
@@ -116,7 +135,7 @@ public final class AccessStatements {
     } else if (tree instanceof AccessCommand.Membership roles) {
       return roles(roles.grants(), roles.roles(), roles.grantees());
     } else if (tree instanceof AccessCommand.CreateRight right) {
-      return createRight(right.grants(), right.grantees());
+      return createRight(right);
     } else if (tree instanceof AccessCommand.TableRights rights) {
       return tableRights(rights, connection);
     }
@@ -130,7 +149,8 @@ public final class AccessStatements {
         new InvalidValueException(SqlState.NOT_SUPPORTED.code(), title + "must be sent alone")
             .raisingSql();
     return statement(
-        "SELECT " + error, new AccessChange(title + command.name(), null, null, false, command));
+        "SELECT " + error,
+        new AccessChange(title + command.name(), null, null, false, command, false));
   }
 
   private static AnalyzedStatement setting(AccessCommand.Setting setting)
@@ -173,7 +193,9 @@ public final class AccessStatements {
             + TABLE
             + " WHERE kind = 'secret')"
             + rowOfId(name)
-            + (user.ifNotExists() ? " ON CONFLICT DO NOTHING" : "");
+            + furtherRows(name, user.options())
+            + (user.ifNotExists() ? " ON CONFLICT DO NOTHING" : "")
+            + formatMark(user.options());
     String summary = "CREATE USER " + name + user.options();
     return statement(sql, new AccessChange(summary, name, user.options().password(), false));
   }
@@ -186,23 +208,57 @@ public final class AccessStatements {
         + existing(name);
   }
 
+  /** Returns the rows of a new user for NOLOGIN and IN ROLE. */
+  private static String furtherRows(String name, AccessCommand.UserOptions options) {
+    List<String> rows = new ArrayList<>();
+    if (Boolean.FALSE.equals(options.login())) {
+      rows.add(loginRow(literal(name), false));
+    }
+    for (String role : options.roles()) {
+      rows.add(literal(name) + ", 'role', " + existing(role) + ", 0, NULL");
+    }
+    return rows.stream()
+        .map(row -> " UNION ALL SELECT " + row + " WHERE NOT EXISTS " + existing(name))
+        .collect(Collectors.joining());
+  }
+
+  private static String loginRow(String grantee, boolean mayLogIn) {
+    return "%s, '%s', '', 0, %s".formatted(grantee, AccessTable.NO_LOGIN, mayLogIn ? "NULL" : "''");
+  }
+
+  /** A node of an older version would let the user log in. */
+  private static String formatMark(AccessCommand.UserOptions options) {
+    return Boolean.FALSE.equals(options.login()) ? " " + FormatGate.mark(5, "NOLOGIN") : "";
+  }
+
   private static AnalyzedStatement alter(String name, AccessCommand.UserOptions options)
       throws StatementException {
     refuseEverybody(name);
     List<String> changes = new ArrayList<>();
     if (options.setsPassword()) {
       changes.add(SET_VERIFIER);
+    } else if (options.login() != null) {
+      changes.add("verifier = iif(kind = 'user', verifier, excluded.verifier)");
     }
     if (options.superuser() != null) {
       changes.add("rights = excluded.rights");
     }
     if (changes.isEmpty()) {
-      throw Refusal.of(Refusal.SYNTAX, "ALTER USER " + name + " does not say what to change");
+      changes.add("rights = rights");
     }
     String row = userRow(existing(name), options);
-    boolean passwordOnly = options.superuser() == null && options.password() != null;
+    if (options.login() != null) {
+      row += "), (" + loginRow(existing(name), options.login());
+    }
+    boolean passwordOnly =
+        options.superuser() == null && options.login() == null && options.password() != null;
     return statement(
-        INSERT + "(" + row + ") ON CONFLICT DO UPDATE SET " + String.join(", ", changes),
+        INSERT
+            + "("
+            + row
+            + ") ON CONFLICT DO UPDATE SET "
+            + String.join(", ", changes)
+            + formatMark(options),
         new AccessChange("ALTER USER " + name + options, name, options.password(), passwordOnly));
   }
 
@@ -211,13 +267,15 @@ public final class AccessStatements {
     return grantee + ", 'user', '', " + rights + ", " + (options.password() == null ? "NULL" : "?");
   }
 
-  private static AnalyzedStatement createRight(boolean grants, List<String> grantees) {
-    int rights = Privilege.CREATE.bit();
+  private static AnalyzedStatement createRight(AccessCommand.CreateRight command) {
+    boolean grants = command.grants();
+    List<String> grantees = command.grantees();
+    int rights = command.hasCreate() ? Privilege.CREATE.bit() : 0;
     return statement(
         grants
             ? grant(grantees, "database", List.of(""), rights)
             : revoke(grantees, "kind = 'database'", rights),
-        change(grants, "CREATE", grantees));
+        change(grants, command.hasCreate() ? "CREATE" : "CONNECT", grantees));
   }
 
   private static AnalyzedStatement tableRights(
@@ -225,11 +283,7 @@ public final class AccessStatements {
       throws StatementException, SQLException {
     boolean grants = command.grants();
     List<String> grantees = command.grantees();
-    int rights =
-        command.privileges().stream()
-            .mapToInt(Privilege::onTable)
-            .reduce((some, more) -> some | more)
-            .orElse(Privilege.ALL_ON_TABLES);
+    int rights = mask(command.privileges(), Privilege.ALL_ON_TABLES);
     if (Privilege.EXECUTE.in(rights)
         && (command.tables().size() != 1
             || !command.tables().get(0).name().startsWith(RoutineView.ROUTINE_PREFIX))) {
@@ -239,25 +293,36 @@ public final class AccessStatements {
           grants
               ? grant(grantees, "database", List.of(""), rights)
               : revoke(grantees, "kind IN ('database', 'table')", rights),
-          change(grants, Privilege.describe(rights) + " ON ALL TABLES", grantees));
+          change(grants, Privilege.describe(rights) + " ON ALL TABLES", grantees).onObjects());
     }
     List<String> tables = new ArrayList<>();
     for (ObjectName table : command.tables()) {
       tables.add(existingTable(table, connection));
+      if (!grants
+          && Privilege.UPDATE.in(rights)
+          && new Catalog(connection).sequences().find(table.name()) != null) {
+        rights |= Privilege.USAGE.bit();
+      }
     }
     return statement(
         grants
             ? grant(grantees, "table", tables, rights)
             : revokeOnTables(grantees, tables, rights),
-        change(grants, Privilege.describe(rights) + " ON " + String.join(", ", tables), grantees));
+        change(grants, Privilege.describe(rights) + " ON " + String.join(", ", tables), grantees)
+            .onObjects());
+  }
+
+  /** Returns the bits of some privileges, or {@code all} for none. */
+  static int mask(List<String> privileges, int all) {
+    return privileges.stream().mapToInt(Privilege::onTable).reduce((a, b) -> a | b).orElse(all);
   }
 
   private static AnalyzedStatement roles(
       boolean grants, List<String> roles, List<String> grantees) {
     if (grants) {
       return statement(
-          rows(grantees, "role", roles.stream().map(AccessStatements::existing).toList(), 0)
-              + ADD_RIGHTS,
+          adding(
+              rows(grantees, "role", roles.stream().map(AccessStatements::existing).toList(), 0)),
           change(true, String.join(", ", roles), grantees));
     }
     return statement(
@@ -270,7 +335,7 @@ public final class AccessStatements {
         change(false, String.join(", ", roles), grantees));
   }
 
-  private static AccessChange change(boolean grants, String what, List<String> grantees) {
+  static AccessChange change(boolean grants, String what, List<String> grantees) {
     return new AccessChange(
         (grants ? "GRANT " : "REVOKE ")
             + what
@@ -281,10 +346,9 @@ public final class AccessStatements {
         false);
   }
 
-  private static String grant(
-      List<String> grantees, String kind, List<String> objects, int rights) {
-    return rows(grantees, kind, objects.stream().map(AccessStatements::literal).toList(), rights)
-        + ADD_RIGHTS;
+  static String grant(List<String> grantees, String kind, List<String> objects, int rights) {
+    return adding(
+        rows(grantees, kind, objects.stream().map(AccessStatements::literal).toList(), rights));
   }
 
   private static String rows(
@@ -292,22 +356,29 @@ public final class AccessStatements {
     List<String> rows = new ArrayList<>();
     for (String grantee : grantees) {
       for (String object : objectValues) {
-        rows.add(
-            "("
-                + (grantee.equals(EVERYBODY) ? literal(grantee) : existing(grantee))
-                + ", '"
-                + kind
-                + "', "
-                + object
-                + ", "
-                + rights
-                + ", NULL)");
+        rows.add(row(grantee, kind, object, String.valueOf(rights)));
       }
     }
-    return INSERT + String.join(", ", rows);
+    return String.join(", ", rows);
+  }
+
+  /** Returns a row of VALUES, given the SQL for its object and its rights. */
+  static String row(String grantee, String kind, String object, String rights) {
+    String user = grantee.equals(EVERYBODY) ? literal(grantee) : existing(grantee);
+    return "(%s, '%s', %s, %s, NULL)".formatted(user, kind, object, rights);
+  }
+
+  /** Returns the statement that adds the rights of some rows to those that are there. */
+  static String adding(String rows) {
+    return INSERT + rows + ADD_RIGHTS;
   }
 
   private static String revoke(List<String> grantees, String condition, int rights) {
+    return revoke(grantees, String.valueOf(rights), condition);
+  }
+
+  /** Returns the UPDATE that takes away rights, given as SQL, in the rows of a condition. */
+  static String revoke(List<String> grantees, String rights, String condition) {
     return UPDATE
         + " SET rights = rights & ~"
         + rights
@@ -323,7 +394,7 @@ public final class AccessStatements {
    * through {@code GRANT … ON ALL TABLES}, directly or via a role, the SQL fails on purpose by
    * violating a NOT NULL constraint.
    */
-  private static String revokeOnTables(List<String> grantees, List<String> tables, int rights) {
+  static String revokeOnTables(List<String> grantees, List<String> tables, int rights) {
     String names =
         Stream.concat(grantees.stream(), Stream.of(EVERYBODY))
             .distinct()
@@ -357,7 +428,7 @@ public final class AccessStatements {
         + ")";
   }
 
-  private static String literals(List<String> names) {
+  static String literals(List<String> names) {
     return names.stream().map(AccessStatements::literal).collect(Collectors.joining(", "));
   }
 

@@ -191,6 +191,7 @@ public final class TextAnalysis implements AutoCloseable {
 
   /** Translates the next statement, which is {@link #normalized}. */
   Piece piece(String sql, boolean isLast) throws StatementException, SQLException {
+    RenamedGrants grants = RenamedGrants.of(sql, schema);
     List<AnalyzedStatement> statements = new ArrayList<>();
     for (AnalyzedStatement each : temporary.translate(sql, plain -> next(plain, isLast))) {
       statements.add(
@@ -200,6 +201,9 @@ public final class TextAnalysis implements AutoCloseable {
     }
     if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
       definitions.add(sql);
+    }
+    if (grants != null) {
+      grants.addTo(statements, present.dialect(), connection);
     }
     return new Piece(statements, written.takeUpdates());
   }

@@ -12,11 +12,23 @@ import dev.lockstep.sql.syntax.DatabaseCommand;
  * @param passwordOnly whether only the password changes, which users may do for themselves
  * @param database what the leader does in place of the statement's SQL; null unless the statement
  *     creates, moves or drops a database
+ * @param isOnObjects whether it grants or revokes rights on tables, sequences or routines, which
+ *     whoever may define them may do
  */
 public record AccessChange(
-    String summary, String user, String password, boolean passwordOnly, DatabaseCommand database) {
+    String summary,
+    String user,
+    String password,
+    boolean passwordOnly,
+    DatabaseCommand database,
+    boolean isOnObjects) {
   public AccessChange(String summary, String user, String password, boolean passwordOnly) {
-    this(summary, user, password, passwordOnly, null);
+    this(summary, user, password, passwordOnly, null, false);
+  }
+
+  /** Returns a copy that {@link #isOnObjects}. */
+  public AccessChange onObjects() {
+    return new AccessChange(summary, user, password, passwordOnly, database, true);
   }
 
   /** Returns the summary, so that the password is never printed. */

@@ -19,7 +19,9 @@ public enum Privilege {
   /** Allows everything, including the administration of users and the cluster. */
   SUPERUSER(32),
   /** Allows calling a routine. It is granted on the view that stores the routine. */
-  EXECUTE(64);
+  EXECUTE(64),
+  /** Allows {@code nextval()} of a sequence. SELECT and UPDATE together include it. */
+  USAGE(128);
 
   /** The bit mask of all privileges that can be granted on a table. */
   public static final int ALL_ON_TABLES = 15;
@@ -57,6 +59,7 @@ public enum Privilege {
       case "UPDATE" -> UPDATE.bit;
       case "DELETE" -> DELETE.bit;
       case "EXECUTE" -> EXECUTE.bit;
+      case "USAGE" -> USAGE.bit;
       default -> 0;
     };
   }

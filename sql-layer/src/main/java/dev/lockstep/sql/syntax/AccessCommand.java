@@ -13,6 +13,9 @@ public sealed interface AccessCommand extends StatementTree
         AccessCommand.Membership,
         AccessCommand.CreateRight,
         AccessCommand.TableRights,
+        AccessCommand.SequenceRights,
+        AccessCommand.DefaultRights,
+        AccessCommand.InPart,
         AccessCommand.Setting,
         DatabaseCommand {
   /** CREATE USER or CREATE ROLE. */
@@ -26,13 +29,18 @@ public sealed interface AccessCommand extends StatementTree
    * The attributes of a user.
    *
    * @param superuser null if the statement says neither SUPERUSER nor NOSUPERUSER
+   * @param login null if it says neither LOGIN nor NOLOGIN
    * @param setsPassword also true for PASSWORD NULL
+   * @param roles those after IN ROLE
    */
-  record UserOptions(Boolean superuser, boolean setsPassword, String password) {
+  record UserOptions(
+      Boolean superuser, Boolean login, boolean setsPassword, String password, List<String> roles) {
     /** Returns the options without the password, each after a space. */
     @Override
     public String toString() {
       return (superuser == null ? "" : superuser ? " SUPERUSER" : " NOSUPERUSER")
+          + (login == null ? "" : login ? " LOGIN" : " NOLOGIN")
+          + (roles.isEmpty() ? "" : " IN ROLE " + String.join(", ", roles))
           + (!setsPassword ? "" : password == null ? " PASSWORD NULL" : " PASSWORD …");
     }
   }
@@ -44,13 +52,30 @@ public sealed interface AccessCommand extends StatementTree
   record Membership(boolean grants, List<String> roles, List<String> grantees)
       implements AccessCommand {}
 
-  /** GRANT or REVOKE of CREATE. */
-  record CreateRight(boolean grants, List<String> grantees) implements AccessCommand {}
+  /**
+   * GRANT or REVOKE on the database or its schema.
+   *
+   * @param hasCreate whether it concerns CREATE, the only such right that not every user has
+   */
+  record CreateRight(boolean grants, boolean hasCreate, List<String> grantees)
+      implements AccessCommand {}
 
   /** GRANT or REVOKE on tables. An empty list of privileges or tables stands for ALL. */
   record TableRights(
       boolean grants, List<String> privileges, List<ObjectName> tables, List<String> grantees)
       implements AccessCommand {}
+
+  /** GRANT or REVOKE on sequences. An empty list of privileges or sequences stands for ALL. */
+  record SequenceRights(
+      boolean grants, List<String> privileges, List<ObjectName> sequences, List<String> grantees)
+      implements AccessCommand {}
+
+  /** ALTER DEFAULT PRIVILEGES GRANT, on tables or sequences. No privileges stand for ALL. */
+  record DefaultRights(boolean onSequences, List<String> privileges, List<String> grantees)
+      implements AccessCommand {}
+
+  /** A command that gives fewer rights than its text asks for. */
+  record InPart(AccessCommand command, List<String> warnings) implements AccessCommand {}
 
   /** ALTER DATABASE SET. */
   record Setting(String name, String value) implements AccessCommand {}

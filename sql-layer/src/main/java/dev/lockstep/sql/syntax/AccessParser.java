@@ -5,6 +5,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -19,7 +20,25 @@ final class AccessParser {
   private static final int NAME_CHARACTERS_MAX = 63;
   private static final Set<String> USER = Set.of("USER", "ROLE");
 
+  /** Options that say what holds anyway. */
+  private static final Set<String> DEFAULTS =
+      Set.of("INHERIT", "NOCREATEDB", "NOCREATEROLE", "NOREPLICATION", "NOBYPASSRLS");
+
+  /** Options and privileges that only a SUPERUSER or the privilege CREATE has here. */
+  private static final Set<String> NOT_KEPT =
+      Keywords.setOf(
+          "CREATEDB CREATEROLE REPLICATION BYPASSRLS TRUNCATE REFERENCES TRIGGER TEMPORARY TEMP");
+
+  private static final Set<String> ON_TABLES =
+      Keywords.setOf("SELECT INSERT UPDATE DELETE EXECUTE TRUNCATE REFERENCES TRIGGER");
+  private static final Set<String> ON_SEQUENCES = Set.of("USAGE", "SELECT", "UPDATE");
+  private static final Set<String> ON_DATABASES =
+      Set.of("CREATE", "CONNECT", "USAGE", "TEMPORARY", "TEMP");
+
   private final TokenCursor tokens;
+
+  /** What the statement asks for in vain. None of it would restrict a user. */
+  private final List<String> warnings = new ArrayList<>();
 
   /** The statement's first words, with which its errors begin. */
   private final String title;
@@ -32,6 +51,7 @@ final class AccessParser {
   static boolean isNext(TokenCursor tokens) {
     return tokens.atAny("GRANT", "REVOKE")
         || tokens.at("ALTER", "DATABASE")
+        || tokens.at("ALTER", "DEFAULT", "PRIVILEGES")
         || DatabaseParser.isNext(tokens)
         || (tokens.atAny("CREATE", "ALTER", "DROP") && USER.contains(tokens.peek(1)));
   }
@@ -47,10 +67,15 @@ final class AccessParser {
     AccessCommand command =
         switch (verb) {
           case "GRANT", "REVOKE" -> rights(verb.equals("GRANT"));
-          default -> tokens.accept("DATABASE") ? setting() : user(verb);
+          default -> {
+            if (tokens.accept("DEFAULT", "PRIVILEGES")) {
+              yield defaultRights();
+            }
+            yield tokens.accept("DATABASE") ? setting() : user(verb);
+          }
         };
     require(tokens.atEnd(), "nothing more");
-    return command;
+    return warnings.isEmpty() ? command : new AccessCommand.InPart(command, warnings);
   }
 
   private AccessCommand setting() throws StatementException {
@@ -74,34 +99,79 @@ final class AccessParser {
           new AccessCommand.CreateUser(
               tokens.accept("IF") && tokens.accept("NOT") && tokens.accept("EXISTS"),
               name("a user"),
-              options());
-      case "ALTER" -> new AccessCommand.AlterUser(name("a user"), options());
+              options(true));
+      case "ALTER" -> new AccessCommand.AlterUser(name("a user"), options(false));
       default ->
           new AccessCommand.DropUser(
               tokens.accept("IF") && tokens.accept("EXISTS"), name("a user"));
     };
   }
 
-  private AccessCommand.UserOptions options() throws StatementException {
+  private AccessCommand.UserOptions options(boolean creates) throws StatementException {
     tokens.accept("WITH");
+    require(creates || !tokens.atEnd(), "an option");
     Boolean superuser = null;
+    Boolean login = null;
     boolean setsPassword = false;
     String password = null;
+    List<String> roles = List.of();
     while (!tokens.atEnd()) {
-      if (tokens.accept("SUPERUSER")) {
-        superuser = true;
-      } else if (tokens.accept("NOSUPERUSER")) {
-        superuser = false;
-      } else {
+      if (tokens.atAny("SUPERUSER", "NOSUPERUSER")) {
+        superuser = SqlNames.same("SUPERUSER", tokens.next());
+      } else if (tokens.atAny("LOGIN", "NOLOGIN")) {
+        login = SqlNames.same("LOGIN", tokens.next());
+      } else if (creates && (tokens.accept("IN", "ROLE") || tokens.accept("IN", "GROUP"))) {
+        roles = list(() -> name("a role"));
+      } else if (!acceptIdleOption(creates)) {
         tokens.accept("ENCRYPTED");
         expect("PASSWORD");
         setsPassword = true;
-        if (!tokens.accept("NULL")) {
-          password = password();
-        }
+        password = tokens.accept("NULL") ? null : password();
       }
     }
-    return new AccessCommand.UserOptions(superuser, setsPassword, password);
+    return new AccessCommand.UserOptions(superuser, login, setsPassword, password, roles);
+  }
+
+  /** Skips an option that changes nothing, and refuses a restriction that would not hold. */
+  private boolean acceptIdleOption(boolean creates) throws StatementException {
+    String word = tokens.peek();
+    if (DEFAULTS.contains(word) || NOT_KEPT.contains(word)) {
+      warnIfNotKept(word);
+      tokens.skip(1);
+    } else if (tokens.accept("CONNECTION", "LIMIT")) {
+      refuseUnless(
+          tokens.accept("-") && !tokens.next().isEmpty(),
+          "CONNECTION LIMIT is not supported; limit the size of the user's pool");
+    } else if (tokens.accept("VALID", "UNTIL")) {
+      refuseUnless(
+          SqlNames.same("infinity", tokens.next()),
+          "VALID UNTIL is not supported; run ALTER ROLE … NOLOGIN at that time");
+    } else {
+      refuseUnless(
+          !word.equals("NOINHERIT"),
+          "NOINHERIT is not supported: a user has the rights of all its roles");
+      refuseUnless(
+          !(creates && tokens.atAny("ROLE", "ADMIN", "USER")),
+          "a new role cannot list its members; use GRANT role TO user");
+      refuseUnless(
+          creates || !tokens.atAny("SET", "RESET", "IN"),
+          "roles have no settings; set them in the connection's URL");
+      refuseUnless(!word.equals("RENAME"), "roles cannot be renamed; create another one");
+      return false;
+    }
+    return true;
+  }
+
+  private void warnIfNotKept(String word) {
+    if (NOT_KEPT.contains(word)) {
+      warnings.add(word + " is ignored: it is no right of its own here");
+    }
+  }
+
+  private static void refuseUnless(boolean condition, String why) throws StatementException {
+    if (!condition) {
+      throw Refusal.unsupported(why);
+    }
   }
 
   private String password() throws StatementException {
@@ -118,30 +188,111 @@ final class AccessParser {
   }
 
   private AccessCommand rights(boolean grants) throws StatementException {
-    // The names of databases and schemas are ignored, because a connection has one of each.
-    if (tokens.accept("CREATE")) {
-      if (tokens.accept("ON")) {
-        require(tokens.acceptAny("DATABASE", "SCHEMA"), "SCHEMA");
-        name("a database");
-      }
-      return new AccessCommand.CreateRight(grants, grantees(grants));
-    } else if (!hasOnClause()) {
-      return new AccessCommand.Membership(grants, list(() -> name("a role")), grantees(grants));
+    if (!hasOnClause()) {
+      return tokens.accept("CREATE")
+          ? new AccessCommand.CreateRight(grants, true, grantees(grants))
+          : new AccessCommand.Membership(grants, list(() -> name("a role")), grantees(grants));
     }
+    List<String> privileges = privileges();
+    if (acceptKind("DATABASE") || acceptKind("SCHEMA")) {
+      return databaseRights(grants, only(ON_DATABASES, privileges));
+    } else if (acceptAll("SEQUENCES")) {
+      return new AccessCommand.SequenceRights(
+          grants, only(ON_SEQUENCES, privileges), List.of(), grantees(grants));
+    } else if (acceptKind("SEQUENCE")) {
+      return new AccessCommand.SequenceRights(
+          grants, only(ON_SEQUENCES, privileges), list(this::table), grantees(grants));
+    }
+    List<ObjectName> tables = List.of();
+    if (!acceptAll("TABLES")) {
+      tokens.accept("TABLE");
+      tables = list(this::table);
+    }
+    return new AccessCommand.TableRights(
+        grants, only(ON_TABLES, privileges), tables, grantees(grants));
+  }
+
+  /** Accepts a word such as SCHEMA, unless it is the name of a table. */
+  private boolean acceptKind(String kind) {
+    return !Set.of("TO", "FROM", ",", ".").contains(tokens.peek(1)) && tokens.accept(kind);
+  }
+
+  private boolean acceptAll(String kind) throws StatementException {
+    boolean isAll = tokens.accept("ALL", kind);
+    if (isAll) {
+      skipSchema();
+    }
+    return isAll;
+  }
+
+  /** The names of databases and schemas are ignored, because a connection has one of each. */
+  private void skipSchema() throws StatementException {
+    if (tokens.accept("IN")) {
+      expect("SCHEMA");
+      name("a schema");
+    }
+  }
+
+  /** ALL does not grant CREATE, which unlike PostgreSQL's includes every table's rows. */
+  private AccessCommand databaseRights(boolean grants, List<String> privileges)
+      throws StatementException {
+    name("a database");
+    List<String> grantees = grantees(grants);
+    boolean isAll = privileges.isEmpty();
+    refuseUnless(
+        grants
+            || !(privileges.contains("CONNECT")
+                || privileges.contains("USAGE")
+                || (isAll && grantees.contains("public"))),
+        "every user may connect and use the schema; revoke CREATE or the rights on tables, or run"
+            + " ALTER ROLE … NOLOGIN");
+    if (isAll) {
+      warnings.add(
+          grants
+              ? "ALL does not include CREATE, which allows reading and writing every table here; if"
+                  + " you mean that, GRANT CREATE"
+              : "only CREATE is revoked: every user may connect and use the schema");
+    }
+    return new AccessCommand.CreateRight(
+        grants, privileges.contains("CREATE") || (isAll && !grants), grantees);
+  }
+
+  private AccessCommand defaultRights() throws StatementException {
+    skipSchema();
+    refuseUnless(
+        tokens.accept("GRANT"),
+        "ALTER DEFAULT PRIVILEGES takes neither FOR ROLE nor REVOKE; use GRANT or REVOKE … ON ALL"
+            + " TABLES, which includes future tables");
+    List<String> privileges = privileges();
+    boolean onSequences = tokens.accept("SEQUENCES");
+    refuseUnless(
+        onSequences || tokens.accept("TABLES"),
+        "only tables and sequences have default privileges");
+    return new AccessCommand.DefaultRights(
+        onSequences, only(onSequences ? ON_SEQUENCES : ON_TABLES, privileges), grantees(true));
+  }
+
+  /** Reads the privileges and the ON after them. Returns none for ALL. */
+  private List<String> privileges() throws StatementException {
     List<String> privileges =
         tokens.accept("ALL", "PRIVILEGES") || tokens.accept("ALL")
             ? List.of()
             : list(this::privilege);
+    refuseUnless(!tokens.at("("), "rights on columns are not supported; grant rights on a view");
     expect("ON");
-    List<ObjectName> tables = List.of();
-    if (!tokens.accept("ALL", "TABLES")) {
-      tokens.accept("TABLE");
-      tables = list(this::table);
-    } else if (tokens.accept("IN")) {
-      expect("SCHEMA");
-      name("a schema");
+    return privileges;
+  }
+
+  private List<String> only(Set<String> allowed, List<String> privileges)
+      throws StatementException {
+    for (String privilege : privileges) {
+      if (!allowed.contains(privilege)) {
+        throw Refusal.of(
+            Refusal.SYNTAX, title + ": " + privilege + " is no privilege on such an object");
+      }
+      warnIfNotKept(privilege);
     }
-    return new AccessCommand.TableRights(grants, privileges, tables, grantees(grants));
+    return privileges;
   }
 
   private boolean hasOnClause() {
@@ -151,7 +302,7 @@ final class AccessParser {
 
   private String privilege() throws StatementException {
     require(
-        tokens.atAny("SELECT", "INSERT", "UPDATE", "DELETE", "EXECUTE"),
+        ON_TABLES.contains(tokens.peek()) || ON_DATABASES.contains(tokens.peek()),
         "SELECT, INSERT, UPDATE, DELETE or ALL");
     return SqlNames.upper(tokens.next());
   }
@@ -163,7 +314,15 @@ final class AccessParser {
 
   private List<String> grantees(boolean grants) throws StatementException {
     expect(grants ? "TO" : "FROM");
-    return list(() -> name("a user"));
+    List<String> grantees = list(() -> name("a user"));
+    if (!grants) {
+      // Nobody can pass a right on, so nothing depends on it.
+      tokens.acceptAny("CASCADE", "RESTRICT");
+    } else if (tokens.accept("WITH", "GRANT", "OPTION")
+        || tokens.accept("WITH", "ADMIN", "OPTION")) {
+      warnings.add("the OPTION is ignored: the grantee cannot pass the right on");
+    }
+    return grantees;
   }
 
   private <T> List<T> list(TokenCursor.Rule<T> item) throws StatementException {

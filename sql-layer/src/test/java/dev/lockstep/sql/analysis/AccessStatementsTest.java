@@ -189,7 +189,6 @@ class AccessStatementsTest {
         "GRANT SELECT ON sqlite_lockstep_access TO ann",
         "GRANT SELECT, EXECUTE ON orders TO ann",
         "GRANT SELECT ON orders FROM ann",
-        "GRANT SELECT ON orders TO ann WITH GRANT OPTION",
         "REVOKE SELECT ON orders TO ann",
       })
   void whatIsWrongIsRefusedWithoutThePassword(String sql) {
@@ -254,11 +253,11 @@ class AccessStatementsTest {
         "SELECT * FROM lockstep.statements                  | *32",
         "GRANT SELECT ON log TO public                      | *32",
         "SAVEPOINT a                                        | ",
-        "INSERT INTO log VALUES (nextval('public.\"Seq\"'))  | log=2,seq=5",
-        "INSERT INTO log VALUES (NEXT VALUE FOR seq)        | log=2,seq=5",
+        "INSERT INTO log VALUES (nextval('public.\"Seq\"'))  | log=2,seq=128",
+        "INSERT INTO log VALUES (NEXT VALUE FOR seq)        | log=2,seq=128",
         "INSERT INTO log SELECT nextval(item) FROM orders   | *32",
         "INSERT INTO numbered (x) VALUES ('nextval(')       | numbered=2",
-        "SELECT nextval('seq')                              | seq=5",
+        "SELECT nextval('seq')                              | seq=128",
       })
   void eachStatementNeedsWhatItNames(String sql, String rights) throws Exception {
     RequiredRights required = analyzer.required(analyze(sql));

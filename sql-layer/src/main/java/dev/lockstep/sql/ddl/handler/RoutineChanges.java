@@ -53,6 +53,7 @@ final class RoutineChanges {
     RoutineCommand command = RoutineCommandParser.parse(sql);
     if (command instanceof RoutineCommand.Create create) {
       create(create.routine(), create.orReplace());
+      warnOfInvoker(create.routine(), sql);
     } else if (command instanceof RoutineCommand.Drop drop) {
       drop(drop);
     } else if (command instanceof RoutineCommand.Rename rename) {
@@ -60,6 +61,7 @@ final class RoutineChanges {
     } else if (command instanceof RoutineCommand.Alter alter) {
       create(
           RoutineParser.routine(existing(alter.routine()).sql() + " " + alter.attributes()), true);
+      warnOfInvoker(existing(alter.routine()), sql);
     } else if (command instanceof RoutineCommand.SetOwner owner) {
       existing(owner.routine());
       patch.warn("OWNER TO is ignored: routines have no owners, and GRANT gives rights");
@@ -74,6 +76,14 @@ final class RoutineChanges {
   }
 
   /** Takes a view from a dump, in which the objects that it uses may come later. */
+  private void warnOfInvoker(Routine routine, String sql) {
+    Words words = Words.of(sql);
+    if (routine.isTriggerFunction()
+        && words.contains(new Words.Range(0, words.size()), "SECURITY", "INVOKER")) {
+      patch.warn("SECURITY INVOKER is ignored: a trigger function runs with all rights");
+    }
+  }
+
   private void restore(RoutineView view) throws StatementException, SQLException {
     boolean fits =
         view.isTrigger()

@@ -31,10 +31,6 @@ public final class MissingFeatures {
   private static final List<Feature> STATEMENTS =
       List.of(
           new Feature(
-              begins("GRANT", "REVOKE").and(has("ON SCHEMA", "ON SEQUENCE", "ON ALL SEQUENCES")),
-              "rights on schemas and sequences are not supported; use GRANT CREATE, and grant"
-                  + " SELECT and UPDATE on a sequence as on a table"),
-          new Feature(
               defines("AGGREGATE"),
               "aggregates cannot be defined; pass the result of array_agg to a function"),
           new Feature(
@@ -75,9 +71,6 @@ public final class MissingFeatures {
                   .or(defines("SUBSCRIPTION"))
                   .or(begins("LISTEN", "UNLISTEN", "NOTIFY")),
               "publications and notifications are not supported; use CREATE FEED"),
-          new Feature(
-              begins("ALTER DEFAULT PRIVILEGES"),
-              "default privileges are not supported; use GRANT … ON ALL TABLES"),
           new Feature(
               begins("COPY").and(has("FROM", "TO")),
               "COPY is not supported; use INSERT, or 'lockstep import'"),

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The client's bind parameters, which fill the first registers and are converted beforehand. */
 final class BoundValues {
@@ -90,7 +91,9 @@ final class BoundValues {
         List.of(),
         last.resultTypes(),
         new StatementTypes(last.description().columns(), parameters),
-        Set.of());
+        pieces.stream()
+            .flatMap(piece -> piece.statement().mode().rules().stream())
+            .collect(Collectors.toSet()));
   }
 
   ModeEffects effects(String sql, List<Field> columns) {

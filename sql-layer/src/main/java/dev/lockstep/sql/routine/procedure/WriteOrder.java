@@ -1,6 +1,7 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.trigger.Firing;
 import dev.lockstep.sql.routine.trigger.UsedTables;
@@ -35,17 +36,20 @@ final class WriteOrder {
    *
    * @param name what the refusal calls the piece
    * @param sql its text before the translation
+   * @param sources the names in the FROM clauses of that text
    * @return why it cannot follow the earlier ones, or null
    */
-  String add(String name, String sql, AnalyzedStatement piece, boolean isUpdate)
+  String add(
+      String name, String sql, Set<String> sources, AnalyzedStatement piece, boolean isUpdate)
       throws StatementException, SQLException {
     TableAccess own = translator.tables(piece);
     TableAccess triggers = triggersOf(piece);
     Set<String> changed = own.and(triggers).written();
-    // The check of a foreign key should see the earlier writes, so only named tables count.
     Set<String> seen = new HashSet<>(own.read());
     if (piece.writes()) {
-      seen.retainAll(UsedTables.in(sql, catalog));
+      // The check of a foreign key should see the earlier writes, so only named tables count.
+      boolean readsOthers = piece.callerView() != null || hasView(sources);
+      seen.retainAll(readsOthers ? UsedTables.in(sql, catalog) : sources);
     }
     for (Write first : earlier) {
       Set<String> changedFirst = first.own.and(first.triggers).written();
@@ -73,6 +77,16 @@ final class WriteOrder {
       earlier.add(new Write(name, own, triggers));
     }
     return null;
+  }
+
+  private boolean hasView(Set<String> sources) throws SQLException {
+    for (String name : sources) {
+      CatalogTable table = catalog.table(name);
+      if (table != null && table.view() != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private TableAccess triggersOf(AnalyzedStatement piece) throws StatementException, SQLException {

@@ -161,7 +161,7 @@ public final class WritingCommonTables {
     Piece body = table.body();
     Unit.Translated translated =
         statement.isRecursive() && body.sources().contains(SqlNames.lower(table.name()))
-            ? translate(table.name(), recursion(table), false)
+            ? translate(table.name(), body, recursion(table))
             : translate(table.name(), body);
     String rows = rowsOf(translated);
     if (rows != null) {
@@ -221,18 +221,23 @@ public final class WritingCommonTables {
       }
       sql = "SELECT * FROM (" + sql + ") AS lockstep_rows";
     }
-    return translate(name, with + sql, piece.tree() instanceof StatementTree.Update);
+    return translate(name, piece, with + sql);
   }
 
-  private Unit.Translated translate(String name, String sql, boolean isUpdate)
+  private Unit.Translated translate(String name, Piece piece, String sql)
       throws StatementException, SQLException, Conflict {
-    Unit.Translated piece = program.main.translate(sql);
-    String conflict = order.add(name, sql, piece.statement(), isUpdate);
+    Unit.Translated translated = program.main.translate(sql);
+    Set<String> sources = new HashSet<>(piece.sources());
+    usedBy(piece).stream()
+        .filter(table -> !computed.contains(table))
+        .forEach(table -> sources.addAll(table.body().sources()));
+    boolean isUpdate = piece.tree() instanceof StatementTree.Update;
+    String conflict = order.add(name, sql, sources, translated.statement(), isUpdate);
     if (conflict != null) {
       throw new Conflict(conflict);
     }
-    pieces.add(piece);
-    return piece;
+    pieces.add(translated);
+    return translated;
   }
 
   private String with(List<Table> tables) {

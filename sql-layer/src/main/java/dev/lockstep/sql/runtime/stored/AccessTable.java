@@ -18,6 +18,9 @@ public final class AccessTable {
   /** The role that everybody has. */
   public static final String EVERYBODY = "public";
 
+  /** The kind of the row that keeps a user from logging in, as long as its verifier is not NULL. */
+  public static final String NO_LOGIN = "nologin";
+
   public static final String INSERT_INTO = "INSERT INTO " + TABLE;
 
   public static final String UPDATE = "UPDATE " + TABLE;
