@@ -239,7 +239,7 @@ public final class TextAnalysis implements AutoCloseable {
     if (schema.isStandard()) {
       String plain =
           DefaultSchema.withoutPrefixes(
-              Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)));
+              Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)), schema.name());
       if (present.dialect().isPostgresql()) {
         plain = UnquotedNames.folded(plain);
       }

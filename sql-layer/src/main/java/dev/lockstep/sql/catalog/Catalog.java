@@ -63,6 +63,7 @@ public final class Catalog {
 
   private final UserTypes types;
   private final Routines routines;
+  private final String schemaName;
 
   /** Creates a catalog for work that no client's dialect affects. */
   public Catalog(Connection connection) throws SQLException {
@@ -76,11 +77,24 @@ public final class Catalog {
     List<String> views = standard ? internalViews() : List.of();
     this.types = new UserTypes(views.stream().filter(UserTypes::isView).toList());
     this.routines = new Routines(views);
+    this.schemaName = SchemaName.among(views);
   }
 
   /** Returns the dialect of the client whose statements are translated with this catalog. */
   public ClientDialect dialect() {
     return dialect;
+  }
+
+  /** Returns {@code public}, or the {@linkplain SchemaName name} that a migration has given it. */
+  public String schemaName() {
+    return schemaName;
+  }
+
+  /** Whether this is one of the names of the only schema. */
+  public boolean isThisSchema(String name) {
+    return SqlNames.same(name, schemaName)
+        || SqlNames.same(name, SchemaName.PUBLIC)
+        || SqlNames.same(name, "main");
   }
 
   private List<String> internalViews() throws SQLException {
