@@ -323,11 +323,19 @@ class LockstepStatement implements Statement, SelfWrapper {
    * @param number the zero-based index of the producing statement in the SQL text
    */
   final LockstepResultSet resultSet(
-      StatementResult.RowSet rows, Execution execution, int rowsAtOnce, int number) {
+      StatementResult.RowSet received, Execution execution, int rowsAtOnce, int number) {
+    StatementResult.RowSet rows =
+        connection.isPostgresql()
+            ? new StatementResult.RowSet(
+                received.generatedKeys(),
+                withBoundTypes(received.columns()),
+                received.batch(),
+                received.cursor())
+            : received;
     RowStream stream =
         new RowStream(
             rows,
-            execution == null ? null : execution.cursorOf(rows),
+            execution == null ? null : execution.cursorOf(received),
             this,
             () -> cancelled && !rows.generatedKeys());
     boolean edits = updatable && executed != null && !rows.generatedKeys();
@@ -338,6 +346,11 @@ class LockstepStatement implements Statement, SelfWrapper {
         ? new PostgresResultSet(this, stream, rowsAtOnce, facts, scrolls, editor)
         : new LockstepResultSet(
             this, stream, rowsAtOnce, connection.moments(), facts, scrolls, editor);
+  }
+
+  /** Completes the types of {@link DependentColumns}. */
+  List<Column> withBoundTypes(List<Column> columns) {
+    return DependentColumns.resolved(columns, new Class<?>[0]);
   }
 
   /** Returns the layout for a result of this statement. */

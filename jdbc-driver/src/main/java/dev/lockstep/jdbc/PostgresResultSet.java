@@ -192,7 +192,8 @@ final class PostgresResultSet extends LockstepResultSet {
           hasPgObjects()
               ? pgObjects.create(type(column).name(), getString(column))
               : getString(column);
-      case BOOLEAN, SMALLINT, INTEGER, DOUBLE, CHAR, TEXT, BYTES, ARRAY, UNKNOWN ->
+      case ARRAY -> array(column);
+      case BOOLEAN, SMALLINT, INTEGER, DOUBLE, CHAR, TEXT, BYTES, UNKNOWN ->
           super.getObject(column);
     };
   }

@@ -64,6 +64,10 @@ public record PostgresType(Kind kind, String name, int precision, int scale) {
       return of(StandardTypes.of(type.elementName())).array();
     }
     String name = type.name().toLowerCase(Locale.ROOT);
+    if (name.endsWith("]")) {
+      // An array of several dimensions, or one from before arrays were checked.
+      return of(StandardTypes.of(name.substring(0, Math.max(0, name.indexOf('['))))).array();
+    }
     int length = type.precision() > 0 ? type.precision() : UNLIMITED;
     return switch (name) {
       case "any" -> new PostgresType(Kind.UNKNOWN, "text", UNLIMITED, 0);
@@ -74,7 +78,7 @@ public record PostgresType(Kind kind, String name, int precision, int scale) {
       case "real", "float4" -> new PostgresType(Kind.REAL, "float4", 8, 8);
       case "varchar", "character varying", "char varying", "nvarchar" ->
           new PostgresType(Kind.TEXT, "varchar", length, 0);
-      case "char", "character", "nchar", "bpchar" ->
+      case "char", "character", "nchar", "bpchar", "national char", "national character" ->
           new PostgresType(Kind.CHAR, "bpchar", length, 0);
       case "text", "clob" -> new PostgresType(Kind.TEXT, "text", UNLIMITED, 0);
       case "uuid" -> new PostgresType(Kind.UUID, name, UNLIMITED, 0);

@@ -3,10 +3,12 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.ddl.plan.CompoundDefinition;
 import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
 import dev.lockstep.sql.ddl.plan.NextValues;
+import dev.lockstep.sql.describe.Descriptions;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.syntax.FurtherSchemas;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -81,9 +83,15 @@ final class StandardModeCompiler {
     // The leader recognises this UPDATE by its text, so it is not lowered.
     String nextValue =
         NextValues.asUpdate(written.sql(), written.tree(), compiler.mode().catalog());
-    return nextValue == null
-        ? translate(written)
-        : List.of(compiler.compileOrRefuse(StatementShape.of(nextValue)));
+    if (nextValue == null) {
+      return translate(written);
+    }
+    AnalyzedStatement update = compiler.compileOrRefuse(StatementShape.of(nextValue));
+    if (compiler.dialect().isPostgresql() && written.tree() instanceof StatementTree.Read read) {
+      ModeEffects described = update.mode().withDescription(Descriptions.ofNextValue(read));
+      update = update.withMode(described, update.columns());
+    }
+    return List.of(update);
   }
 
   private List<AnalyzedStatement> translate(ParsedStatement written)

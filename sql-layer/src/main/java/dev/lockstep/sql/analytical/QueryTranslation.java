@@ -2,6 +2,7 @@ package dev.lockstep.sql.analytical;
 
 import dev.lockstep.sql.analytical.QueryTranslator.Scope;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -44,9 +45,10 @@ public final class QueryTranslation {
   /**
    * Respells what SQLite writes otherwise in a statement of the standard mode, before it is bound.
    */
-  public static String respelled(ParsedStatement statement) throws StatementException {
+  public static String respelled(ParsedStatement statement, ClientDialect dialect)
+      throws StatementException {
     try {
-      return Spellings.respell(statement);
+      return Spellings.respell(statement, dialect);
     } catch (UntranslatableException e) {
       throw e.asRefusal();
     }
@@ -135,7 +137,8 @@ public final class QueryTranslation {
   private static ParsedStatement withSimpleEdits(ParsedStatement statement, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
     ParsedStatement respelled =
-        statement.withText(Spellings.respell(statement), Dialect.EXTENDED_SQLITE);
+        statement.withText(
+            Spellings.respell(statement, ClientDialect.LOCKSTEP), Dialect.EXTENDED_SQLITE);
     return respelled.withText(DefaultValues.replace(respelled, schema), Dialect.EXTENDED_SQLITE);
   }
 

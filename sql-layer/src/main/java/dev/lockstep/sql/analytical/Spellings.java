@@ -1,5 +1,6 @@
 package dev.lockstep.sql.analytical;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.UntranslatableException;
@@ -29,19 +30,22 @@ final class Spellings extends TreeWalker<UntranslatableException> {
 
   private final String sql;
   private final EditedText text;
+  private final ClientDialect dialect;
   private Target target;
   private long copiedCharacters;
 
   /** Whether the walk is inside an expression, where no label of a subquery can be seen. */
   private boolean inExpression;
 
-  private Spellings(String sql) {
+  private Spellings(String sql, ClientDialect dialect) {
+    this.dialect = dialect;
     this.sql = sql;
     this.text = new EditedText(sql);
   }
 
-  static String respell(ParsedStatement statement) throws UntranslatableException {
-    Spellings spellings = new Spellings(statement.sql());
+  static String respell(ParsedStatement statement, ClientDialect dialect)
+      throws UntranslatableException {
+    Spellings spellings = new Spellings(statement.sql(), dialect);
     statement.synonyms().forEach(spellings.text::replace);
     spellings.statement(statement.tree());
     return spellings.text.current();
@@ -81,7 +85,7 @@ final class Spellings extends TreeWalker<UntranslatableException> {
   protected void output(Output output) throws UntranslatableException {
     super.output(output);
     if (!inExpression) {
-      KeptLabels.keep(output, text);
+      KeptLabels.keep(output, text, dialect);
     }
   }
 

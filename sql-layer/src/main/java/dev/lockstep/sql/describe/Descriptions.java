@@ -16,6 +16,7 @@ import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.syntax.PostgresLabels;
+import dev.lockstep.sql.syntax.StatementTree;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class Descriptions {
       throws SQLException {
     DescribedTypes types = new DescribedTypes();
     boolean isPostgresql = statement.site().dialect().isPostgresql();
-    PostgresTypes exact = new PostgresTypes(statement.site().catalog(), types);
+    PostgresTypes exact = new PostgresTypes(statement, types);
     List<String> labels = isPostgresql ? labelsOf(statement) : List.of();
     Nulls nulls = new Nulls();
     List<ResultColumn> columns = new ArrayList<>();
@@ -67,6 +68,13 @@ public final class Descriptions {
       }
     }
     return labels;
+  }
+
+  /** Describes a query that only takes a sequence's next value, under PostgreSQL's dialect. */
+  public static StatementTypes ofNextValue(StatementTree.Read read) {
+    String label = PostgresLabels.of(read.query().selects().get(0).outputs().get(0));
+    return new StatementTypes(
+        List.of(new ResultColumn(ValueType.BIGINT, Nullability.NEVER, false, label)), List.of());
   }
 
   /** Describes the call of a routine. */

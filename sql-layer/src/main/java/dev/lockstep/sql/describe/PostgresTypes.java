@@ -1,6 +1,7 @@
 package dev.lockstep.sql.describe;
 
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
@@ -18,11 +19,15 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,26 +57,72 @@ final class PostgresTypes {
   private static final Pattern SINGLE_PRECISION =
       Pattern.compile("(?i)REAL|FLOAT4|FLOAT\\s*+\\(\\s*+(1?\\d|2[0-4])\\s*+\\)");
 
+  private static final int TERMS_MAX = 16;
+
   private final Catalog catalog;
+  private final String source;
   private final DescribedTypes described;
 
   /** A column can be read many times by each of many queries. */
   private final Map<Bound, Numeric> numbers = new IdentityHashMap<>();
 
-  PostgresTypes(Catalog catalog, DescribedTypes described) {
-    this.catalog = catalog;
+  PostgresTypes(BoundStatement statement, DescribedTypes described) {
+    this.catalog = statement.site().catalog();
+    this.source = statement.source();
     this.described = described;
   }
 
+  /**
+   * Returns the type of a result. If bound values decide it, the numbers of their parameters follow
+   * the narrowest type that it can have, as in {@code INTEGER?2} for {@code qty * ?2}.
+   */
   ValueType ofResult(Relation.Column column) throws SQLException {
+    List<Bound> terms = new ArrayList<>();
+    if (column.type().is(Kind.DYNAMIC)) {
+      column.lineage().values().forEach(value -> addTerms(value, terms));
+    }
+    Set<Integer> parameters =
+        new TreeSet<>(column.type().is(Kind.DECIMAL) ? column.type().parameters() : Set.of());
+    terms.stream()
+        .filter(term -> term.form() == Form.PARAMETER)
+        .forEach(term -> parameters.add(Integer.valueOf(term.name())));
+    terms.removeIf(term -> term.form() == Form.PARAMETER || term.is(Kind.NULL));
+    if (parameters.isEmpty() || !terms.stream().allMatch(term -> term.type().isNumber())) {
+      return ofFixed(column);
+    }
+    String narrowest =
+        column.type().is(Kind.DECIMAL)
+            ? ofFixed(column).declaration()
+            : terms.isEmpty() ? ValueType.ANY.declaration() : common(terms, Numeric.NUMERIC).name();
+    return ValueType.declared(
+        narrowest + parameters.stream().map(number -> "?" + number).collect(Collectors.joining()));
+  }
+
+  /** Collects the operands whose common type is that of an expression without a type. */
+  private static void addTerms(Bound value, List<Bound> terms) {
+    List<Bound> operands =
+        value.form() == Form.ARITHMETIC || value.form() == Form.SIGN
+            ? value.operands()
+            : Alternatives.of(value);
+    if (operands.isEmpty() || !value.is(Kind.DYNAMIC) || terms.size() > TERMS_MAX) {
+      terms.add(value);
+    } else {
+      operands.forEach(operand -> addTerms(operand, terms));
+    }
+  }
+
+  private ValueType ofFixed(Relation.Column column) throws SQLException {
     SqlType type = column.type();
     ColumnType bound = Padding.resultType(type);
     return switch (type.kind()) {
       case INTEGER, DECIMAL, REAL -> ValueType.declared(nameOf(number(column), bound, column));
       case TEXT -> {
-        ValueType named = described.of(column);
-        boolean isText = named.family() != Family.BLOB && !type.isFixedLength();
-        yield isText && !type.isVarying() ? ValueType.TEXT : isText ? varchar(type) : named;
+        if (type.isFixedLength()) {
+          yield ValueType.declared(bound.size() < 0 ? "BPCHAR" : bound.sql());
+        }
+        // The binder takes substr() of a blob for a text.
+        boolean isBlob = described.of(column).family() == Family.BLOB;
+        yield isBlob ? ValueType.BLOB : type.isVarying() ? varchar(type) : ValueType.TEXT;
       }
       case TIMESTAMP -> ValueType.declared(type.toConversionTarget().sql());
       case NULL -> ValueType.TEXT;
@@ -94,10 +145,11 @@ final class PostgresTypes {
     };
   }
 
-  /** Whether a result is a table's column that a sequence fills. */
+  /** Whether a result is a table's column that a sequence fills, and is not read through a view. */
   private boolean isSerial(Lineage lineage) throws SQLException {
     if (lineage.stored() == null) {
       return lineage.values().size() == 1
+          && lineage.values().get(0).source().equals(source)
           && lineage.values().get(0).ungrouped().meaning() instanceof Reference name
           && isSerial(name.column().lineage());
     }
@@ -217,6 +269,8 @@ final class PostgresTypes {
       case "extract" -> Numeric.NUMERIC;
       case "date_part" -> Numeric.FLOAT8;
       case "abs" -> argument;
+      case "variance", "var_pop", "var_samp", "stddev", "stddev_pop", "stddev_samp" ->
+          argument.isFloat() ? Numeric.FLOAT8 : Numeric.NUMERIC;
       case "mod", "gcd", "lcm" -> isInlined ? null : common(call.operands(), bound);
       case "sum" ->
           switch (argument) {

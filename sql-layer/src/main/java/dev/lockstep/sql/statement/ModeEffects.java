@@ -62,6 +62,11 @@ public record ModeEffects(
         originalSql, parameters, checks, all, oneTimeWarnings, resultTypes, description, rules);
   }
 
+  public ModeEffects withDescription(StatementTypes other) {
+    return new ModeEffects(
+        originalSql, parameters, checks, warnings, oneTimeWarnings, resultTypes, other, rules);
+  }
+
   /** Returns a column with the label and type that the client's dialect gives it. */
   public ColumnInfo shown(List<ColumnInfo> compiled, int index) {
     ColumnInfo column = compiled.get(index);

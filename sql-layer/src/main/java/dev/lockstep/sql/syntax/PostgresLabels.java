@@ -32,6 +32,7 @@ public final class PostgresLabels {
       case NOW, ARRAY, ROW, EXISTS ->
           SqlNames.lower(value.form() == Form.NOW ? value.name() : value.form().name());
       case NEXT_VALUE -> "nextval";
+      case OPERATOR -> value.name().equals("AT TIME ZONE") ? "timezone" : null;
       case CAST, POSTFIX_CAST, GROUP, COLLATE, SUBSCRIPT -> nameOf(value.operand(0));
       case SEARCHED_CASE, SIMPLE_CASE -> {
         int count = value.operands().size();

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  *   <li>{@code refused 0AL01:} Lockstep fails with this SQLSTATE, and PostgreSQL is not asked
  *   <li>{@code warns:} Lockstep also gives a warning
  *   <li>{@code unordered:} the rows are sorted before they are compared
+ *   <li>{@code dialect:} it needs {@code dialect=postgresql}, and is skipped without
  * </ul>
  */
 record Script(String name, List<String> lines) {
@@ -41,7 +42,7 @@ record Script(String name, List<String> lines) {
   private static final String PARAMETER = "? ";
   private static final int TITLE_CHARACTERS_MAX = 72;
   private static final Pattern PREFIX =
-      Pattern.compile("(?:(fails|refused) (\\w{5})|(warns|unordered)):\\s+");
+      Pattern.compile("(?:(fails|refused) (\\w{5})|(warns|unordered|dialect)):\\s+");
 
   /**
    * One statement of a script.

@@ -7,16 +7,23 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.function.BiConsumer;
 
 /** One node, which gives each script an empty database in the standard mode. */
 final class ScriptNode implements AutoCloseable {
   static final String WITH_DIALECT = "dialect=postgresql";
   static final String WITHOUT_DIALECT = "sqlMode=standard";
-  private static final String PATIENCE = "&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+  private static final int DATABASES_AHEAD = 3;
+  static final String PATIENCE = "&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
 
   private final LocalCluster cluster;
-  private int databases;
+
+  /** A new database needs a second or two to agree on its format, so some are made ahead. */
+  private final Deque<String> urls = new ArrayDeque<>();
+
+  private int created;
 
   ScriptNode(Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
@@ -25,12 +32,19 @@ final class ScriptNode implements AutoCloseable {
   void run(Script script, String property, BiConsumer<Case, Answer> answers) throws SQLException {
     String options = "?" + property + PATIENCE;
     Reading reading = property.equals(WITH_DIALECT) ? Reading.EXACT : Reading.OBJECTS;
-    String database = script.name().replace('-', '_') + "_" + ++databases;
-    String url = cluster.createDatabase(database);
+    while (urls.size() <= DATABASES_AHEAD) {
+      urls.add(cluster.createDatabase("script" + ++created));
+    }
+    String url = urls.remove();
+    String database = "script" + (created - urls.size());
     try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + options);
         Statement administration = first.createStatement()) {
       try (Connection connection = DriverManager.getConnection(url + options)) {
-        script.cases().forEach(each -> answers.accept(each, Answer.of(connection, each, reading)));
+        for (Case each : script.cases()) {
+          if (reading == Reading.EXACT || !each.prefix().equals("dialect")) {
+            answers.accept(each, Answer.of(connection, each, reading));
+          }
+        }
       }
       administration.execute("DROP DATABASE \"" + database + "\"");
     }

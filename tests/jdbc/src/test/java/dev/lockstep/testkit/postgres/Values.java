@@ -100,7 +100,7 @@ final class Values {
   }
 
   private static Object comparable(String text) {
-    String canonical = canonical(text);
+    String canonical = canonical(UNUSUAL_OBJECT.matcher(text).replaceFirst(""));
     return NUMBER.matcher(canonical).matches() ? new BigDecimal(canonical) : canonical;
   }
 
