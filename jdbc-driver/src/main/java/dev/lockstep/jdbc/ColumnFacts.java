@@ -142,6 +142,10 @@ final class ColumnFacts {
     return described;
   }
 
+  private static List<String> labelsOf(List<Column> columns) {
+    return columns.stream().map(Column::label).toList();
+  }
+
   /**
    * Fetches the descriptions of the result columns from a node. Returns an empty list if they no
    * longer match the result, because the schema has changed since the statement ran.
@@ -157,6 +161,9 @@ final class ColumnFacts {
       throw e;
     }
     List<Column> now = answer.columns().stream().map(DescribedColumn::column).toList();
-    return now.equals(columns) ? answer.columns() : List.of();
+    // Under the dialect, bound values may have completed the types, so only the labels must match.
+    boolean matches =
+        isPostgresql() ? labelsOf(now).equals(labelsOf(columns)) : now.equals(columns);
+    return matches ? answer.columns() : List.of();
   }
 }

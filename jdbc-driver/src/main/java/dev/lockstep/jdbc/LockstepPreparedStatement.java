@@ -110,6 +110,11 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     return ResultLayout.cached(sql, columns, lockstepConnection().isStandardMode());
   }
 
+  @Override
+  List<Column> withBoundTypes(List<Column> columns) {
+    return DependentColumns.resolved(columns, classes);
+  }
+
   // ---- execution
 
   @Override
@@ -346,7 +351,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     return described.isEmpty()
         ? null
         : LockstepResultSetMetaData.of(
-            described.stream().map(DescribedColumn::column).toList(),
+            withBoundTypes(described.stream().map(DescribedColumn::column).toList()),
             new ColumnFacts(lockstepConnection(), sql, described));
   }
 

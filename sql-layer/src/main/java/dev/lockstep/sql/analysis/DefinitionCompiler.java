@@ -187,7 +187,10 @@ final class DefinitionCompiler {
     } else if (compiler.mode().catalog().isUsed(table.head().name().name())) {
       return List.of(whole);
     }
-    List<String> parts = typing().fromQuery(sql, table, query.sql(), query.mode().resultTypes());
+    List<String> parts =
+        typing()
+            .fromQuery(
+                sql, table, query.sql(), query.mode().resultTypes(), query.mode().description());
     return List.of(
         compiler.compile(StatementShape.of(parts.get(0))).withPlain(whole.plain()),
         AnalyzedStatement.ofDefinition(parts.get(1)));

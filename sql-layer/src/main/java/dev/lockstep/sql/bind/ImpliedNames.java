@@ -56,8 +56,6 @@ final class ImpliedNames extends TreeWalker<RuntimeException> {
     if (dialect.isPostgresql()) {
       if (statement.tree() instanceof Definition.CreateView view && view.columns().isEmpty()) {
         found.sources.add(view.query());
-      } else if (statement.tree() instanceof Definition.CreateTableAs table) {
-        found.sources.add(table.query());
       }
       found.sources.forEach(query -> addUniqueLabels(query.selects().get(0), names));
     }

@@ -8,6 +8,7 @@ import dev.lockstep.sql.ddl.plan.Skeleton;
 import dev.lockstep.sql.error.InvalidStatementException;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.standard.StandardTranslator;
@@ -79,7 +80,11 @@ public final class TypedDefinitions implements ColumnTyping {
    * @param types those of its columns, as far as they are known
    */
   public List<String> fromQuery(
-      String sql, Definition.CreateTableAs table, String query, List<ColumnType> types)
+      String sql,
+      Definition.CreateTableAs table,
+      String query,
+      List<ColumnType> types,
+      StatementTypes described)
       throws StatementException, SQLException {
     ObjectName name = table.head().name();
     List<String> labels;
@@ -91,8 +96,18 @@ public final class TypedDefinitions implements ColumnTyping {
     List<String> columns = new ArrayList<>();
     for (int i = 0; i < labels.size(); i++) {
       ColumnType type = i < types.size() ? types.get(i) : ColumnType.ANY;
-      columns.add(
-          SqlNames.quoted(labels.get(i)) + (type.equals(ColumnType.ANY) ? "" : " " + type.sql()));
+      String label = labels.get(i);
+      String declaration = type.equals(ColumnType.ANY) ? "" : " " + type.sql();
+      if (described.hasLabels()) {
+        label = described.columns().get(i).label();
+        declaration =
+            switch (described.columns().get(i).type().declaration()) {
+              case "FLOAT8" -> " DOUBLE PRECISION";
+              case "SERIAL", "INTEGER" -> " INTEGER";
+              default -> declaration;
+            };
+      }
+      columns.add(SqlNames.quoted(label) + declaration);
     }
     return List.of(
         TypedTable.ofStored(

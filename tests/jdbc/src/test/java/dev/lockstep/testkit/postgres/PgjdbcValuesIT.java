@@ -131,7 +131,7 @@ final class PgjdbcValuesIT {
                   + " NUMERIC(6,2) DEFAULT 1)");
           for (String change :
               List.of(
-                  "INSERT INTO ticket DEFAULT VALUES; -- one",
+                  "INSERT INTO ticket DEFAULT VALUES;",
                   "INSERT INTO ticket (title) VALUES ('returning') RETURNING id AS key",
                   "WITH one AS (SELECT 1 AS n) UPDATE ticket SET price = 2 WHERE id IN (SELECT n"
                       + " FROM one)",
