@@ -22,8 +22,8 @@ SELECT sum(id), max(id), sum(small), max(small), sum(price), sum(single), max(si
 > sum numeric | max int8 | sum int8 | max int2 | sum numeric | sum float4 | max float4 | sum float8
 > 1 | 1 | 2 | 2 | 19.90 | 0.1 | 0.1 | 1e+15
 SELECT small + small, small + 1, -small, single + single, 0.5::real, 1e-5::float8, 1234567::real FROM visit
-> ?column? int2 | ?column? int4 | ?column? int2 | ?column? float4 | ?column? float8 | float4 float4 | float8 float8 | float4 float4
-> 4 | 3 | -2 | 0.2 | 0.20000000298023224 | 0.5 | 1e-05 | 1.234567e+06
+> ?column? int2 | ?column? int4 | ?column? int2 | ?column? float4 | float4 float4 | float8 float8 | float4 float4
+> 4 | 3 | -2 | 0.2 | 0.5 | 1e-05 | 1.234567e+06
 SELECT 1, 'a', NULL, TRUE, 1::bigint, id::text, CAST(1 AS decimal(4,1)), DATE '2026-01-31', (id), id + 1 FROM tag
 > ?column? int4 | ?column? text | ?column? text | ?column? bool | int8 int8 | id text | numeric numeric | date date | id serial | ?column? int4
 > 1 | a | NULL | t | 1 | 1 | 1.0 | 2026-01-31 | 1 | 2

@@ -116,7 +116,8 @@ public final class Descriptions {
 
   private static ValueType typeOf(ParameterCoercion coercion, ValueType inContext) {
     return switch (coercion.use()) {
-      case ASSIGN, CAST, CAST_FOR_DATE, ADD -> DescribedTypes.spelled(coercion.type(), inContext);
+      case ASSIGN, CAST, CAST_FOR_DATE, ADD, LIMIT, OFFSET ->
+          DescribedTypes.spelled(coercion.type(), inContext);
       case COMPARE, CONCAT ->
           DescribedTypes.spelled(DescribedTypes.unlimited(coercion.type()), inContext);
       // Any number will do.

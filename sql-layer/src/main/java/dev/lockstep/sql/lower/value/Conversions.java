@@ -59,7 +59,8 @@ public final class Conversions {
     String arguments = sql + ", '" + type.sql() + "'";
     return switch (use) {
       case ASSIGN -> "lockstep_as(" + arguments + ", " + Coercion.literal(column) + ")";
-      case ADD, COMPUTE, CONCAT -> throw new IllegalArgumentException(use + " needs a bound value");
+      case ADD, COMPUTE, CONCAT, LIMIT, OFFSET ->
+          throw new IllegalArgumentException(use + " needs a bound value");
       case CAST, CAST_FOR_DATE -> "lockstep_cast(" + arguments + ")";
       case COMPARE -> "lockstep_comparand(" + arguments + ")";
     };

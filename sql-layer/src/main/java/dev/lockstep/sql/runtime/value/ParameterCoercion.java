@@ -25,7 +25,11 @@ public record ParameterCoercion(int number, ColumnType type, Use use, String col
     /** The value is an operand of {@code lockstep_number()}. */
     COMPUTE,
     /** The value is an argument of {@code concat}, which writes booleans as t and f. */
-    CONCAT;
+    CONCAT,
+    /** The value limits the number of rows. NULL means no limit. */
+    LIMIT,
+    /** The value is a number of rows to skip. NULL means none. */
+    OFFSET;
 
     /** Converts a value to the form that this use requires for the given type. */
     public Object convert(Object value, ColumnType type, String column)
@@ -40,6 +44,8 @@ public record ParameterCoercion(int number, ColumnType type, Use use, String col
         case ADD -> Coercion.addend(value, type, column);
         case CAST, CAST_FOR_DATE -> Coercion.cast(value, type);
         case COMPUTE -> value;
+        case LIMIT -> value == null ? (Object) (-1L) : Coercion.cast(value, type);
+        case OFFSET -> value == null ? (Object) 0L : Coercion.cast(value, type);
         case COMPARE, CONCAT -> Coercion.comparand(value, type, column);
       };
     }

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  *   <li>{@code refused 0AL01:} Lockstep fails with this SQLSTATE, and PostgreSQL is not asked
  *   <li>{@code warns:} Lockstep also gives a warning
  *   <li>{@code unordered:} the rows are sorted before they are compared
- *   <li>{@code dialect:} it needs {@code dialect=postgresql}, and is skipped without
+ *   <li>{@code dialect 0AL01:} without {@code dialect=postgresql}, Lockstep fails with this
+ *       SQLSTATE
  * </ul>
  */
 record Script(String name, List<String> lines) {
@@ -42,14 +43,14 @@ record Script(String name, List<String> lines) {
   private static final String PARAMETER = "? ";
   private static final int TITLE_CHARACTERS_MAX = 72;
   private static final Pattern PREFIX =
-      Pattern.compile("(?:(fails|refused) (\\w{5})|(warns|unordered|dialect)):\\s+");
+      Pattern.compile("(?:(fails|refused) (\\w{5})|(warns|unordered|dialect \\w{5})):\\s+");
 
   /**
    * One statement of a script.
    *
    * @param title names the case in the {@link KnownDifferences}
    * @param end the index of the line after the statement and its parameters
-   * @param prefix the first word of the prefix, or empty
+   * @param prefix the prefix without the SQLSTATE of a failure, or empty
    * @param records the answer in UTC, and those in other zones that differ from it
    */
   record Case(
@@ -63,9 +64,11 @@ record Script(String name, List<String> lines) {
       return records.getOrDefault(zone, records.get(Zone.UTC));
     }
 
-    /** Returns the record in UTC as {@link Reading#OBJECTS} reads it. */
+    /** Returns what {@link Reading#OBJECTS} must read in UTC without the dialect. */
     Answer expected() {
-      return recordIn(Zone.UTC).asObjects().inOrderOf(this);
+      return prefix.startsWith("dialect ")
+          ? Answer.failure(prefix.substring("dialect ".length()), "")
+          : recordIn(Zone.UTC).asObjects().inOrderOf(this);
     }
   }
 

@@ -40,11 +40,7 @@ final class ScriptNode implements AutoCloseable {
     try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + options);
         Statement administration = first.createStatement()) {
       try (Connection connection = DriverManager.getConnection(url + options)) {
-        for (Case each : script.cases()) {
-          if (reading == Reading.EXACT || !each.prefix().equals("dialect")) {
-            answers.accept(each, Answer.of(connection, each, reading));
-          }
-        }
+        script.cases().forEach(each -> answers.accept(each, Answer.of(connection, each, reading)));
       }
       administration.execute("DROP DATABASE \"" + database + "\"");
     }
