@@ -27,9 +27,10 @@ record ExplainPlan(StatementCompiler compiler) {
       } else if (clause.analyze()) {
         checkMayRun(explaining);
       }
-      return explaining.withPlanRequest(
+      PlanRequest request =
           new PlanRequest(
-              clause.analyze(), clause.verbose(), compiler.dialect(), tables(explaining)));
+              clause.analyze(), clause.verbose(), compiler.dialect(), tables(explaining));
+      return explaining.map(each -> each.withPlanRequest(request));
     } catch (StatementException e) {
       throw e.tracedBack(sql, shape.sql());
     }

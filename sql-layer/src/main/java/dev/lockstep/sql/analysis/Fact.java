@@ -12,6 +12,7 @@ import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.DescribedStatement;
 import dev.lockstep.sql.statement.RequiredRights;
+import dev.lockstep.sql.statement.Variant;
 import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.StatementSplitter;
 import java.util.Optional;
@@ -71,7 +72,12 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
 
   /** A short {@code SELECT *} can have hundreds of columns. */
   private static long weighColumns(AnalyzedStatement statement) {
-    return NAME_CHARACTERS * statement.columns().size() + weighProgram(statement);
+    return NAME_CHARACTERS * statement.columns().size()
+        + weighProgram(statement)
+        + statement.variants().stream()
+            .map(Variant::statement)
+            .mapToLong(variant -> variant.sql().length() + weighColumns(variant))
+            .sum();
   }
 
   /** The text of a call says nothing about the size of its program. */

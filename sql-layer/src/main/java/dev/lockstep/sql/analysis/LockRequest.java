@@ -3,6 +3,7 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.AddedQueries;
 import dev.lockstep.sql.statement.RowLock;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.LockingClause;
@@ -98,7 +99,8 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
 
     Select select = tree.selects().get(0);
     int itemsEnd = select.outputs().get(select.outputs().size() - 1).span().end();
-    int sourceEnd = select.from().get(select.from().size() - 1).span().end();
+    Select filter = filterOf(select);
+    int sourceEnd = filter.from().get(filter.from().size() - 1).span().end();
     List<RowLock.Key> keys = LockedTables.keys(tree, tables, connection);
     RowLock lock =
         new RowLock(
@@ -107,13 +109,28 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
             keys,
             sql.substring(tree.span().start(), itemsEnd),
             fromFirstToken(sql.substring(itemsEnd, sourceEnd)),
-            select.where() == null ? "" : select.where().span().in(sql),
-            fromFirstToken(sql.substring(select.span().end(), tree.span().end())),
+            filter.where() == null ? "" : filter.where().span().in(sql),
+            fromFirstToken(sql.substring(filter.span().end(), tree.span().end())),
             null);
     if (keys.isEmpty() || !new Catalog(connection).compiles(lock.withKeys(Map.of()))) {
       throw Refusal.unsupported("FOR UPDATE of something else than rows of tables");
     }
     return lock;
+  }
+
+  /**
+   * Returns the SELECT that has the written WHERE. Locked rows must be left out there, before any
+   * LIMIT counts them.
+   */
+  private static Select filterOf(Select select) {
+    Expression where = select.where();
+    QueryTree list =
+        where == null || where.ungrouped().operands().size() != 2
+            ? null
+            : where.ungrouped().operand(1).query();
+    return list != null && WrittenQueries.defines(list, AddedQueries.CANDIDATES)
+        ? list.with().get(0).query().selects().get(0)
+        : select;
   }
 
   /** Whether each result row stands for one row of the FROM clause. */

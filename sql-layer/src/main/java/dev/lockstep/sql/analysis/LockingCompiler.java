@@ -80,7 +80,7 @@ final class LockingCompiler {
 
     if (statement.tree().explained() instanceof StatementTree.Read read
         && isSame(read.query(), query)) {
-      return lockRows(analyzeWithout(clauses, statement.sql()), request);
+      return analyzeWithout(clauses, statement.sql()).map(each -> lockRows(each, request));
     }
     if (request == null) {
       throw Refusal.unsupported(
@@ -91,8 +91,8 @@ final class LockingCompiler {
       throw LockRequest.inSubquery();
     }
     SubqueryLock subquery = SubqueryLock.of(change, query, request);
-    AnalyzedStatement write = analyzeWithout(clauses, statement.sql());
-    return write.withLock(subquery.lock(write, connection));
+    return analyzeWithout(clauses, statement.sql())
+        .map(write -> write.withLock(subquery.lock(write, connection)));
   }
 
   /**

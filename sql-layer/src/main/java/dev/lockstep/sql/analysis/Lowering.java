@@ -3,9 +3,12 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.standard.TranslatedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.Variant;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The last stages of the standard mode: binds and lowers a statement, and compiles the result. */
 record Lowering(StatementCompiler compiler) {
@@ -19,10 +22,30 @@ record Lowering(StatementCompiler compiler) {
       throw new StatementException(SqliteCompiler.statementError(e));
     }
     try {
-      AnalyzedStatement compiled = compiler.compileOrRefuse(StatementShape.of(lowered.sql()));
-      return new ModeFacts(statement.sql(), lowered).appliedTo(compiled);
+      return compile(statement, lowered).withVariants(variants(statement, lowered));
     } catch (StatementException e) {
       throw e.tracedBack(lowered.sql(), statement.sql());
     }
+  }
+
+  private AnalyzedStatement compile(ParsedStatement statement, TranslatedStatement lowered)
+      throws StatementException, SQLException {
+    AnalyzedStatement compiled = compiler.compileOrRefuse(StatementShape.of(lowered.sql()));
+    return new ModeFacts(statement.sql(), lowered).appliedTo(compiled);
+  }
+
+  /** Values are converted before a variant is chosen, so it must convert them alike. */
+  private List<Variant> variants(ParsedStatement statement, TranslatedStatement general)
+      throws StatementException, SQLException {
+    List<Variant> variants = new ArrayList<>();
+    for (var entry : general.variants().entrySet()) {
+      TranslatedStatement special = entry.getValue();
+      if (!special.sql().equals(general.sql())
+          && special.parameters().equals(general.parameters())
+          && general.checks().containsAll(special.checks())) {
+        variants.add(new Variant(entry.getKey(), compile(statement, special)));
+      }
+    }
+    return variants;
   }
 }

@@ -83,7 +83,7 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
               after,
               useOf(span, change),
               alone.getParameterMetaData().getParameterCount(),
-              collations(lock, alone.getMetaData().getColumnCount(), connection)));
+              collations(query, sql, alone.getMetaData().getColumnCount(), connection)));
     }
   }
 
@@ -167,8 +167,9 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
   }
 
   /** Finds the collation of each column by how it compares a sample. Reads no stored row. */
-  private static List<String> collations(RowLock lock, int count, Connection connection)
-      throws SQLException {
+  private static List<String> collations(
+      QueryTree subquery, String text, int count, Connection connection) throws SQLException {
+    List<QueryTree.Join> from = subquery.selects().get(0).from();
     List<String> columns = IntStream.range(0, count).mapToObj(i -> "c" + i).toList();
     String tests =
         columns.stream()
@@ -177,12 +178,11 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
                     ::formatted)
             .collect(Collectors.joining(", "));
     String sql =
-        ("WITH lockstep_sample(%s) AS MATERIALIZED (SELECT * FROM (%s %s LIMIT 0)"
+        ("WITH lockstep_sample(%s) AS MATERIALIZED (SELECT * FROM (%s LIMIT 0)"
                 + " UNION ALL SELECT 'a'%s) SELECT %s FROM lockstep_sample")
             .formatted(
                 String.join(", ", columns),
-                lock.items(),
-                lock.source(),
+                text.substring(subquery.span().start(), from.get(from.size() - 1).span().end()),
                 ", 'a'".repeat(count - 1),
                 tests);
     try (PreparedStatement query = connection.prepareStatement(sql);

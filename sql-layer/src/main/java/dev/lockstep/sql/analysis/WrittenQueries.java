@@ -14,9 +14,6 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
   /** The common table with which a subquery is checked for having at most one row. */
   private static final String SCALAR = "lockstep_scalar";
 
-  /** The column of {@link dev.lockstep.sql.text.TwoPhaseUpdate#FROM}. */
-  private static final String ONE_ROW = "lockstep_one";
-
   private final List<QueryTree> queries = new ArrayList<>();
 
   private WrittenQueries() {}
@@ -33,7 +30,9 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
 
   @Override
   public void query(QueryTree query) {
-    if (!query.locks().isEmpty() || (hasSelect(query) && !isAdded(query))) {
+    if (defines(query, AddedQueries.COPY) || defines(query, AddedQueries.CANDIDATES)) {
+      return;
+    } else if (!query.locks().isEmpty() || (hasSelect(query) && !isAdded(query))) {
       queries.add(query);
     }
     super.query(query);
@@ -49,9 +48,13 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
                         || !select.from().get(0).span().equals(select.span())));
   }
 
+  static boolean defines(QueryTree query, String table) {
+    return query.with().stream().anyMatch(each -> SqlNames.same(table, each.name()));
+  }
+
   private static boolean isAdded(QueryTree query) {
     QueryTree.Select select = query.selects().get(0);
-    return query.with().stream().anyMatch(table -> SqlNames.same(SCALAR, table.name()))
+    return defines(query, SCALAR)
         || select.from().stream()
             .anyMatch(
                 join ->
@@ -60,7 +63,7 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
         || select.outputs().stream()
             .anyMatch(
                 output ->
-                    SqlNames.same(ONE_ROW, output.alias())
+                    SqlNames.same(AddedQueries.ONE_ROW, output.alias())
                         || AddedQueries.DELETED.equals(output.alias()));
   }
 }

@@ -252,6 +252,7 @@ final class ChangeBinder {
         expressions.source(),
         expressions.site(),
         table,
+        changed,
         with,
         from,
         assignments,

@@ -58,6 +58,7 @@ public final class Catalog {
   private final Connection connection;
   private final Map<String, CatalogTable> tables = new HashMap<>();
   private final Map<String, TableModel> writtenTables = new HashMap<>();
+  private final TableIndexes indexes = new TableIndexes(this);
   private final boolean standard;
   private final ClientDialect dialect;
 
@@ -96,6 +97,10 @@ public final class Catalog {
     return rows("SELECT sql FROM main.sqlite_schema WHERE type = ?", "trigger").stream()
         .map(row -> row.get(0))
         .toList();
+  }
+
+  public TableIndexes indexes() {
+    return indexes;
   }
 
   public Routines routines() {
@@ -440,7 +445,7 @@ public final class Catalog {
     return !rows(query, name).isEmpty();
   }
 
-  private List<List<String>> rows(String query, String name) throws SQLException {
+  List<List<String>> rows(String query, String name) throws SQLException {
     List<List<String>> rows = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(query)) {
       statement.setString(1, name);

@@ -3,6 +3,7 @@ package dev.lockstep.sql.catalog;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.IndexKey;
@@ -11,7 +12,10 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +43,19 @@ public final class IndexTerms {
         .toList();
   }
 
+  /** Reads a CREATE INDEX, or returns null. */
+  static @Nullable IndexTerms of(String sql) {
+    return of(sql, false);
+  }
+
   private static @Nullable IndexTerms ofUnique(String sql) {
+    return of(sql, true);
+  }
+
+  private static @Nullable IndexTerms of(String sql, boolean mustBeUnique) {
     try {
       return ParsedStatement.of(sql, Dialect.SQLITE).tree() instanceof Definition.CreateIndex index
-              && index.unique()
+              && (index.unique() || !mustBeUnique)
           ? new IndexTerms(sql, index.key())
           : null;
     } catch (StatementException e) {
@@ -65,6 +78,83 @@ public final class IndexTerms {
         && (key.where() == null
             || (target.key.where() != null
                 && shape(key.where(), isIgnored).equals(shape(target.key.where(), isIgnored))));
+  }
+
+  /** Returns the columns that a key reads, in lower case. */
+  Set<String> columns(int position) {
+    return namesIn(key.sortKeys().get(position));
+  }
+
+  Set<String> conditionColumns() {
+    return key.where() == null ? Set.of() : namesIn(key.where());
+  }
+
+  private static Set<String> namesIn(Expression term) {
+    return columnsIn(term)
+        .map(column -> SqlNames.lower(column.name()))
+        .filter(name -> !name.equals("true") && !name.equals("false"))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static Stream<Expression> columnsIn(Expression term) {
+    return term.form() == Form.COLUMN
+        ? Stream.of(term)
+        : term.operands().stream().flatMap(IndexTerms::columnsIn);
+  }
+
+  /** Returns the column if the first key is one, apart from ignored casts. Otherwise null. */
+  public @Nullable String column(Predicate<Expression> isIgnored) {
+    Expression value = first();
+    while (value.form() == Form.GROUP || (value.form() == Form.CAST && isIgnored.test(value))) {
+      value = value.operand(0);
+    }
+    return value.form() == Form.COLUMN ? value.span().in(sql) : null;
+  }
+
+  /**
+   * Returns the SQL of the key that is like the first of {@code other}, or null.
+   *
+   * @param columns the SQL to write for each column, by its name in lower case
+   */
+  public @Nullable String keyLike(
+      IndexTerms other, Predicate<Expression> isIgnored, Map<String, String> columns) {
+    return like(key.sortKeys().stream().map(each -> each.operand(0)), other, isIgnored, columns);
+  }
+
+  /** Like {@link #keyLike}, for the parts that AND joins in the condition. */
+  public @Nullable String conditionLike(
+      IndexTerms other, Predicate<Expression> isIgnored, Map<String, String> columns) {
+    return like(
+        Stream.ofNullable(key.where()).flatMap(IndexTerms::conjuncts), other, isIgnored, columns);
+  }
+
+  private static Stream<Expression> conjuncts(Expression condition) {
+    Expression node = condition.ungrouped();
+    return node.form() == Form.PREDICATE && node.name().equals("AND")
+        ? node.operands().stream().flatMap(IndexTerms::conjuncts)
+        : Stream.of(node);
+  }
+
+  private @Nullable String like(
+      Stream<Expression> terms,
+      IndexTerms other,
+      Predicate<Expression> isIgnored,
+      Map<String, String> columns) {
+    String wanted = shape(other.first(), isIgnored);
+    Expression term =
+        terms.filter(each -> shape(each, isIgnored).equals(wanted)).findFirst().orElse(null);
+    if (term == null) {
+      return null;
+    }
+    EditedText text = new EditedText(sql);
+    columnsIn(term)
+        .filter(column -> columns.containsKey(SqlNames.lower(column.name())))
+        .forEach(column -> text.replace(column.span(), columns.get(SqlNames.lower(column.name()))));
+    return "(" + text.current(term.span()) + ")";
+  }
+
+  private Expression first() {
+    return key.sortKeys().get(0).operand(0);
   }
 
   private List<String> keys(Predicate<Expression> isIgnored) {

@@ -84,12 +84,20 @@ final class Likes {
       return call.result(
           String.join(" ", text.sql(), call.name(), pattern.sql(), "ESCAPE", character));
     }
-    String template =
-        isIlike(call) || text.type().ignoresCase()
-            ? "lockstep_lower(%s) %s lockstep_lower(%s)"
-            : "%s %s %s";
-    return call.result(
-        template.formatted(text.sql(), call.name().startsWith("NOT") ? "NOT GLOB" : "GLOB", glob));
+    String folding = isIlike(call) || text.type().ignoresCase() ? "lockstep_lower" : "";
+    String subject = folded(folding, text.sql());
+    boolean isNegated = call.name().startsWith("NOT");
+    String match = subject + (isNegated ? " NOT GLOB " : " GLOB ") + folded(folding, glob);
+    boolean isKnown = pattern.literal() != null && folding.isEmpty();
+    String range =
+        isNegated || isKnown || !(knownEscape instanceof String)
+            ? null
+            : PrefixRange.of(call, subject, pattern.sql(), character, folding);
+    return call.result(range == null ? match : "(%s AND %s)".formatted(match, range));
+  }
+
+  private static String folded(String function, String sql) {
+    return function.isEmpty() ? sql : function + "(" + sql + ")";
   }
 
   /** Translates a constant pattern to a literal, whose prefix SQLite can look up in an index. */

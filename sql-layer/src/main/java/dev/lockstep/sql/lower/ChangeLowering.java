@@ -247,6 +247,7 @@ final class ChangeLowering {
   }
 
   private void searched(BoundChange.Searched change) throws StatementException {
+    queries.temporaryIndex().enter(change);
     FromLowering from = new FromLowering(queries, text);
     from.sources(change.from().joins());
     from.expressions(change.from());

@@ -21,6 +21,7 @@ import dev.lockstep.sql.lower.value.JsonValues;
 import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Splice;
+import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -84,7 +85,7 @@ final class ExpressionLowering {
   private Operand byMeaning(Bound node) throws StatementException {
     Meaning meaning = node.meaning();
     if (meaning instanceof Overload overload) {
-      return new Call(node, overload, context, this::lower).lower();
+      return call(node, overload);
     } else if (meaning instanceof Reference reference) {
       Operand column = Operand.of("", reference.column()).at(node, column(node, reference));
       return queries.digits().isColumn(reference) ? LongDecimals.ofColumn(column) : column;
@@ -108,6 +109,43 @@ final class ExpressionLowering {
       case WINDOW -> window(node);
       default -> spliced(node, allChecked(node.operands()), List.of());
     };
+  }
+
+  private Operand call(Bound node, Overload overload) throws StatementException {
+    OptionalFilter optional = new OptionalFilter(context, this);
+    String filter = optional.lower(node);
+    if (filter != null) {
+      return new Operand(node, filter, node.type());
+    }
+    Bound unused = optional.unusedDefault(node);
+    Call.Children children =
+        child -> {
+          Operand value = lower(child);
+          if (child.equals(unused)) {
+            return value.at(child, "NULL");
+          }
+          return node.form() == Form.LIKE && child.equals(node.operand(0)) ? asKey(value) : value;
+        };
+    Operand result = new Call(node, overload, context, children).lower();
+    String bound = new KeysetBound(context, this).impliedBy(node);
+    return bound == null
+        ? result
+        : result.with("((%s) AND %s)".formatted(result.sql(), bound), result.type());
+  }
+
+  /** Returns a value that is compared or sorted in the form that an index may serve. */
+  Operand asKey(Operand value) throws StatementException {
+    return new IndexedExpression(context, this).asKey(value);
+  }
+
+  /** Returns the SQL of both sides, as a comparison of two single values has it. */
+  List<String> sidesOf(Bound comparison) throws StatementException {
+    return context
+        .comparisons()
+        .compare(comparison.name(), allChecked(comparison.operands()))
+        .stream()
+        .map(Operand::sql)
+        .toList();
   }
 
   private Operand subquery(Bound node, Subquery subquery) throws StatementException {
@@ -229,7 +267,11 @@ final class ExpressionLowering {
     }
     List<Row> rows = new ArrayList<>();
     for (Bound side : Rows.sidesOf(node)) {
-      rows.add(row(side));
+      Row row = row(side);
+      for (int i = 0; i < row.values().size(); i++) {
+        row.values().set(i, asKey(row.values().get(i)));
+      }
+      rows.add(row);
     }
     int width = rows.stream().mapToInt(row -> row.values().size()).min().orElse(0);
     for (int i = 0; i < width; i++) {
@@ -258,7 +300,28 @@ final class ExpressionLowering {
         sides.add(Operand.of(next.next().sql(), side.type()));
       }
     }
-    return spliced(node, sides, List.of());
+    Operand result = spliced(node, sides, List.of());
+    if (isRowNotInWithoutNulls(node) && context.applies(RewriteRule.ROW_NOT_IN)) {
+      return result.with(
+          "CASE WHEN NOT (%s) THEN 0 ELSE 1 END".formatted(result.sql()), node.type());
+    }
+    return new IndexedExpression(context, this).asCondition(result);
+  }
+
+  /**
+   * After each miss, SQLite searches the whole set of {@code (a, b) NOT IN (…)} for a NULL. It does
+   * not where only a hit counts, as after WHEN.
+   */
+  private boolean isRowNotInWithoutNulls(Bound node) {
+    return node.name().equals("NOT IN")
+        && Conditions.isBinary(node)
+        && !context.hasAnalyticalForm()
+        && node.operand(0).is(Form.ROW)
+        && node.operand(0).ungrouped().operands().stream()
+            .allMatch(each -> each.meaning() instanceof Reference name && name.column().notNull())
+        && node.operand(1).meaning() instanceof Subquery set
+        && set.query().result().complete()
+        && set.query().result().columns().stream().allMatch(Relation.Column::notNull);
   }
 
   /** Lowers a row value such as {@code (a, b)}, a subquery or a single value. */

@@ -29,10 +29,14 @@ final class QueryLowering {
     void apply(List<Operand> values) throws StatementException;
   }
 
+  /** The SQL of LIMIT and OFFSET. */
+  record Limit(String count, @Nullable String offset) {}
+
   private final Context context;
   private final NumberedLabels labels;
   private final DigitColumns digits;
   private final ExpressionLowering expressions;
+  private final TemporaryIndex temporaryIndex;
   private final Set<BoundSelect> beforeUpserts = Collections.newSetFromMap(new IdentityHashMap<>());
 
   QueryLowering(Context context, NumberedLabels labels, DigitColumns digits) {
@@ -40,6 +44,7 @@ final class QueryLowering {
     this.context = context;
     this.labels = labels;
     this.expressions = new ExpressionLowering(context, this);
+    this.temporaryIndex = new TemporaryIndex(context, expressions);
   }
 
   Context context() {
@@ -58,6 +63,10 @@ final class QueryLowering {
     return expressions;
   }
 
+  TemporaryIndex temporaryIndex() {
+    return temporaryIndex;
+  }
+
   /** Returns the SQL for the span of the query's tree. */
   String query(BoundQuery query) throws StatementException {
     return query(query, false);
@@ -69,6 +78,7 @@ final class QueryLowering {
     List<SelectLowering> selects = new ArrayList<>();
     for (BoundSelect select : query.selects()) {
       selects.add(new SelectLowering(select, this, text));
+      temporaryIndex.apply(query, select, text);
     }
     CompoundRows compound = new CompoundRows(query);
     if (query.isCompound()) {
@@ -79,7 +89,8 @@ final class QueryLowering {
     for (BoundQuery.SortKey key : query.orderBy()) {
       text.replace(key.node().place(), order.lower(key));
     }
-    limit(query.tree().limit(), query.limits(), text);
+    Limit limit = limit(query.tree().limit(), query.limits(), text);
+    new SortedPrefix(context, query).apply(limit, text);
     if (handsOnDigits) {
       digits.produce(query, selects.get(0).results().values());
     }
@@ -203,9 +214,10 @@ final class QueryLowering {
   }
 
   /** Spells OFFSET and FETCH as SQLite does. NULL means no limit and no offset. */
-  void limit(QueryTree.Limit limit, List<Bound> values, EditedText text) throws StatementException {
+  Limit limit(QueryTree.Limit limit, List<Bound> values, EditedText text)
+      throws StatementException {
     String count = "-1";
-    String offset = "";
+    String offset = null;
     for (Bound value : values) {
       Span place = value.place();
       boolean isCount = limit.count() != null && place.equals(limit.count().span());
@@ -218,12 +230,14 @@ final class QueryLowering {
       if (isCount) {
         count = sql;
       } else {
-        offset = " OFFSET " + sql;
+        offset = sql;
       }
     }
     if (limit.standardSpelling() != null && !limit.withTies()) {
-      text.replace(limit.standardSpelling(), "LIMIT " + count + offset);
+      text.replace(
+          limit.standardSpelling(), "LIMIT " + count + (offset == null ? "" : " OFFSET " + offset));
     }
+    return new Limit(count, offset);
   }
 
   /** A bare parameter stays as it is, because SQLite plans the query with its value. */

@@ -23,7 +23,10 @@ record ResultOrder(QueryLowering queries, BoundQuery query, ResultList first, bo
     Operand sorted = key.result() < 0 ? written : resultFor(written, key.result());
     String sql = sorted == null ? null : queries.context().sortKey(sorted);
     if (sql == null && key.result() < 0 && !query.isCompound()) {
-      return queries.expressions().sortKey(key.node(), written, key.notNull()).sql();
+      return queries
+          .expressions()
+          .sortKey(key.node(), queries.expressions().asKey(written), key.notNull())
+          .sql();
     } else if (sql == null) {
       sql = key.isMisread() ? Integer.toString(key.result() + 1) : written.sql();
     }

@@ -40,6 +40,7 @@ final class SelectLowering {
     this.select = select;
     this.text = text;
     this.queries = queries;
+    queries.temporaryIndex().enter(select);
     FromLowering from = new FromLowering(queries, text);
     from.sources(select.from().joins());
     boolean hasSets = select.tree().hasGroupingSets();

@@ -10,12 +10,14 @@ import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Parameters;
+import dev.lockstep.sql.rewrite.Assumption;
 import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.rewrite.Rewrites;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParameterSpelling;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,10 @@ public final class StatementLowering {
       String sql, Parameters parameters, boolean hasAnalyticalForm, Rewrites rewrites) {}
 
   public static Result lower(
-      BoundStatement statement, ParameterSpelling spelling, Set<RewriteRule> rules)
+      BoundStatement statement,
+      ParameterSpelling spelling,
+      Set<RewriteRule> rules,
+      List<Assumption> assumptions)
       throws StatementException {
     Set<Integer> unconverted = new HashSet<>();
     boolean keepsNumbers = false;
@@ -45,7 +50,7 @@ public final class StatementLowering {
     boolean isAnalytical = AnalyticalForms.areIn(statement.tree());
     while (true) {
       Parameters parameters = new Parameters(Set.copyOf(unconverted));
-      Rewrites rewrites = new Rewrites(rules);
+      Rewrites rewrites = new Rewrites(rules, assumptions);
       NumberedLabels labels =
           new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
       StatementLowering lowering =

@@ -10,6 +10,7 @@ import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.UncheckedSqlException;
 import dev.lockstep.sql.describe.Descriptions;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
@@ -20,6 +21,7 @@ import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.rewrite.Assumption;
 import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.rewrite.Rewrites;
 import dev.lockstep.sql.syntax.Definition;
@@ -36,6 +38,7 @@ import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  * is valid until the schema changes, and is not thread-safe.
  */
 public final class StandardTranslator {
+  /** A longer statement gets no variants, which bounds their time and memory. */
+  private static final int VARIED_CHARACTERS_MAX = 20_000;
+
   private final Catalog catalog;
   private final Binder binder;
   private final Set<RewriteRule> rules = EnumSet.allOf(RewriteRule.class);
@@ -88,29 +94,44 @@ public final class StandardTranslator {
             List.of(),
             StatementTypes.NONE,
             List.of(),
-            Set.of());
+            Set.of(),
+            Map.of());
       }
-      BoundStatement bound = binder.bind(statement, views);
-      StatementLowering.Result lowered =
-          StatementLowering.lower(bound, new ParameterSpelling(statement), rules);
-      Relation result = bound.result();
-      String sql =
-          lowered.hasAnalyticalForm()
-              ? QueryTranslation.translate(lowered.sql(), catalog)
-              : lowered.sql();
-      return new TranslatedStatement(
-          sql,
-          lowered.parameters().coercions(),
-          lowered.parameters().checks(),
-          result.complete()
-              ? result.columns().stream().map(column -> Padding.resultType(column.type())).toList()
-              : List.of(),
-          Descriptions.of(bound, lowered.parameters().coercions()),
-          warnings(bound.tree(), sql),
-          lowered.rewrites().applied());
+      return lower(binder.bind(statement, views), new ParameterSpelling(statement), List.of());
+    } catch (UncheckedSqlException e) {
+      throw e.failure();
     } catch (StackOverflowError e) {
       throw Refusal.tooDeep();
     }
+  }
+
+  /** Without assumptions, the result has variants for those that the rules have missed. */
+  private TranslatedStatement lower(
+      BoundStatement bound, ParameterSpelling spelling, List<Assumption> assumptions)
+      throws StatementException, SQLException {
+    StatementLowering.Result lowered = StatementLowering.lower(bound, spelling, rules, assumptions);
+    String sql =
+        lowered.hasAnalyticalForm()
+            ? QueryTranslation.translate(lowered.sql(), catalog)
+            : lowered.sql();
+    Map<List<Assumption>, TranslatedStatement> variants = new LinkedHashMap<>();
+    if (assumptions.isEmpty() && sql.length() <= VARIED_CHARACTERS_MAX) {
+      for (List<Assumption> each : lowered.rewrites().variants()) {
+        variants.put(each, lower(bound, spelling, each));
+      }
+    }
+    Relation result = bound.result();
+    return new TranslatedStatement(
+        sql,
+        lowered.parameters().coercions(),
+        lowered.parameters().checks(),
+        result.complete()
+            ? result.columns().stream().map(column -> Padding.resultType(column.type())).toList()
+            : List.of(),
+        Descriptions.of(bound, lowered.parameters().coercions()),
+        warnings(bound.tree(), sql),
+        lowered.rewrites().applied(),
+        variants);
   }
 
   /** Parses a text in SQLite's dialect, and translates it. */

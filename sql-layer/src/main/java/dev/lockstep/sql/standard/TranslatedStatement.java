@@ -1,11 +1,13 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.metadata.StatementTypes;
+import dev.lockstep.sql.rewrite.Assumption;
 import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,6 +18,7 @@ import java.util.Set;
  * @param resultTypes the type of each result column; empty if the columns are not known
  * @param description what clients are told about the columns and parameters
  * @param rules the rules that have changed the SQL
+ * @param variants the translations for special bound values, with the fewest assumptions first
  */
 public record TranslatedStatement(
     String sql,
@@ -24,4 +27,5 @@ public record TranslatedStatement(
     List<ColumnType> resultTypes,
     StatementTypes description,
     List<String> warnings,
-    Set<RewriteRule> rules) {}
+    Set<RewriteRule> rules,
+    Map<List<Assumption>, TranslatedStatement> variants) {}

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
  * @param timeoutMillis how long to wait for locks, or 0 if the query sets no limit
  * @param keys the row keys of the tables to lock
  * @param items the query up to the end of its select list
- * @param source the FROM clause
+ * @param source what follows up to the WHERE clause, which lowering may have put into a subquery
  * @param condition the WHERE condition, or empty
- * @param rest the ORDER BY and LIMIT clauses, or empty
+ * @param rest what follows the condition, such as ORDER BY and LIMIT; or empty
  * @param write the enclosing UPDATE or DELETE, or null
  */
 public record RowLock(
@@ -109,7 +109,7 @@ public record RowLock(
    * @param found the keys of the rows, by table
    */
   public String queryOf(Map<String, ? extends Collection<?>> found) {
-    return countsRows(items + " " + rest) ? null : from(items, "IN", found);
+    return countsRows(items, rest) ? null : from(items, "IN", found);
   }
 
   /** Returns the statement that has this lock, with another form of the locking query in it. */
@@ -121,9 +121,14 @@ public record RowLock(
    * Whether the SQL has an OFFSET or a window function. Both depend on rows that the query does not
    * return, so restricting the query to the returned rows could change its result.
    */
-  private static boolean countsRows(String sql) {
+  private static boolean countsRows(String items, String rest) {
+    String sql = items + " " + rest;
     boolean limited = false;
+    // The rest first closes the subquery that the condition is in, if there is one.
     int depth = 0;
+    for (SqlToken token : SqlTokens.of(rest)) {
+      depth += token.isSymbol(rest, ')') ? 1 : token.isSymbol(rest, '(') ? -1 : 0;
+    }
     for (SqlToken token : SqlTokens.of(sql)) {
       if (token.isSymbol(sql, '(')) {
         depth++;

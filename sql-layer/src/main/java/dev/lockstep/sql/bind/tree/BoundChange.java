@@ -78,6 +78,7 @@ public sealed interface BoundChange extends BoundStatement {
       String source,
       Site site,
       CatalogTable table,
+      Source target,
       List<BoundQuery.CommonTable> with,
       BoundFrom from,
       List<Assignment> assignments,

@@ -1,6 +1,8 @@
 package dev.lockstep.sql.lower.value;
 
+import dev.lockstep.sql.catalog.TableIndexes;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.Assumption;
 import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.rewrite.Rewrites;
 import dev.lockstep.sql.type.Site;
@@ -60,6 +62,20 @@ public final class Context {
   /** Like {@link #allows}, and records the rule as applied. So ask this last. */
   public boolean applies(RewriteRule rule) {
     return allows(rule) && rewrites.apply(rule);
+  }
+
+  /** Like {@link #allows}, for a rule that only helps where an index may be searched. */
+  public boolean searches(RewriteRule rule) {
+    return allows(rule) && !computesResults;
+  }
+
+  /** Whether the SQL may rely on an assumption. If not, a variant of the statement may. */
+  public boolean assumes(Assumption assumption) {
+    return rewrites.assume(assumption);
+  }
+
+  public TableIndexes indexes() {
+    return site.catalog().indexes();
   }
 
   public Conversions conversions() {

@@ -72,6 +72,11 @@ public final class Parameters {
     return "?" + parameter.name();
   }
 
+  /** Returns the number of the parameter if the SQL is one from {@link #add}, or else 0. */
+  public static int numberOf(String sql) {
+    return sql.matches("\\?\\d+") ? Integer.parseInt(sql.substring(1)) : 0;
+  }
+
   /** Has a parameter converted when it is bound. Returns false if the SQL must do that instead. */
   public boolean convert(Operand parameter, ColumnType type, Use use, @Nullable String column) {
     return convert(parameter.bound(), type, use, column);

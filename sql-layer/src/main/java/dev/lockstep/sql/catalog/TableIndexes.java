@@ -1,0 +1,80 @@
+package dev.lockstep.sql.catalog;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The indexes of a catalog's tables. They depend on the schema alone, never on statistics, so every
+ * node translates a statement alike. Reads fail with an {@link UncheckedSqlException}.
+ */
+public final class TableIndexes {
+  private static final String KEYS =
+      "SELECT i.name, i.\"unique\", i.partial, s.sql, k.name, k.\"desc\""
+          + " FROM pragma_index_list(?) i JOIN pragma_index_xinfo(i.name) k ON k.key"
+          + " LEFT JOIN main.sqlite_schema s ON s.type = 'index' AND s.name = i.name"
+          + " ORDER BY i.name, k.seqno";
+
+  private record Entry(List<TableIndex> indexes, boolean hasRowid) {}
+
+  private final Catalog catalog;
+  private final Map<String, Entry> byTable = new HashMap<>();
+
+  TableIndexes(Catalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /** Whether the name is that of a table that is not virtual. */
+  public boolean isOrdinary(String table) {
+    return entry(table) != null;
+  }
+
+  /** Returns the indexes of an ordinary table, or else none. */
+  public List<TableIndex> of(String table) {
+    Entry entry = entry(table);
+    return entry == null ? List.of() : entry.indexes();
+  }
+
+  /** Whether {@code _rowid_} names the table's rowid. */
+  public boolean hasRowid(String table) {
+    Entry entry = entry(table);
+    return entry != null && entry.hasRowid();
+  }
+
+  private Entry entry(String name) {
+    try {
+      CatalogTable table = catalog.table(name);
+      if (table == null || table.createTable() == null) {
+        return null;
+      }
+      Entry entry = byTable.get(table.name());
+      if (entry == null) {
+        boolean hasRowid = table.column("_rowid_") == null && !catalog.isWithoutRowid(table.name());
+        entry = new Entry(read(table), hasRowid);
+        byTable.put(table.name(), entry);
+      }
+      return entry;
+    } catch (SQLException e) {
+      throw new UncheckedSqlException(e);
+    }
+  }
+
+  private List<TableIndex> read(CatalogTable table) throws SQLException {
+    List<TableIndex> indexes = new ArrayList<>();
+    for (CatalogTable.Column column : table.columns()) {
+      if (column.rowid()) {
+        indexes.add(TableIndex.ofRowid(column.name()));
+      }
+    }
+    Map<String, List<List<String>>> keys = new LinkedHashMap<>();
+    for (List<String> row : catalog.rows(KEYS, table.name())) {
+      keys.computeIfAbsent(row.get(0), index -> new ArrayList<>()).add(row.subList(1, row.size()));
+    }
+    keys.values().stream().map(TableIndex::of).filter(Objects::nonNull).forEach(indexes::add);
+    return List.copyOf(indexes);
+  }
+}

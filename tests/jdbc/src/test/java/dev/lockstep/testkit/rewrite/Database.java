@@ -1,0 +1,119 @@
+package dev.lockstep.testkit.rewrite;
+
+/** A database in the standard mode without a node, which translates with and without the rules. */
+final class Database implements AutoCloseable {
+  /**
+   * What a statement has done.
+   *
+   * @param chosen the translation that has run
+   * @param steps the instructions that SQLite has run
+   */
+  record Outcome(List<String> labels, List<String> rows, AnalyzedStatement chosen, long steps) {}
+
+  private final SqliteWriter writer;
+  private final Map<Set<RewriteRule>, StatementCompiler> compilers = new HashMap<>();
+  private long steps;
+
+  Database(Path file) throws SQLException {
+    writer = SqliteWriter.open(file);
+    writer.offerSequences();
+    writer.offerAllFunctions();
+    writer.beginStatement(0, 0, 0);
+    SqlMode.markStandard(writer.connection());
+    writer.control("BEGIN");
+  }
+
+  /** Runs a statement, and keeps its changes. */
+  void run(String sql, Object... values)
+      throws StatementException, SQLException, InvalidValueException {
+    for (AnalyzedStatement statement : analyze(sql, Set.of()).statements()) {
+      execute(statement.sql(), converted(statement, values), new ArrayList<>());
+      if (statement.kind() == StatementKind.DDL) {
+        compilers.clear();
+      }
+    }
+  }
+
+  /** Runs a statement without some rules, and takes its changes back. */
+  Outcome attempt(Set<RewriteRule> disabled, String sql, Object... values)
+      throws StatementException, SQLException, InvalidValueException {
+    AnalyzedStatement general = analyze(sql, disabled).statements().get(0);
+    Object[] row = converted(general, values);
+    AnalyzedStatement chosen = general.chosenFor(List.<Object[]>of(row));
+    List<String> labels = new ArrayList<>();
+    writer.control("SAVEPOINT attempt");
+    steps = 0;
+    ProgressHandler.setHandler(writer.connection(), 10, new StepCounter());
+    try {
+      List<String> rows = execute(chosen.sql(), row, labels);
+      return new Outcome(labels, rows, chosen, steps);
+    } finally {
+      ProgressHandler.clearHandler(writer.connection());
+      writer.control("ROLLBACK TO attempt");
+      writer.control("RELEASE attempt");
+    }
+  }
+
+  /** Returns the key ranges that a lowered statement reads. */
+  List<KeyRange> reads(String sql, Object... values) throws SQLException {
+    return StatementRanges.of(sql, new Schema(writer.connection()))
+        .reads(List.<Object[]>of(values));
+  }
+
+  private final class StepCounter extends ProgressHandler {
+    @Override
+    protected int progress() {
+      steps += 10;
+      return 0;
+    }
+  }
+
+  private Analysis analyze(String sql, Set<RewriteRule> disabled)
+      throws StatementException, SQLException {
+    if (!compilers.containsKey(disabled)) {
+      compilers.put(
+          disabled,
+          new StatementCompiler(writer.connection(), ClientDialect.LOCKSTEP).without(disabled));
+    }
+    return TextAnalysis.of(sql, writer.connection(), compilers.get(disabled));
+  }
+
+  private static Object[] converted(AnalyzedStatement statement, Object[] values)
+      throws InvalidValueException {
+    return TypedValues.convertRow(values, statement.mode().checks(), statement.mode().parameters());
+  }
+
+  private List<String> execute(String sql, Object[] values, List<String> labels)
+      throws SQLException {
+    try (PreparedStatement statement = writer.connection().prepareStatement(sql)) {
+      for (int i = 0; i < values.length; i++) {
+        statement.setObject(i + 1, values[i]);
+      }
+      if (!statement.execute()) {
+        return List.of();
+      }
+      ResultSet result = statement.getResultSet();
+      for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+        labels.add(result.getMetaData().getColumnLabel(i));
+      }
+      return rowsOf(result);
+    }
+  }
+
+  static List<String> rowsOf(ResultSet result) throws SQLException {
+    List<String> rows = new ArrayList<>();
+    while (result.next()) {
+      StringJoiner row = new StringJoiner(" | ");
+      for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+        row.add(String.valueOf(result.getObject(i)));
+      }
+      rows.add(row.toString());
+    }
+    return rows;
+  }
+
+  @Override
+  public void close() throws SQLException {
+    writer.close();
+  }
+}

@@ -1,0 +1,47 @@
+package dev.lockstep.testkit.rewrite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.rewrite.Cases.Case;
+import dev.lockstep.testkit.rewrite.Database.Outcome;
+
+/**
+ * Generated statements give the same rows with and without the rules. For a longer run, set {@code
+ * -Dlockstep.rewrite.rounds=500}; {@code -Dlockstep.rewrite.seed=N} chooses other cases.
+ */
+final class RewriteRulesPropertyTest {
+  private static final Set<RewriteRule> ALL = EnumSet.allOf(RewriteRule.class);
+
+  @Test
+  void rulesChangeNoResult(@TempDir Path directory) throws Exception {
+    long seed = Long.getLong("lockstep.rewrite.seed", 1);
+    Cases cases = new Cases(seed);
+    Set<RewriteRule> applied = EnumSet.noneOf(RewriteRule.class);
+    try (Database database = new Database(directory.resolve("data.db"))) {
+      for (Case step : cases.setup()) {
+        database.run(step.sql(), step.row());
+      }
+      for (Case asked : cases.statements(Integer.getInteger("lockstep.rewrite.rounds", 10))) {
+        try {
+          applied.addAll(compare(database, asked));
+        } catch (Exception | AssertionError e) {
+          throw new AssertionError("seed " + seed + ": " + asked, e);
+        }
+      }
+    }
+    assertThat(applied).as("each rule needs statements in rewrite-rules.txt").isEqualTo(ALL);
+  }
+
+  private static Set<RewriteRule> compare(Database database, Case asked) throws Exception {
+    Outcome with = database.attempt(Set.of(), asked.sql(), asked.row());
+    Outcome without = database.attempt(ALL, asked.sql(), asked.row());
+    assertThat(without.chosen().mode().rules()).isEmpty();
+    assertThat(with.labels()).isEqualTo(without.labels());
+    assertThat(with.chosen().columns()).isEqualTo(without.chosen().columns());
+    assertThat(with.chosen().parameterCount()).isEqualTo(asked.values().size());
+    assertThat(asked.comparable(with.rows()))
+        .as(with.chosen().sql())
+        .isEqualTo(asked.comparable(without.rows()));
+    return with.chosen().mode().rules();
+  }
+}
