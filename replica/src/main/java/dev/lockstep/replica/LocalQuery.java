@@ -148,8 +148,9 @@ final class LocalQuery {
         : Optional.of(new LocalQuery(statement, compiler.dialect().isPostgresql()));
   }
 
-  String sql() {
-    return statement.sql();
+  /** Returns the SQL for values that {@link #convert} has returned. */
+  String sql(Object[] values) {
+    return statement.chosenFor(List.<Object[]>of(values)).sql();
   }
 
   List<Column> columns() {

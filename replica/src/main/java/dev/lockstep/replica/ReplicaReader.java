@@ -127,7 +127,7 @@ final class ReplicaReader {
       throws SQLException, RemoteReadException {
     checkOpen();
     Object[] values = query.convert(parameters);
-    PreparedStatement statement = sqlite.prepare(query.sql());
+    PreparedStatement statement = sqlite.prepare(query.sql(values));
     queryStartNanos = System.nanoTime();
     if (query.isBackingOff(queryStartNanos)) {
       throw new RemoteReadException(RemoteReason.LIMIT);

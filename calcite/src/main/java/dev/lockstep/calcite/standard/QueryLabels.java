@@ -42,10 +42,13 @@ final class QueryLabels {
   private boolean addQuery(SqlNode query, List<String> labels)
       throws UntranslatableException, SQLException {
     if (query instanceof SqlWith with) {
-      // A star may read a table of this WITH clause, which SQLite would not be told about.
-      return with.body instanceof SqlSelect body
-          && body.getSelectList().stream().noneMatch(Rewriter::isStar)
-          && addQuery(body, labels);
+      if (with.body instanceof SqlSelect body
+          && body.getSelectList().stream().noneMatch(Rewriter::isStar)) {
+        return addQuery(body, labels);
+      }
+      // A star may read a table of this WITH clause, so SQLite must see the whole query.
+      labels.addAll(rewriter.columns(query));
+      return true;
     }
     if (!(query instanceof SqlSelect select)) {
       return (query instanceof SqlOrderBy || query.isA(SqlKind.SET_QUERY))

@@ -1,17 +1,15 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.sql.runtime.value.SessionZone;
-import dev.lockstep.server.command.SessionContext;
-import dev.lockstep.sql.runtime.function.SettingFunction;
-import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.protocol.scram.ScramVerifier;
 import dev.lockstep.server.command.Mark;
+import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.request.Failures;
@@ -28,10 +26,12 @@ import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.sqlitemode.PortableCasts;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.Analysis;
@@ -132,7 +132,8 @@ public record Plan(
    * @param analyses the analysis of each call
    * @throws RefusedException if a statement is not allowed here
    */
-  public static Plan of(Execute execute, List<Analysis> analyses, Purpose purpose, ClientTraits traits)
+  public static Plan of(
+      Execute execute, List<Analysis> analyses, Purpose purpose, ClientTraits traits)
       throws RefusedException {
     List<Statement> statements = new ArrayList<>(execute.calls().size());
     SessionZone zone = traits.zone(execute.settings());
@@ -163,10 +164,14 @@ public record Plan(
         check(execute, own, statement, purpose, i);
         writes |= statement.writes();
         usesSession |= statement.usesLastInsertRowid() || statement.usesChanges();
+        StatementCall bound = BoundValues.converted(single(own, statement), statement, i, zone);
+        AnalyzedStatement chosen = statement.chosenFor(bound.parameterRows());
         statements.add(
             new Statement(
-                BoundValues.converted(single(own, statement), statement, i, zone),
-                statement,
+                chosen.sql().equals(statement.sql())
+                    ? bound
+                    : new StatementCall(chosen.sql(), bound.parameterRows()),
+                chosen,
                 analyses.get(i).tableDigests().getOrDefault(each.sql(), 0),
                 analyses.get(i).textUpdates().getOrDefault(index++, List.of())));
       }
@@ -194,7 +199,8 @@ public record Plan(
         usesSession,
         schemaVersion(analyses),
         schemaDigest(analyses),
-        catalogDigest(analyses), execute.settings());
+        catalogDigest(analyses),
+        execute.settings());
   }
 
   /**
@@ -281,7 +287,8 @@ public record Plan(
       return this;
     }
     List<Statement> portable = statements.stream().map(Statement::withPortableCasts).toList();
-    return new Plan(portable, writes, usesSession, schemaVersion, schemaDigest, catalogDigest, settings);
+    return new Plan(
+        portable, writes, usesSession, schemaVersion, schemaDigest, catalogDigest, settings);
   }
 
   /**

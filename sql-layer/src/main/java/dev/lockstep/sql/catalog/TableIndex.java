@@ -35,6 +35,10 @@ public record TableIndex(
     return !conditionColumns.isEmpty();
   }
 
+  public boolean hasExpression() {
+    return keys.stream().anyMatch(Key::isExpression);
+  }
+
   /** Whether a key or the condition reads the column. */
   public boolean reads(String column) {
     return conditionColumns.contains(column)

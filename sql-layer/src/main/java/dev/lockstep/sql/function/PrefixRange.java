@@ -35,7 +35,8 @@ final class PrefixRange {
         || !Operand.isRepeatable(subject)
         || pattern.length() > Operand.REPEATED_CHARACTERS_MAX
         || written.contains(part -> part.isSubquery() || part.meaning().isVolatile())
-        || !StoredColumn.isIndexedIn(subject, context)
+        || !StoredColumn.isIndexedIn(
+            subject, context, index -> folding.isEmpty() || index.hasExpression())
         || !hasPrefix(written, context)
         || !context.applies(RewriteRule.PREFIX_RANGE)) {
       return null;

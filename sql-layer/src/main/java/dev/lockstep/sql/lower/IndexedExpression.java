@@ -80,7 +80,7 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
     List<TableIndex> complete =
         indexes.stream()
             .filter(index -> !index.isPartial())
-            .filter(index -> index.keys().stream().anyMatch(TableIndex.Key::isExpression))
+            .filter(TableIndex::hasExpression)
             .toList();
     Operand stored = complete.isEmpty() ? null : storedForm(value.bound());
     IndexTerms own = stored == null ? null : IndexTerms.of(List.of(stored.sql()), null);

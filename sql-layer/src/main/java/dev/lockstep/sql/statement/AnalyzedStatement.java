@@ -5,6 +5,8 @@ import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.StatementCost;
 import dev.lockstep.sql.system.SystemRead;
 import dev.lockstep.sql.text.StatementKind;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -37,6 +39,8 @@ import java.util.stream.Collectors;
  * @param waitClause the query's WAIT clause, which is not part of {@code sql}; or null
  * @param callerView what the client needs rights for, if routines are folded in; or null
  * @param plain whether it uses only what {@link dev.lockstep.sql.rules.PlainRules} lists
+ * @param variants the translations for special bound values, with the fewest assumptions first. A
+ *     changed copy has none, unless it is made by {@link #map}
  * @param program the program whose text {@code sql} is, or null for SQL
  */
 public record AnalyzedStatement(
@@ -63,6 +67,7 @@ public record AnalyzedStatement(
     WaitClause waitClause,
     CallerView callerView,
     boolean plain,
+    List<Variant> variants,
     ProgramFacts program) {
   public AnalyzedStatement {
     if (writes && nodeValues != NodeValues.NONE) {
@@ -106,6 +111,38 @@ public record AnalyzedStatement(
 
   public AnalyzedStatement withCost(StatementCost estimate) {
     return copy().cost(estimate).build();
+  }
+
+  public AnalyzedStatement withVariants(List<Variant> special) {
+    return special.isEmpty() ? this : copy().variants(List.copyOf(special)).build();
+  }
+
+  /** Makes a changed copy of a statement. */
+  public interface Change {
+    AnalyzedStatement apply(AnalyzedStatement statement) throws StatementException, SQLException;
+  }
+
+  /** Changes this statement and each of its variants. */
+  public AnalyzedStatement map(Change change) throws StatementException, SQLException {
+    List<Variant> changed = new ArrayList<>();
+    for (Variant variant : variants) {
+      changed.add(new Variant(variant.assumptions(), change.apply(variant.statement())));
+    }
+    return change.apply(this).withVariants(changed);
+  }
+
+  /**
+   * Returns the translation with the most assumptions that hold for all rows of converted values.
+   */
+  public AnalyzedStatement chosenFor(List<Object[]> rows) {
+    Variant best = null;
+    for (Variant variant : variants) {
+      if ((best == null || variant.assumptions().size() > best.assumptions().size())
+          && variant.holdsFor(rows)) {
+        best = variant;
+      }
+    }
+    return best == null ? this : best.statement();
   }
 
   private StatementBuilder copy() {

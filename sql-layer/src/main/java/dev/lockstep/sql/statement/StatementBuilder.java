@@ -31,6 +31,7 @@ public final class StatementBuilder {
   private WaitClause waitClause;
   private CallerView callerView;
   private boolean plain = true;
+  private List<Variant> variants = List.of();
   private ProgramFacts program;
 
   /** Begins with a statement that writes nothing, returns nothing and has no parameters. */
@@ -171,6 +172,11 @@ public final class StatementBuilder {
     return this;
   }
 
+  StatementBuilder variants(List<Variant> value) {
+    variants = value;
+    return this;
+  }
+
   StatementBuilder program(ProgramFacts value) {
     program = value;
     return this;
@@ -206,6 +212,7 @@ public final class StatementBuilder {
         waitClause,
         callerView,
         plain,
+        variants,
         program);
   }
 }

@@ -4,8 +4,10 @@ import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.TableIndex;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A column of a table, for the rules that depend on its indexes. The name is in lower case. */
@@ -36,12 +38,17 @@ public record StoredColumn(String table, String name) {
 
   /** Whether an index reads a column of the expression. */
   public static boolean isIndexedIn(Bound expression, Context context) {
+    return isIndexedIn(expression, context, index -> true);
+  }
+
+  /** Whether an index that passes a test reads a column of the expression. */
+  public static boolean isIndexedIn(Bound expression, Context context, Predicate<TableIndex> test) {
     return expression.contains(
         part -> {
           StoredColumn column = of(part);
           return column != null
               && context.indexes().of(column.table).stream()
-                  .anyMatch(each -> each.reads(column.name));
+                  .anyMatch(each -> each.reads(column.name) && test.test(each));
         });
   }
 }

@@ -1,5 +1,22 @@
 package dev.lockstep.testkit.rewrite;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.Types;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * Generates statements from the grammar in {@code rewrite-rules.txt}. There, {@code <name>} stands
  * for one of the lines below {@code name:}. {@code ?<name>} is a parameter with such a value, and

@@ -1,5 +1,32 @@
 package dev.lockstep.testkit.rewrite;
 
+import dev.lockstep.sql.analysis.StatementCompiler;
+import dev.lockstep.sql.analysis.TextAnalysis;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.Schema;
+import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.TypedValues;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.StatementKind;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.sqlite.ProgressHandler;
+
 /** A database in the standard mode without a node, which translates with and without the rules. */
 final class Database implements AutoCloseable {
   /**

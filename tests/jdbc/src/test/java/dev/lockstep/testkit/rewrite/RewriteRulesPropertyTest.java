@@ -2,8 +2,14 @@ package dev.lockstep.testkit.rewrite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.testkit.rewrite.Cases.Case;
 import dev.lockstep.testkit.rewrite.Database.Outcome;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Generated statements give the same rows with and without the rules. For a longer run, set {@code

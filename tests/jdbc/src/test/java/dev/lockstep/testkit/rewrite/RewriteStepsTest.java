@@ -2,7 +2,20 @@ package dev.lockstep.testkit.rewrite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.rewrite.Rewrites;
 import dev.lockstep.testkit.rewrite.Database.Outcome;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts SQLite's steps on tables of two sizes, with and without each rule. */
 final class RewriteStepsTest {
@@ -23,7 +36,9 @@ final class RewriteStepsTest {
     database.run(
         """
         CREATE TABLE job (id BIGINT PRIMARY KEY, owner INT, state VARCHAR(9), priority INT,
-          created INT, name VARCHAR(40), price NUMERIC(8,2), due DATE, other INT NOT NULL);
+          created INT, name VARCHAR(40), price NUMERIC(8,2), due DATE, other INT NOT NULL,
+          mail TEXT GENERATED ALWAYS AS (name) STORED);
+        CREATE INDEX ON job (lower(mail));
         CREATE INDEX ON job (owner, created);
         CREATE INDEX ON job (state, priority, created);
         CREATE INDEX ON job (name);
@@ -63,8 +78,8 @@ final class RewriteStepsTest {
           PREFIX_RANGE # WHERE name LIKE ? ESCAPE '' # Job 7.%
           PREFIX_RANGE # WHERE name LIKE replace(?, '%', '!%') || '%' ESCAPE '!' # Job 7.
           PREFIX_RANGE # WHERE lower(name) LIKE lower(concat(?, '%')) # JOB 7.
-          PREFIX_RANGE # WHERE name ILIKE ? # JOB 7.%
-          KEYSET_BOUND # WHERE owner > ? OR (owner = ? AND created > ?) ORDER BY owner, created LIMIT 5 # 7,7,14
+          PREFIX_RANGE # WHERE mail ILIKE ? # JOB 7.%
+          KEYSET_BOUND # WHERE owner < ? OR (owner = ? AND created < ?) ORDER BY owner DESC, created DESC LIMIT 5 # 7,7,14
           INDEXED_EXPRESSION # WHERE lower(name) = ? # job 7.
           INDEXED_EXPRESSION # WHERE name::text = ? # Job 7.
           INDEXED_EXPRESSION # WHERE id::bigint = ? # 7
@@ -114,13 +129,25 @@ final class RewriteStepsTest {
             + " 1)",
         "SELECT id FROM job WHERE name LIKE '%' || 'ob' || '%'",
         "SELECT id FROM job WHERE owner = 3 ORDER BY created, id LIMIT 5",
-        "SELECT id FROM job WHERE state = 'new' AND owner = 3 ORDER BY priority, created LIMIT 5",
+        "SELECT id FROM job WHERE state = 'done' AND owner = 3 ORDER BY priority, created LIMIT 5",
         "SELECT id FROM job ORDER BY owner, created NULLS FIRST LIMIT 5",
         "CREATE VIEW v AS SELECT id FROM job WHERE lower(name) = 'a' ORDER BY owner, created LIMIT"
             + " 5"
       })
   void ruleStaysAwayWhereItGainsNothing(String sql) throws Exception {
     assertThat(small.attempt(Set.of(), sql).chosen().mode().rules()).isEmpty();
+  }
+
+  @Test
+  void temporaryIndexTestsNoRowThatTheSubqueryWouldPassOver() throws Exception {
+    String sql =
+        "SELECT count(*) FROM job o WHERE NOT EXISTS"
+            + " (SELECT 1 FROM job WHERE other = o.id AND 1 / (id - %s) < 9)".formatted(SMALL);
+
+    Outcome outcome = small.attempt(Set.of(), sql);
+
+    assertThat(outcome.chosen().mode().rules()).containsExactly(RewriteRule.TEMPORARY_INDEX);
+    assertThat(outcome.rows()).containsExactly(Integer.toString(SMALL / 2));
   }
 
   @Test
