@@ -17,6 +17,7 @@ import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.StepCost;
 import dev.lockstep.sql.analysis.PlanReport;
+import dev.lockstep.sql.analysis.UtcDefinitions;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.DateUse;
@@ -171,7 +172,7 @@ public record Plan(
                 chosen.sql().equals(statement.sql())
                     ? bound
                     : new StatementCall(chosen.sql(), bound.parameterRows()),
-                chosen,
+                zone != null && zone.isUtc() ? UtcDefinitions.withoutWarnings(chosen) : chosen,
                 analyses.get(i).tableDigests().getOrDefault(each.sql(), 0),
                 analyses.get(i).textUpdates().getOrDefault(index++, List.of())));
       }
