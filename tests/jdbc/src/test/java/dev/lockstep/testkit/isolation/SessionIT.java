@@ -1,0 +1,333 @@
+package dev.lockstep.testkit.isolation;
+
+import static dev.lockstep.testkit.isolation.Sql.outcome;
+import static dev.lockstep.testkit.isolation.Sql.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.jdbc.LockstepDataSource;
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import javax.sql.PooledConnection;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What transactions, pools and failovers do to settings and advisory locks. */
+final class SessionIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final String POSTGRESQL = "&dialect=postgresql";
+  private static final String WHO = "SELECT current_setting('app.user', true)";
+  private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtext('seat'))";
+  private static final String CHECK = "SELECT count(*) FROM booking";
+  private static final String BOOK = "INSERT INTO booking (seat) VALUES (1)";
+
+  @TempDir static Path data;
+  private static LocalCluster cluster;
+  private static Connection other;
+
+  private final List<Connection> opened = new ArrayList<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster = LocalCluster.start(data, 3);
+    other = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS);
+    run(
+        other,
+        """
+        CREATE TABLE booking (seat INTEGER, who TEXT DEFAULT current_setting('app.user', true));
+        CREATE TABLE counter (id INTEGER PRIMARY KEY, n INTEGER);
+        INSERT INTO counter VALUES (1, 0)
+        """);
+  }
+
+  @AfterAll
+  static void stop() throws SQLException {
+    try {
+      other.close();
+    } finally {
+      cluster.close();
+    }
+  }
+
+  @BeforeEach
+  void empty() throws SQLException {
+    run(other, "DELETE FROM booking");
+  }
+
+  @AfterEach
+  void close() throws SQLException {
+    for (Connection connection : opened) {
+      connection.close();
+    }
+    threads.shutdownNow();
+  }
+
+  private Connection connect(String properties) throws SQLException {
+    opened.add(DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS + properties));
+    return opened.get(opened.size() - 1);
+  }
+
+  private Connection begin(String properties) throws SQLException {
+    Connection connection = connect(properties);
+    connection.setAutoCommit(false);
+    return connection;
+  }
+
+  private static boolean isFree(String key) throws SQLException {
+    return run(other, "SELECT pg_try_advisory_xact_lock(" + key + ")::text").equals("true");
+  }
+
+  // ---- settings
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", POSTGRESQL})
+  void transactionKeepsOrUndoesItsSettings(String properties) throws SQLException {
+    Connection connection = begin(properties);
+    run(connection, "SET app.user = 'ann'");
+    run(connection, "SET LOCAL app.user = 'local'");
+    assertThat(run(connection, WHO)).isEqualTo("local");
+    connection.commit();
+    assertThat(run(connection, WHO)).isEqualTo("ann");
+
+    run(connection, "SET app.user = 'bob'");
+    Savepoint savepoint = connection.setSavepoint();
+    run(connection, "SELECT set_config('app.user', 'eve', true)");
+    connection.rollback(savepoint);
+    assertThat(run(connection, WHO)).isEqualTo("bob");
+    connection.rollback();
+
+    run(connection, "SET LOCAL app.user = 'unseen'");
+    run(connection, "COMMIT");
+    assertThat(run(connection, WHO)).isEqualTo("ann");
+    assertThat(run(other, WHO)).isEqualTo("null");
+  }
+
+  @Test
+  void conflictUndoesSettingsAndReleasesLocks() throws SQLException {
+    Connection connection = begin("");
+    run(connection, "SET app.user = 'ann'");
+    run(connection, "SELECT pg_advisory_xact_lock(1)");
+    run(connection, "SELECT n FROM counter");
+    run(other, "UPDATE counter SET n = n + 1");
+
+    assertThat(outcome(connection, "UPDATE counter SET n = 0")).isEqualTo("40001");
+
+    assertThat(isFree("1")).isTrue();
+    assertThat(run(connection, WHO)).isEmpty();
+  }
+
+  @Test
+  void scriptIsOneTransactionWithItsSettings() throws SQLException {
+    Connection connection = connect(POSTGRESQL);
+    try (PreparedStatement script =
+        connection.prepareStatement(
+            "SELECT set_config('app.user', ?, true); INSERT INTO booking (seat) VALUES (?)")) {
+      script.setString(1, "ann");
+      script.setInt(2, 5);
+      script.execute();
+    }
+    assertThat(outcome(connection, "SET app.user = 'bob'; " + BOOK + "; SELECT 1 / 0"))
+        .isEqualTo("22012");
+
+    assertThat(run(other, "SELECT * FROM booking")).isEqualTo("5=ann");
+    assertThat(run(connection, WHO)).isEmpty();
+  }
+
+  @Test
+  void userCannotBeForged() throws SQLException {
+    Connection connection = connect(POSTGRESQL + "&user=admin");
+
+    assertThat(outcome(connection, "SET session_authorization = 'admin'")).isEqualTo("0AL01");
+    assertThat(outcome(connection, "SELECT set_config('session_authorization', 'admin', false)"))
+        .isEqualTo("0AL01");
+    assertThat(run(connection, "SELECT current_user")).isEqualTo("anonymous");
+  }
+
+  @Test
+  void settingsAreBounded() throws SQLException {
+    Connection connection = connect("");
+
+    assertThat(outcome(connection, "SET app.user = '" + "x".repeat(20_000) + "'"))
+        .isEqualTo("54000");
+    assertThat(run(connection, WHO)).isEqualTo("null");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE TABLE t (a TEXT CHECK (a = current_user))",
+        "CREATE TABLE t (a TEXT, b TEXT GENERATED ALWAYS AS (a || current_setting('a.b')) STORED)",
+        "ALTER TABLE booking ADD CONSTRAINT own CHECK (who = current_setting('app.user'))",
+        "CREATE INDEX i ON booking ((who || current_user))",
+        "CREATE INDEX i ON booking (seat) WHERE who = current_setting('app.user')"
+      })
+  void storedExpressionCannotReadTheSession(String sql) {
+    assertThat(outcome(other, sql)).startsWith("42");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT pg_advisory_lock(id) FROM counter",
+        "SELECT pg_try_advisory_lock(1) WHERE false",
+        "SELECT CASE WHEN false THEN pg_try_advisory_lock(1) END",
+        "SELECT pg_advisory_lock_shared(1)",
+        "DO $$ BEGIN PERFORM pg_advisory_xact_lock(1); END $$",
+        "DO $$ BEGIN PERFORM set_config('app.user', 'x', true); END $$",
+        "DO $$ BEGIN SET LOCAL app.user = 'x'; END $$",
+        "DO $$ BEGIN SET LOCAL timezone = 'UTC'; END $$",
+        "DO $$ BEGIN RESET app.user; END $$"
+      })
+  void changeThatCannotBeHonouredIsRefused(String sql) throws SQLException {
+    assertThat(outcome(connect(POSTGRESQL), sql)).isEqualTo("0AL01");
+  }
+
+  @Test
+  void lockTimeoutLimitsWaitsForRowsAndAdvisoryLocks() throws SQLException {
+    Connection holder = begin(POSTGRESQL);
+    run(holder, LOCK);
+    run(holder, "SELECT n FROM counter WHERE id = 1 FOR UPDATE");
+    run(holder, "UPDATE counter SET n = n + 1 WHERE id = 1");
+    Connection waiter = connect(POSTGRESQL + "&transactionTurnTimeout=5m");
+    run(waiter, "SET lock_timeout = 20");
+
+    assertThat(outcome(waiter, LOCK)).isEqualTo("55P03");
+    assertThat(outcome(waiter, "UPDATE counter SET n = 0 WHERE id = 1")).isEqualTo("55P03");
+    waiter.setAutoCommit(false);
+    assertThatThrownBy(() -> run(waiter, "SELECT n FROM counter WHERE id = 1 FOR UPDATE"))
+        .hasMessageContaining("within 20 ms");
+  }
+
+  @Test
+  void pooledConnectionForgetsItsSession() throws SQLException {
+    LockstepDataSource source = new LockstepDataSource();
+    source.setUrl(cluster.jdbcUrl() + Sql.OPTIONS);
+    PooledConnection pooled = source.getPooledConnection();
+    try {
+      try (Connection first = pooled.getConnection()) {
+        run(first, "SET app.user = 'ann'; SELECT pg_advisory_lock(1)");
+        assertThat(isFree("1")).isFalse();
+      }
+      assertThat(isFree("1")).isTrue();
+      assertThat(run(pooled.getConnection(), WHO)).isEqualTo("null");
+    } finally {
+      pooled.close();
+    }
+  }
+
+  // ---- advisory locks
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", POSTGRESQL, POSTGRESQL + "&readOnly=true"})
+  void lockEndsWithItsLastHold(String properties) throws SQLException {
+    Connection connection = begin(properties);
+    run(connection, CHECK);
+    run(connection, "SELECT pg_advisory_lock(1), pg_advisory_xact_lock(1), pg_advisory_lock(2)");
+    run(connection, "SAVEPOINT a");
+    run(connection, "SELECT pg_advisory_xact_lock(3), pg_advisory_xact_lock(1)");
+    run(connection, "SELECT pg_advisory_unlock(1)");
+    assertThat(List.of(isFree("1"), isFree("2"), isFree("3"))).containsOnly(false);
+
+    run(connection, "ROLLBACK TO SAVEPOINT a");
+    assertThat(List.of(isFree("1"), isFree("3"), isFree("0, 2"))).containsExactly(false, true, true);
+    connection.rollback();
+    assertThat(List.of(isFree("1"), isFree("2"))).containsExactly(true, false);
+    connection.close();
+    assertThat(isFree("2")).isTrue();
+  }
+
+  @Test
+  void waitCanBeCancelled() throws Exception {
+    run(begin(POSTGRESQL), LOCK);
+    try (Statement statement = connect(POSTGRESQL).createStatement()) {
+      Future<?> waiting = threads.submit(() -> statement.execute(LOCK));
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                statement.cancel();
+                return waiting.isDone();
+              });
+      assertThatThrownBy(waiting::get).cause().hasFieldOrPropertyWithValue("SQLState", "57014");
+    }
+  }
+
+  /** A lock is only advice: it can expire, and a writer may not ask for it. */
+  @ParameterizedTest
+  @ValueSource(strings = {LOCK, "SELECT pg_advisory_lock(1)"})
+  void whatIsReadUnderALockIsCertified(String lock) throws SQLException {
+    Connection connection = begin(POSTGRESQL);
+    run(connection, "SELECT 1");
+    run(connection, lock);
+    assertThat(run(connection, CHECK)).isEqualTo("0");
+    run(other, BOOK);
+
+    assertThat(outcome(connection, BOOK)).isEqualTo("40001");
+  }
+
+  @Test
+  void lockCheckInsertBooksOnceThroughAPauseAndAFailover() throws Exception {
+    Connection first = begin(POSTGRESQL);
+    run(first, "SET TIME ZONE 'Asia/Tokyo'");
+    run(first, "SET LOCAL app.user = 'ann'");
+    run(first, LOCK);
+    assertThat(run(first, CHECK)).isEqualTo("0");
+    assertThat(run(first, BOOK + " RETURNING who")).isEqualTo("ann");
+    run(first, "SET app.user = 'bob'");
+    assertThat(run(first, WHO)).isEqualTo("bob");
+    List<Future<String>> rivals = new ArrayList<>();
+    for (String properties : List.of("", POSTGRESQL)) {
+      Connection rival = begin(properties);
+      run(rival, "SELECT n FROM counter");
+      rivals.add(threads.submit(() -> bookIfFree(rival)));
+    }
+    // Longer than any pause that a revocable lock outlasts.
+    Thread.sleep(1_300);
+
+    String leader = cluster.awaitLeader(PATIENCE);
+    cluster.kill(leader);
+    try {
+      run(first, "INSERT INTO booking (seat) VALUES (2)");
+      assertThat(rivals).noneMatch(Future::isDone);
+      first.commit();
+
+      for (Future<String> rival : rivals) {
+        assertThat(rival.get()).isEqualTo("2");
+      }
+      assertThat(run(other, "SELECT * FROM booking ORDER BY seat")).isEqualTo("1=ann 2=bob");
+      assertThat(run(first, "SHOW timezone")).isEqualTo("Asia/Tokyo");
+    } finally {
+      cluster.start(leader);
+    }
+  }
+
+  private static String bookIfFree(Connection connection) throws SQLException {
+    run(connection, LOCK);
+    String bookings = run(connection, CHECK);
+    if (bookings.equals("0")) {
+      run(connection, BOOK);
+    }
+    connection.commit();
+    return bookings;
+  }
+}
