@@ -1,12 +1,13 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.protocol.SessionSettings;
+import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.Isolation;
+import dev.lockstep.protocol.SessionSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -14,44 +15,81 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A connection's isolation level, as JDBC and SQL set and show it. Without the property {@code
- * isolation} it is always SERIALIZABLE. Not thread-safe, except for the getters.
+ * A connection's isolation level, as JDBC and SQL set and show it, and the access mode that SQL
+ * sets with it. Without the property {@code isolation} it is always SERIALIZABLE. Not thread-safe,
+ * except for the getters.
  */
 final class ConnectionIsolation {
   static final String SETTING = "transaction_isolation";
   static final String DEFAULT_SETTING = "default_transaction_isolation";
 
+  private static final String READ_ONLY = "transaction_read_only";
+  private static final String DEFAULT_READ_ONLY = "default_transaction_read_only";
+
   private final LockstepConnection connection;
   private final ClusterClient client;
+
+  /** Keeps the session's level and access mode as settings, so that a rollback undoes a change. */
+  private final ConnectionSession session;
+
   private final boolean isFixed;
   private final Isolation initial;
-  private volatile Isolation ofSession;
 
   /** The level of the current transaction alone, or null if it has the session's. */
   private volatile Isolation ofTransaction;
 
+  /** Whether SQL has made the current transaction read-only, or null if the session decides. */
+  private Boolean isTransactionReadOnly;
+
   ConnectionIsolation(
-      LockstepConnection connection, ClusterClient client, Optional<Isolation> property) {
+      LockstepConnection connection,
+      ClusterClient client,
+      ConnectionSession session,
+      Optional<Isolation> property) {
     this.connection = connection;
     this.client = client;
+    this.session = session;
     this.isFixed = property.isEmpty();
     this.initial = property.orElse(Isolation.SERIALIZABLE);
-    this.ofSession = initial;
   }
 
   /** Returns the level to ask the node for. */
   Isolation wanted() {
     Isolation own = ofTransaction;
-    return own != null ? own : ofSession;
+    return own != null ? own : ofSession();
   }
 
-  /** Adds the levels that differ from those of a new connection. */
-  SessionSettings addTo(SessionSettings settings) {
-    SessionSettings all = settings;
-    if (wanted() != initial) {
-      all = all.with(SETTING, wanted().sqlName());
+  private Isolation ofSession() {
+    String name = session.get(DEFAULT_SETTING);
+    if (name == null) {
+      return initial;
     }
-    return ofSession == initial ? all : all.with(DEFAULT_SETTING, ofSession.sqlName());
+    return name.equals(Isolation.READ_COMMITTED.sqlName())
+        ? Isolation.READ_COMMITTED
+        : Isolation.SERIALIZABLE;
+  }
+
+  private void setOfSession(Isolation level, boolean inTransaction) throws SQLException {
+    session.set(DEFAULT_SETTING, level == initial ? null : level.sqlName(), false, inTransaction);
+  }
+
+  private boolean isReadOnly() {
+    return isTransactionReadOnly != null
+        ? isTransactionReadOnly
+        : session.get(DEFAULT_READ_ONLY) != null;
+  }
+
+  /** Returns a request that has the transaction's access mode, and tells its level to SQL. */
+  ExecutionRequest appliedTo(ExecutionRequest plain) {
+    ExecutionRequest request = isReadOnly() ? plain.forReading() : plain;
+    SessionSettings settings = request.settings();
+    if (wanted() != initial) {
+      settings = settings.with(SETTING, wanted().sqlName());
+    }
+    if (request.readOnly() && SqlTraits.of(request.calls().get(0).sql()).namesReadOnly()) {
+      settings = settings.with(READ_ONLY, "on");
+    }
+    return request.with(settings);
   }
 
   /** Returns the JDBC constant of the level that is in force. */
@@ -85,17 +123,13 @@ final class ConnectionIsolation {
           default ->
               throw DriverSqlState.INVALID_ARGUMENT.exception("unknown isolation level " + level);
         };
-    ofSession = isFixed ? initial : named;
+    setOfSession(isFixed ? initial : named, session.hasUncommittedChange());
     ofTransaction = null;
   }
 
   void transactionEnded() {
     ofTransaction = null;
-  }
-
-  void reset() {
-    ofSession = initial;
-    ofTransaction = null;
+    isTransactionReadOnly = null;
   }
 
   /** Executes a request that sets or shows the level. Returns null for any other request. */
@@ -118,27 +152,48 @@ final class ConnectionIsolation {
       case SHOW_TRANSACTION ->
           Execution.ofText(request, statement.label(), granted(wanted()).sqlName());
       case SHOW_SESSION ->
-          Execution.ofText(request, statement.label(), granted(ofSession).sqlName());
+          Execution.ofText(request, statement.label(), granted(ofSession()).sqlName());
       case BEGIN -> {
         connection.control(TransactionControl.BEGIN);
         ofTransaction = Objects.requireNonNullElse(statement.level(), wanted());
+        isTransactionReadOnly = statement.readOnly();
         yield Execution.ofNothing(request);
       }
       case SET_TRANSACTION -> {
-        setForTransaction(Objects.requireNonNullElse(statement.level(), ofSession));
+        setForTransaction(statement);
         yield Execution.ofNothing(request);
       }
       case SET_SESSION -> {
-        if (client.isInTransaction()) {
-          ofTransaction = wanted();
-        }
-        ofSession = Objects.requireNonNullElse(statement.level(), initial);
+        setForSession(statement);
         yield Execution.ofNothing(request);
       }
     };
   }
 
-  private void setForTransaction(Isolation level) throws SQLException {
+  private void setForSession(IsolationStatement statement) throws SQLException {
+    if (client.isInTransaction()) {
+      ofTransaction = wanted();
+      isTransactionReadOnly = isReadOnly();
+    }
+    if (statement.setsLevel()) {
+      setOfSession(
+          Objects.requireNonNullElse(statement.level(), initial), connection.isTransactional());
+    }
+    if (statement.readOnly() != null) {
+      session.set(
+          DEFAULT_READ_ONLY,
+          statement.readOnly() ? "on" : null,
+          false,
+          connection.isTransactional());
+    }
+  }
+
+  private void setForTransaction(IsolationStatement statement) throws SQLException {
+    Isolation level =
+        statement.setsLevel()
+            ? Objects.requireNonNullElse(statement.level(), ofSession())
+            : wanted();
+    boolean readOnly = Objects.requireNonNullElse(statement.readOnly(), isReadOnly());
     if (!connection.isTransactional()) {
       connection.warn(
           new SQLWarning(
@@ -147,8 +202,12 @@ final class ConnectionIsolation {
     } else if (client.isInTransaction() && level != wanted()) {
       throw DriverSqlState.WRONG_TRANSACTION_STATE.exception(
           "SET TRANSACTION ISOLATION LEVEL must be the first statement of its transaction");
+    } else if (client.isInTransaction() && isReadOnly() && !readOnly) {
+      throw DriverSqlState.WRONG_TRANSACTION_STATE.exception(
+          "SET TRANSACTION READ WRITE must be the first statement of its transaction");
     } else {
       ofTransaction = level;
+      isTransactionReadOnly = readOnly;
     }
   }
 }

@@ -37,7 +37,7 @@ final class ConnectionSession {
   private final ZoneId firstZone;
 
   private final List<Mark> savepoints = new ArrayList<>();
-  private SettingScopes settings = SettingScopes.NONE;
+  private volatile SettingScopes settings = SettingScopes.NONE;
 
   /** The settings before the transaction's first change; null if it has made none. */
   private SettingScopes beforeTransaction;
@@ -80,9 +80,14 @@ final class ConnectionSession {
     return settings.current();
   }
 
+  /** Returns the value of a changed setting, or null. Thread-safe. */
+  String get(String name) {
+    return settings.current().get(name);
+  }
+
   /** Returns the session's time zone, or null without the dialect of PostgreSQL. */
   ZoneId zone() {
-    String name = changed().get(SessionSettings.TIME_ZONE);
+    String name = get(SessionSettings.TIME_ZONE);
     return name == null ? firstZone : ZoneNames.zoneOf(name);
   }
 

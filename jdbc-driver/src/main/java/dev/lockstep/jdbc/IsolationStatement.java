@@ -13,13 +13,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An SQL statement that sets or shows the isolation level, in PostgreSQL's syntax. The driver
- * executes it, because the level belongs to the connection and must survive a failover.
+ * An SQL statement that sets or shows the isolation level or access mode, in PostgreSQL's syntax.
+ * The driver executes it, because the level belongs to the connection and must survive a failover.
  *
- * @param level the level that the statement names, or null for the default
+ * @param level the level that the statement names, or null. If it names no access mode either, null
+ *     means the default
+ * @param readOnly whether it says READ ONLY or READ WRITE; null if it says neither
  * @param label the name of the column that shows the level, or null
  */
-record IsolationStatement(Kind kind, Isolation level, String label) {
+record IsolationStatement(Kind kind, Isolation level, Boolean readOnly, String label) {
   enum Kind {
     BEGIN,
     SET_TRANSACTION,
@@ -32,9 +34,9 @@ record IsolationStatement(Kind kind, Isolation level, String label) {
   private static final String LEVEL =
       "(?<level>serializable|repeatable read|read (?:un)?committed)";
   private static final String MODES =
-      "(?: read write(?: ,)?)? isolation level "
+      "(?=.* (?:isolation|read) )(?: (?:isolation level "
           + LEVEL
-          + "(?:(?: ,)? (?:read write|(?:not )?deferrable))*";
+          + "|read (?<access>only|write)|(?:not )?deferrable)(?: ,(?= ))?){1,3}";
   private static final String SETTING = "(?<default>default_)?transaction_isolation";
   private static final String START = "(?:begin(?: work| transaction)?|start transaction)";
 
@@ -46,6 +48,10 @@ record IsolationStatement(Kind kind, Isolation level, String label) {
       Pattern.compile("set (?:session )?" + SETTING + " (?:=|to) (?:" + LEVEL + "|default)");
   private static final Pattern SET_LOCAL =
       Pattern.compile("set local transaction_isolation (?:=|to) (?:" + LEVEL + "|default)");
+  private static final Pattern SET_READ_ONLY =
+      Pattern.compile(
+          "set (?:session )?(?<default>default_)?transaction_read_only (?:=|to)"
+              + " (?:(?<on>on|true)|off|false)");
   private static final Pattern RESET = Pattern.compile("reset " + SETTING);
   private static final Pattern SHOW =
       Pattern.compile("show (?:" + SETTING + "|transaction isolation level)");
@@ -78,8 +84,7 @@ record IsolationStatement(Kind kind, Isolation level, String label) {
       if (statements.stream().anyMatch(each -> NOT_FOR_NODE.matcher(each).matches())) {
         throw DriverSqlState.NOT_SUPPORTED.exception(
             "set the isolation level with a statement of its own, such as SET TRANSACTION"
-                + " ISOLATION LEVEL SERIALIZABLE, or with Connection.setTransactionIsolation;"
-                + " for READ ONLY, use Connection.setReadOnly");
+                + " ISOLATION LEVEL SERIALIZABLE, or with Connection.setTransactionIsolation");
       }
     }
     return null;
@@ -104,7 +109,7 @@ record IsolationStatement(Kind kind, Isolation level, String label) {
       }
     }
     DriverSqlToken first = DriverSqlToken.next(sql, 0);
-    return first != null && (first.is("START") || first.is("BEGIN"));
+    return first != null && (first.is("START") || first.is("BEGIN") || first.is("SET"));
   }
 
   private static List<String> statementsOf(String sql) {
@@ -126,31 +131,44 @@ record IsolationStatement(Kind kind, Isolation level, String label) {
   private static IsolationStatement parse(String words) {
     Matcher match = BEGIN.matcher(words);
     if (match.matches()) {
-      return new IsolationStatement(Kind.BEGIN, levelIn(match), null);
-    } else if (match.usePattern(SET_MODES).matches() || match.usePattern(SET_SETTING).matches()) {
-      return setting(match, levelIn(match));
+      return new IsolationStatement(Kind.BEGIN, levelIn(match), accessIn(match), null);
+    } else if (match.usePattern(SET_MODES).matches()) {
+      return setting(match, levelIn(match), accessIn(match));
+    } else if (match.usePattern(SET_READ_ONLY).matches()) {
+      return setting(match, null, match.group("on") != null);
+    } else if (match.usePattern(SET_SETTING).matches()) {
+      return setting(match, levelIn(match), null);
     } else if (match.usePattern(SET_LOCAL).matches()) {
-      return new IsolationStatement(Kind.SET_TRANSACTION, levelIn(match), null);
+      return new IsolationStatement(Kind.SET_TRANSACTION, levelIn(match), null, null);
     } else if (match.usePattern(RESET).matches()) {
-      return setting(match, null);
+      return setting(match, null, null);
     } else if (match.usePattern(SHOW).matches()) {
       return showing(match, (isOfSession(match) ? "default_" : "") + "transaction_isolation");
     }
     return match.usePattern(CURRENT_SETTING).matches() ? showing(match, "current_setting") : null;
   }
 
-  private static IsolationStatement setting(Matcher match, Isolation level) {
+  private static IsolationStatement setting(Matcher match, Isolation level, Boolean readOnly) {
     return new IsolationStatement(
-        isOfSession(match) ? Kind.SET_SESSION : Kind.SET_TRANSACTION, level, null);
+        isOfSession(match) ? Kind.SET_SESSION : Kind.SET_TRANSACTION, level, readOnly, null);
   }
 
   private static IsolationStatement showing(Matcher match, String label) {
     return new IsolationStatement(
-        isOfSession(match) ? Kind.SHOW_SESSION : Kind.SHOW_TRANSACTION, null, label);
+        isOfSession(match) ? Kind.SHOW_SESSION : Kind.SHOW_TRANSACTION, null, null, label);
   }
 
   private static boolean isOfSession(Matcher match) {
     return match.group("default") != null;
+  }
+
+  private static Boolean accessIn(Matcher match) {
+    return match.group("access") == null ? null : match.group("access").equals("only");
+  }
+
+  /** Whether the statement sets the level, if only to its default. */
+  boolean setsLevel() {
+    return level != null || readOnly == null;
   }
 
   private static Isolation levelIn(Matcher match) {

@@ -71,7 +71,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     this.sessionRunner = new SessionRunner(this, client, session);
     this.explicit = new ExplicitTransaction(client, session);
     this.isolation =
-        new ConnectionIsolation(this, client, settings.get(ConnectionProperty.ISOLATION));
+        new ConnectionIsolation(this, client, session, settings.get(ConnectionProperty.ISOLATION));
     this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
     this.readsFollowers = settings.get(ConnectionProperty.TARGET_SERVER_TYPE) != ReadTarget.PRIMARY;
     this.clientInfo = new ClientInfo(this);
@@ -129,7 +129,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     session.end(false, client::rollback);
     session.discard();
     client.setForeignKeys(true);
-    isolation.reset();
+    isolation.transactionEnded();
     autoCommit = true;
     readOnly = settings.get(ConnectionProperty.READ_ONLY);
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
@@ -207,7 +207,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   /** Sends a request to the cluster, with the session's settings. */
   Execution send(ExecutionRequest plain) throws SQLException {
-    ExecutionRequest request = sessionRunner.withSettings(plain);
+    ExecutionRequest request = isolation.appliedTo(sessionRunner.withSettings(plain));
     boolean follower = readOnly && readsFollowers;
     client.setIsolation(isolation.wanted());
     try {

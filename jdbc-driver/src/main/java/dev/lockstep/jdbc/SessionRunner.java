@@ -1,7 +1,5 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.protocol.ZoneNames;
-import dev.lockstep.protocol.Timeouts;
 import dev.lockstep.jdbc.SessionScript.Piece;
 import dev.lockstep.jdbc.SessionStatement.Assignment;
 import dev.lockstep.jdbc.SessionStatement.Call;
@@ -16,6 +14,8 @@ import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.Timeouts;
+import dev.lockstep.protocol.ZoneNames;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.ArrayList;
@@ -40,7 +40,8 @@ final class SessionRunner {
       Pattern.compile(
           "client_encoding|datestyle|standard_conforming_strings|timezone|\\w+_timeout|\\w*transaction_(isolation|read_only)");
 
-  private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\w$]*(\\.[\\p{L}_][\\p{L}\\w$]*)*");
+  private static final Pattern NAME =
+      Pattern.compile("[\\p{L}_][\\p{L}\\w$]*(\\.[\\p{L}_][\\p{L}\\w$]*)*");
 
   /** Makes the rest of a transaction at READ COMMITTED certified, since a lock can expire. */
   private static final StatementCall CERTIFY = new StatementCall("SELECT 1 FOR SHARE");
@@ -57,10 +58,7 @@ final class SessionRunner {
 
   /** Returns the request with the session's settings, and within its statement timeout. */
   ExecutionRequest withSettings(ExecutionRequest request) {
-    SessionSettings settings = connection.isolation().addTo(session.changed());
-    if (request.readOnly() && SqlTraits.of(request.calls().get(0).sql()).namesReadOnly()) {
-      settings = settings.with("transaction_read_only", "on");
-    }
+    SessionSettings settings = session.changed();
     return request.with(settings).within(Timeouts.millis(settings.get(STATEMENT_TIMEOUT)));
   }
 
@@ -109,9 +107,11 @@ final class SessionRunner {
   }
 
   /** Runs the pieces in order. They are one transaction, unless they begin and end their own. */
-  private Execution executeScript(ExecutionRequest request, List<Piece> pieces) throws SQLException {
+  private Execution executeScript(ExecutionRequest request, List<Piece> pieces)
+      throws SQLException {
     List<StatementCall> calls = shareOut(request, pieces.stream().map(Piece::sql).toList());
-    boolean isImplicit = !connection.isTransactional() && pieces.stream().noneMatch(Piece::isControl);
+    boolean isImplicit =
+        !connection.isTransactional() && pieces.stream().noneMatch(Piece::isControl);
     if (isImplicit) {
       connection.control(TransactionControl.BEGIN);
     }
@@ -156,7 +156,8 @@ final class SessionRunner {
 
   private static void checkResults(ExecutionRequest request, long resultSets) throws SQLException {
     if (request.expectation() == Expectation.COUNT && resultSets > 0) {
-      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception("A result was returned when none was expected.");
+      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception(
+          "A result was returned when none was expected.");
     } else if (request.expectation() == Expectation.ROWS && resultSets != 1) {
       throw DriverSqlState.WRONG_KIND_OF_RESULT.exception(
           resultSets == 0
@@ -206,7 +207,7 @@ final class SessionRunner {
 
   /** Keeps a value, and returns it as SHOW gives it. */
   private String keep(String name, String value, boolean isLocal) throws SQLException {
-    if (!isOwn(name) && CONSTANT.matcher(name).matches()) {
+    if (value != null && !isOwn(name) && CONSTANT.matcher(name).matches()) {
       return value;
     } else if (name.startsWith("lockstep.")) {
       throw DriverSqlState.INVALID_ARGUMENT.exception("the setting " + name + " cannot be changed");

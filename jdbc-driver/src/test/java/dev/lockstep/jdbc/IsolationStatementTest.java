@@ -26,6 +26,9 @@ final class IsolationStatementTest {
           start transaction                                          | BEGIN           |
           BEGIN WORK ISOLATION LEVEL REPEATABLE READ, NOT DEFERRABLE | BEGIN           | SERIALIZABLE
           /* x */ SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED;  | SET_TRANSACTION | READ_COMMITTED
+          SET TRANSACTION READ ONLY                                  | SET_TRANSACTION |
+          BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY            | BEGIN           | SERIALIZABLE
+          START TRANSACTION READ ONLY, ISOLATION LEVEL SERIALIZABLE  | BEGIN           | SERIALIZABLE
           SET transaction_isolation='SERIALIZABLE'                   | SET_TRANSACTION | SERIALIZABLE
           SET default_transaction_isolation TO DEFAULT               | SET_SESSION     |
           RESET default_transaction_isolation                        | SET_SESSION     |
@@ -64,9 +67,6 @@ final class IsolationStatementTest {
       strings = {
         "SELECT 1; SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE",
         "SET transaction_isolation = 'snapshot'",
-        "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE, READ ONLY",
-        "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY",
-        "START TRANSACTION READ ONLY, ISOLATION LEVEL SERIALIZABLE",
         "BEGIN ISOLATION LEVEL SERIALIZABLE; DELETE FROM note; COMMIT",
         "DO $$ BEGIN SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; END $$"
       })

@@ -1,6 +1,5 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.protocol.ClientMessage.Execute;
@@ -8,6 +7,7 @@ import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowsSeen;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.WireTransactionMode;
@@ -33,9 +33,25 @@ public record ExecutionRequest(
     SessionSettings settings) {
 
   /** Creates a request without settings. */
-  public ExecutionRequest(boolean readOnly, Expectation expectation, GeneratedKeys keys, int fetchSize, long maxRows, int timeoutMillis, List<StatementCall> calls) {
-    this(readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, SessionSettings.NONE);
+  public ExecutionRequest(
+      boolean readOnly,
+      Expectation expectation,
+      GeneratedKeys keys,
+      int fetchSize,
+      long maxRows,
+      int timeoutMillis,
+      List<StatementCall> calls) {
+    this(
+        readOnly,
+        expectation,
+        keys,
+        fetchSize,
+        maxRows,
+        timeoutMillis,
+        calls,
+        SessionSettings.NONE);
   }
+
   /** Builds the message that runs this request in autocommit mode. */
   Execute message(
       ClientState state,
@@ -105,7 +121,8 @@ public record ExecutionRequest(
         seen,
         calls,
         fitsAnswer,
-        transaction == 0 && !readOnly && waitsForRows(state, options), settings);
+        transaction == 0 && !readOnly && waitsForRows(state, options),
+        settings);
   }
 
   private static boolean waitsForRows(ClientState state, ClientOptions options) {
@@ -154,21 +171,28 @@ public record ExecutionRequest(
 
   /** Returns a copy with another call. */
   public ExecutionRequest with(Expectation result, StatementCall call) {
-    return new ExecutionRequest(readOnly, result, keys, fetchSize, maxRows, timeoutMillis, List.of(call), settings);
+    return new ExecutionRequest(
+        readOnly, result, keys, fetchSize, maxRows, timeoutMillis, List.of(call), settings);
   }
 
   public ExecutionRequest with(SessionSettings changed) {
-    return changed.equals(settings) ? this : new ExecutionRequest(readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, changed);
+    return changed.equals(settings)
+        ? this
+        : new ExecutionRequest(
+            readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, changed);
   }
 
   /** Returns a copy whose timeout is at most this one, unless that is 0. */
   public ExecutionRequest within(int millis) {
-    return millis == 0 || (timeoutMillis != 0 && timeoutMillis <= millis) ? this : limited(fetchSize, maxRows, millis);
+    return millis == 0 || (timeoutMillis != 0 && timeoutMillis <= millis)
+        ? this
+        : limited(fetchSize, maxRows, millis);
   }
 
   /** Returns a read-only copy. */
-  ExecutionRequest forReading() {
-    return new ExecutionRequest(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, settings);
+  public ExecutionRequest forReading() {
+    return new ExecutionRequest(
+        true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls, settings);
   }
 
   /** Returns whether the text shows nothing that a read-only transaction would refuse. */
@@ -194,7 +218,8 @@ public record ExecutionRequest(
 
   /** Returns a copy with a different fetch size, row limit and timeout. */
   ExecutionRequest limited(int firstRows, long rows, int millis) {
-    return new ExecutionRequest(readOnly, expectation, keys, firstRows, rows, millis, calls, settings);
+    return new ExecutionRequest(
+        readOnly, expectation, keys, firstRows, rows, millis, calls, settings);
   }
 
   /** Returns a copy with a different fetch size and no timeout. */

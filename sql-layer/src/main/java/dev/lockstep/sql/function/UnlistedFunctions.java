@@ -13,6 +13,7 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.compute.PackedRows;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.List;
@@ -33,7 +34,9 @@ final class UnlistedFunctions {
                       .loweredBy(UnlistedFunctions::cell)),
           internal("lockstep_in_message(value)")
               .with(takes(ANY).returns(SqlType.TEXT).loweredBy(Concatenations::inMessage)),
-          asWritten("lockstep_setting(name, missing_ok)", SqlType.TEXT).with(SqlFunction.Volatility.STABLE),
+          internal("lockstep_setting(name, missing_ok)")
+              .with(takes(VALUE, VALUE).returns(UnlistedFunctions::settingType))
+              .with(SqlFunction.Volatility.STABLE),
           asWritten("lockstep_fits(value, type[, column])", SqlType.DYNAMIC),
           asWritten("lockstep_error(message)", SqlType.NULL),
           asWritten(
@@ -75,6 +78,16 @@ final class UnlistedFunctions {
   /** The value has the stored form of the sample's type already, so nothing converts it. */
   private static Operand cell(Call call) throws StatementException {
     return call.result("%s(%s, %s)".formatted(PackedRows.CELL, call.sql(0), call.sql(1)));
+  }
+
+  private static SqlType settingType(Application call) throws StatementException {
+    if (call.site().destination() == Site.Destination.TABLE) {
+      throw Refusal.of(
+          Refusal.INVALID_DEFINITION,
+          "a check, an index or a generated column cannot depend on the session's user or"
+              + " settings; use a default or a trigger");
+    }
+    return SqlType.TEXT;
   }
 
   private static SqlType namedType(Application call) {

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.rules;
 
-import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.function.LockFunction;
@@ -31,27 +30,6 @@ public final class TextRules {
       checkDefinedName(shape);
       checkNameIsNotIf(shape);
       DateRules.check(shape);
-      checkSettings(shape);
-    }
-  }
-
-  /** SQLite itself keeps settings out of indexes and generated columns, but not out of checks. */
-  private static void checkSettings(StatementShape shape) throws StatementException {
-    int depth = 0;
-    int depthOfCheck = -1;
-    for (int i = 0; i < shape.tokens().size(); i++) {
-      if (shape.isSymbol(i, '(')) {
-        depthOfCheck = depthOfCheck < 0 && shape.word(i - 1).equals("CHECK") ? depth : depthOfCheck;
-        depth++;
-      } else if (shape.isSymbol(i, ')') && --depth == depthOfCheck) {
-        depthOfCheck = -1;
-      } else if (depthOfCheck >= 0
-          && shape.isSymbol(i + 1, '(')
-          && SqlNames.lower(shape.text(i)).contains(SettingFunction.NAME)) {
-        throw Refusal.of(
-            Refusal.INVALID_DEFINITION,
-            "a constraint cannot depend on the session's user or settings; use a trigger");
-      }
     }
   }
 

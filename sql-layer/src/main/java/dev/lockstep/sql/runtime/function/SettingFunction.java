@@ -12,8 +12,7 @@ import org.sqlite.Function;
 
 /**
  * Implements {@code lockstep_setting(name, missing_ok)}, to which {@code current_setting}, SHOW,
- * {@code current_user} and {@code version()} are lowered. It is not deterministic, so SQLite keeps
- * it out of indexes and generated columns.
+ * {@code current_user} and {@code version()} are lowered.
  */
 public final class SettingFunction extends JavaFunction {
 

@@ -154,6 +154,39 @@ final class SessionIT {
   }
 
   @Test
+  void sqlMakesATransactionReadOnly() throws SQLException {
+    Connection connection = begin(POSTGRESQL);
+    run(connection, "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE, READ ONLY");
+    assertThat(run(connection, "SHOW transaction_read_only")).isEqualTo("on");
+    assertThat(outcome(connection, BOOK)).isEqualTo("25006");
+    assertThat(outcome(connection, "SET TRANSACTION READ WRITE")).isEqualTo("25001");
+    connection.commit();
+
+    run(connection, BOOK);
+    run(connection, "SET TRANSACTION READ ONLY");
+    assertThat(outcome(connection, BOOK)).isEqualTo("25006");
+    connection.commit();
+    assertThat(run(other, CHECK)).isEqualTo("1");
+  }
+
+  @Test
+  void rollbackUndoesSessionCharacteristics() throws SQLException {
+    String set =
+        "SET SESSION CHARACTERISTICS AS TRANSACTION READ ONLY ISOLATION LEVEL SERIALIZABLE";
+    String show =
+        "SELECT current_setting('transaction_isolation') || '',"
+            + " current_setting('transaction_read_only')";
+    Connection connection = begin(POSTGRESQL);
+    run(connection, set);
+    connection.rollback();
+    assertThat(run(connection, show)).isEqualTo("read committed=off");
+
+    run(connection, set);
+    connection.commit();
+    assertThat(run(connection, show)).isEqualTo("serializable=on");
+  }
+
+  @Test
   void userCannotBeForged() throws SQLException {
     Connection connection = connect(POSTGRESQL + "&user=admin");
 
@@ -178,11 +211,14 @@ final class SessionIT {
         "CREATE TABLE t (a TEXT CHECK (a = current_user))",
         "CREATE TABLE t (a TEXT, b TEXT GENERATED ALWAYS AS (a || current_setting('a.b')) STORED)",
         "ALTER TABLE booking ADD CONSTRAINT own CHECK (who = current_setting('app.user'))",
+        "CREATE DOMAIN own AS TEXT CHECK (VALUE = current_user); CREATE TABLE t (a own)",
+        "CREATE FUNCTION me() RETURNS text IMMUTABLE RETURN current_user;"
+            + " CREATE TABLE t (a TEXT CHECK (a = me()))",
         "CREATE INDEX i ON booking ((who || current_user))",
         "CREATE INDEX i ON booking (seat) WHERE who = current_setting('app.user')"
       })
   void storedExpressionCannotReadTheSession(String sql) {
-    assertThat(outcome(other, sql)).startsWith("42");
+    assertThatThrownBy(() -> run(other, sql)).hasMessageContaining("cannot depend on the session");
   }
 
   @ParameterizedTest
@@ -249,7 +285,8 @@ final class SessionIT {
     assertThat(List.of(isFree("1"), isFree("2"), isFree("3"))).containsOnly(false);
 
     run(connection, "ROLLBACK TO SAVEPOINT a");
-    assertThat(List.of(isFree("1"), isFree("3"), isFree("0, 2"))).containsExactly(false, true, true);
+    assertThat(List.of(isFree("1"), isFree("3"), isFree("0, 2")))
+        .containsExactly(false, true, true);
     connection.rollback();
     assertThat(List.of(isFree("1"), isFree("2"))).containsExactly(true, false);
     connection.close();
