@@ -23,8 +23,8 @@ SELECT current_setting('server_version_num')::int / 10000 AS major, left(version
 SELECT current_setting('transaction_isolation') AS level, current_setting('CLIENT_ENCODING')
 > level text | current_setting text
 > read committed | UTF8
-SELECT current_user = session_user AS same, current_user = current_role AS role, current_schema
-> same bool | role bool | current_schema name
+SELECT current_user = session_user AS same, current_user = current_role AS role, current_schema::text
+> same bool | role bool | current_schema text
 > t | t | public
 fails 42704: SHOW no_such_setting
 -- A custom setting is unknown until it is set, and empty after a reset.
@@ -34,6 +34,8 @@ SELECT current_setting('app.who', true)
 fails 42704: SELECT current_setting('app.who')
 SET app.who = 'O''Neil'
 SHOW app.who
+> app.who text
+> O'Neil
 SET SESSION App.Tenant TO Acme
 SET app.a.b = -1.5
 SET "app.quoted" = "Mixed"
@@ -125,22 +127,32 @@ INSERT INTO note (id) VALUES (3)
 > 1 changed
 SELECT id, tenant, author = current_user AS own, editor FROM note ORDER BY id
 > id int4 | tenant int4 | own bool | editor text
-> 1 | 7 | t | NULL
-> 2 | 7 | t | NULL
-> 3 | 8 | t | NULL
+> 1 | 7 | t | O'Neil
+> 2 | 7 | t | O'Neil
+> 3 | 8 | t | bob
 SELECT * FROM mine
+> id int4 | reader text
+> 3 | bob
 SELECT repeated(3)
 > repeated text
 > 888true
 DELETE FROM note WHERE id = 1
+> 1 changed
 SELECT note, who, login = current_user AS own FROM audit
 > note int4 | who text | own bool
+> 1 | bob | t
 ALTER TABLE audit ADD COLUMN added TEXT DEFAULT current_setting('app.who')
 SELECT added FROM audit
+> added text
+> bob
 DO $$ BEGIN INSERT INTO audit (note, who) VALUES (9, current_setting('app.who')); END $$
 SELECT who, added FROM audit WHERE note = 9
+> who text | added text
+> bob | bob
 RESET ALL
 SELECT current_setting('app.who') AS a, current_setting('lock_timeout') AS b
+> a text | b text
+> '' | 0
 -- Advisory locks.
 SELECT hashtext('') AS a, hashtext('x') AS b, hashtext('exactly12byt') AS c, hashtext('größer als ein Block von zwölf') AS d, hashtext(NULL) AS e
 > a int4 | b int4 | c int4 | d int4 | e int4

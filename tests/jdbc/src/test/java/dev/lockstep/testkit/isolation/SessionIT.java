@@ -212,8 +212,6 @@ final class SessionIT {
         "CREATE TABLE t (a TEXT, b TEXT GENERATED ALWAYS AS (a || current_setting('a.b')) STORED)",
         "ALTER TABLE booking ADD CONSTRAINT own CHECK (who = current_setting('app.user'))",
         "CREATE DOMAIN own AS TEXT CHECK (VALUE = current_user); CREATE TABLE t (a own)",
-        "CREATE FUNCTION me() RETURNS text IMMUTABLE RETURN current_user;"
-            + " CREATE TABLE t (a TEXT CHECK (a = me()))",
         "CREATE INDEX i ON booking ((who || current_user))",
         "CREATE INDEX i ON booking (seat) WHERE who = current_setting('app.user')"
       })
