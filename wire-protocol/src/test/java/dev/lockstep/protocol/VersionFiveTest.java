@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Resume;
@@ -9,6 +10,7 @@ import dev.lockstep.protocol.ServerMessage.Stepped;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The bytes of READ COMMITTED and of shared texts, and what an older node gets instead. */
@@ -33,6 +35,11 @@ final class VersionFiveTest {
   }
 
   private static Execute execute(long transaction, TransactionParameters begin, boolean waits) {
+    return execute(transaction, begin, waits, Map.of());
+  }
+
+  private static Execute execute(
+      long transaction, TransactionParameters begin, boolean waits, Map<String, String> settings) {
     return new Execute(
         SessionId.NONE,
         0,
@@ -50,7 +57,27 @@ final class VersionFiveTest {
         RowsSeen.NONE,
         List.of(A),
         false,
-        waits);
+        waits,
+        SessionSettings.of(settings));
+  }
+
+  @Test
+  void settingsFollowTheByteOfReadOnly() {
+    Execute write = execute(0, null, false, Map.of("a.b", "c"));
+
+    assertThat(hex(write, 5)).startsWith(NO_SESSION + "0000" + "04" + "01" + "03612e62" + "0163");
+    assertThat(hex(write, 4)).isEqualTo(hex(execute(0, null, false), 5));
+    assertThatThrownBy(() -> hex(execute(0, null, false, Map.of("timezone", "UTC")), 4))
+        .isInstanceOf(ProtocolException.class);
+  }
+
+  @Test
+  void tooManySettingsAreRefused() {
+    WireWriter out = new WireWriter();
+    SessionSettings.of(Map.of("a.b", "c".repeat(2 * SessionSettings.BYTES_MAX))).encode(out);
+
+    assertThatThrownBy(() -> SessionSettings.decode(new WireReader(out.toByteArray())))
+        .isInstanceOf(ProtocolException.class);
   }
 
   @Test

@@ -149,8 +149,8 @@ final class DefinitionStepsTest {
     db.run("ALTER TABLE t ALTER b SET DEFAULT current_schema; INSERT INTO t DEFAULT VALUES");
 
     assertThat(db.query("SELECT a IS NOT NULL, b FROM t")).containsExactly("1 public");
-    assertThatThrownBy(() -> db.run("ALTER TABLE t ADD c TEXT DEFAULT current_user"))
-        .hasMessageContaining("current_user is not supported");
+    assertThatThrownBy(() -> db.run("ALTER TABLE t ADD c TEXT DEFAULT current_catalog"))
+        .hasMessageContaining("current_catalog is not supported");
   }
 
   private List<String> warningsOf(String sql) throws Exception {

@@ -1,6 +1,5 @@
 package dev.lockstep.server.command;
 
-import dev.lockstep.protocol.SessionSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.WireReader;
@@ -27,6 +27,7 @@ import dev.lockstep.sql.runtime.function.RandomKey;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The persisted formats, byte by byte: a change of one of these texts breaks existing logs. */
@@ -148,15 +149,36 @@ final class CommandTest {
     ZoneOffsets zone = ZoneOffsets.parse(Base64.getEncoder().encodeToString(ZONE));
 
     check(
-        executing(new StatementCommand(new StatementCall("I"), Kind.CHANGE, Rows.RESULT, 0, new SessionContext(zone, SessionSettings.NONE))),
+        executing(
+            new StatementCommand(
+                new StatementCall("I"),
+                Kind.CHANGE,
+                Rows.RESULT,
+                0,
+                new SessionContext(zone, SessionSettings.NONE))),
         "02 03 04 73686f70 "
             + SESSION_HEX
             + "05 e807 fffffffffffffffe 01 01 19 00 06 901c 02 01 0a 03 01 49 00 01");
     check(
         executing(
             new StatementCommand(
-                new StatementCall("I"), Kind.CHANGE, Rows.NONE, 0, new SessionContext(ZoneOffsets.LEFT_OUT, SessionSettings.NONE))),
+                new StatementCall("I"),
+                Kind.CHANGE,
+                Rows.NONE,
+                0,
+                new SessionContext(ZoneOffsets.LEFT_OUT, SessionSettings.NONE))),
         "02 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 01 01 18 00 00 01 49 00 01");
+  }
+
+  @Test
+  void settingsPrecedeTheirStatementInFormat5() {
+    SessionContext session = new SessionContext(null, SessionSettings.of(Map.of("a.b", "c")));
+
+    check(
+        executing(new StatementCommand(new StatementCall("I"), Kind.CHANGE, Rows.NONE, 0, session)),
+        "05 03 04 73686f70 "
+            + SESSION_HEX
+            + "05 e807 fffffffffffffffe 01 01 70 01 03 612e62 01 63 10 00 01 49 00 01");
   }
 
   @Test

@@ -7,17 +7,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.jdbc.LockstepDataSource;
+import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -37,6 +40,8 @@ final class SessionIT {
   private static final String POSTGRESQL = "&dialect=postgresql";
   private static final String WHO = "SELECT current_setting('app.user', true)";
   private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtext('seat'))";
+  private static final String MIDNIGHT =
+      "SELECT extract(hour FROM TIMESTAMPTZ '2027-01-01 00:00Z')::int";
   private static final String CHECK = "SELECT count(*) FROM booking";
   private static final String BOOK = "INSERT INTO booking (seat) VALUES (1)";
 
@@ -197,6 +202,34 @@ final class SessionIT {
   }
 
   @Test
+  void entryHasTheLoginAndTheSettingsOnlyIfItCanReadThem(@TempDir Path directory) throws Exception {
+    try (LocalCluster single = LocalCluster.start(directory, 1)) {
+      String url = single.jdbcUrl() + Sql.OPTIONS;
+      try (Connection first = DriverManager.getConnection(url)) {
+        run(first, "CREATE TABLE note (n INTEGER, author TEXT DEFAULT current_user)");
+        run(first, "CREATE USER ann SUPERUSER PASSWORD 'secret'");
+      }
+      List<String> carried = new CopyOnWriteArrayList<>();
+      single.tamper(
+          single.awaitLeader(PATIENCE),
+          command -> {
+            if (command instanceof ExecuteCommand write
+                && write.statements().get(0).call().sql().contains("note")) {
+              carried.add(write.statements().get(0).session().settings().toString());
+            }
+            return command;
+          });
+      try (Connection ann = DriverManager.getConnection(url, "ann", "secret")) {
+        run(ann, "SET app.user = 'bob'");
+        assertThat(run(ann, "INSERT INTO note (n) VALUES (1) RETURNING author")).isEqualTo("ann");
+        run(ann, "UPDATE note SET n = 2");
+      }
+      assertThat(carried)
+          .containsExactly("[app.user, lockstep.version, session_authorization]", "[]");
+    }
+  }
+
+  @Test
   void settingsAreBounded() throws SQLException {
     Connection connection = connect("");
 
@@ -292,6 +325,35 @@ final class SessionIT {
   }
 
   @Test
+  void deadlockEndsWithTheTurnTimeout() throws SQLException {
+    run(begin(POSTGRESQL), LOCK);
+    Connection holder = connect(POSTGRESQL + "&transactionTurnTimeout=20ms");
+    run(holder, "SELECT pg_advisory_lock(1)");
+
+    assertThat(outcome(holder, LOCK)).isEqualTo("55P03");
+  }
+
+  @Test
+  void migrationTakesALockAfterItsFirstDefinition() throws SQLException {
+    Connection connection = begin(POSTGRESQL);
+    run(connection, "CREATE TABLE later (n INTEGER, who TEXT DEFAULT current_user)");
+    try (PreparedStatement lock =
+        connection.prepareStatement("SELECT pg_try_advisory_xact_lock(?)")) {
+      lock.setInt(1, 1);
+      ResultSet locked = lock.executeQuery();
+      assertThat(locked.next()).isTrue();
+      assertThat(locked.getObject("pg_try_advisory_xact_lock")).isEqualTo(true);
+      assertThat(locked.getMetaData().getColumnTypeName(1)).isEqualTo("bool");
+      assertThat(lock.getParameterMetaData().getParameterCount()).isEqualTo(1);
+    }
+    run(connection, "INSERT INTO later (n) VALUES (1)");
+    connection.commit();
+
+    assertThat(run(other, "SELECT * FROM later")).isEqualTo("1=anonymous");
+    assertThat(isFree("1")).isTrue();
+  }
+
+  @Test
   void waitCanBeCancelled() throws Exception {
     run(begin(POSTGRESQL), LOCK);
     try (Statement statement = connect(POSTGRESQL).createStatement()) {
@@ -328,7 +390,10 @@ final class SessionIT {
     run(first, LOCK);
     assertThat(run(first, CHECK)).isEqualTo("0");
     assertThat(run(first, BOOK + " RETURNING who")).isEqualTo("ann");
+    assertThat(run(first, MIDNIGHT)).isEqualTo("9");
     run(first, "SET app.user = 'bob'");
+    run(first, "SET LOCAL TIME ZONE 2");
+    assertThat(run(first, MIDNIGHT)).isEqualTo("2");
     assertThat(run(first, WHO)).isEqualTo("bob");
     List<Future<String>> rivals = new ArrayList<>();
     for (String properties : List.of("", POSTGRESQL)) {
