@@ -165,12 +165,14 @@ public record Plan(
         check(execute, own, statement, purpose, i);
         writes |= statement.writes();
         usesSession |= statement.usesLastInsertRowid() || statement.usesChanges();
+        StatementCall bound = BoundValues.converted(single(own, statement), statement, i, zone);
+        AnalyzedStatement chosen = statement.chosenFor(bound.parameterRows());
         statements.add(
             new Statement(
-                BoundValues.converted(single(own, statement), statement, i, zone),
-                zone != null && zone.isUtc()
-                    ? UtcDefinitions.withoutWarnings(statement)
-                    : statement,
+                chosen.sql().equals(statement.sql())
+                    ? bound
+                    : new StatementCall(chosen.sql(), bound.parameterRows()),
+                zone != null && zone.isUtc() ? UtcDefinitions.withoutWarnings(chosen) : chosen,
                 analyses.get(i).tableDigests().getOrDefault(each.sql(), 0),
                 analyses.get(i).textUpdates().getOrDefault(index++, List.of())));
       }
