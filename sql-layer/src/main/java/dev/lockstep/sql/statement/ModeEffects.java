@@ -63,6 +63,11 @@ public record ModeEffects(
         originalSql, parameters, checks, all, oneTimeWarnings, resultTypes, description, rules);
   }
 
+  public ModeEffects withDescription(StatementTypes other) {
+    return new ModeEffects(
+        originalSql, parameters, checks, warnings, oneTimeWarnings, resultTypes, other, rules);
+  }
+
   /** Returns a copy without some warnings. */
   public ModeEffects withoutWarnings(Predicate<String> unwanted) {
     List<String> kept = warnings.stream().filter(unwanted.negate()).toList();
