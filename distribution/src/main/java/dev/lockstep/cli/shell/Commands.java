@@ -1,10 +1,10 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.sql.catalog.SchemaName;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.csv.RowImport;
 import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.catalog.SchemaName;
 import dev.lockstep.sql.catalog.UserTypes;
 import java.io.IOException;
 import java.io.PrintWriter;

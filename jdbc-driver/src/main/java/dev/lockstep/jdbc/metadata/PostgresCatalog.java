@@ -95,11 +95,7 @@ final class PostgresCatalog {
 
   /** A procedure or function. {@code result} is null for a procedure. */
   record Routine(
-      String name,
-      String specificName,
-      String remarks,
-      boolean returnsRows,
-      PostgresType result) {}
+      String name, String specificName, String remarks, boolean returnsRows, PostgresType result) {}
 
   /** A parameter, whose mode is IN, OUT or INOUT. */
   record Parameter(
@@ -151,7 +147,8 @@ final class PostgresCatalog {
   }
 
   /** Reads a type from its internal name, and the schema that follows it. Null stays null. */
-  private static PostgresType type(ResultSet row, int column, String arguments) throws SQLException {
+  private static PostgresType type(ResultSet row, int column, String arguments)
+      throws SQLException {
     String name = row.getString(column);
     if (name == null) {
       return null;

@@ -168,7 +168,8 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   }
 
   private static Object[] columnRow(PostgresCatalog.Column column, Remarks remarks) {
-    PostgresType type = column.isSerial() ? PostgresTypeInfo.asSerial(column.type()) : column.type();
+    PostgresType type =
+        column.isSerial() ? PostgresTypeInfo.asSerial(column.type()) : column.type();
     return row(
         column.table(),
         column.name(),
@@ -401,7 +402,8 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
               default -> functionReturn;
             };
         List<Object> row = new ArrayList<>(List.of(routine.name(), each.name(), mode));
-        Collections.addAll(row, (long) each.type().jdbcType(), each.type().name(), null, null, null, null);
+        Collections.addAll(
+            row, (long) each.type().jdbcType(), each.type().name(), null, null, null, null);
         row.add((long) procedureNullableUnknown);
         row.addAll(Collections.nCopies(isFunction ? 2 : 5, null));
         Collections.addAll(row, each.position(), "", routine.specificName());

@@ -15,8 +15,8 @@ final class PostgresTypeInfo {
   /** The types of {@code getTypeInfo}, of which the closest to its JDBC type comes first. */
   private static final List<String> LISTED =
       List.of(
-          ("bool int8 bigserial bytea bpchar numeric int4 serial int2 smallserial float4 float8 text"
-                  + " varchar date time timestamp timestamptz json interval uuid jsonb")
+          ("bool int8 bigserial bytea bpchar numeric int4 serial int2 smallserial float4 float8"
+               + " text varchar date time timestamp timestamptz json interval uuid jsonb")
               .split(" "));
 
   private static final Set<Kind> NUMBERS =

@@ -6,7 +6,10 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Connection;
 import org.flywaydb.core.internal.database.base.Table;
 
-/** Flyway's connection to Lockstep. The only schema is {@code main}, alias {@code public}, and may have one further name. */
+/**
+ * Flyway's connection to Lockstep. The only schema is {@code main}, alias {@code public}, and may
+ * have one further name.
+ */
 final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> {
   /** The lock timeout: one week, longer than any concurrent migration. */
   private static final int WAIT_SECONDS = 604_800;

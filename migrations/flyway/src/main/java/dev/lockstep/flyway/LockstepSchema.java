@@ -1,10 +1,10 @@
 package dev.lockstep.flyway;
 
-import org.flywaydb.core.api.configuration.Configuration;
-import java.util.Arrays;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
@@ -118,7 +118,9 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
     }
   }
 
-  /** Refuses to clean {@code public} if that would also wipe a schema that Flyway does not manage. */
+  /**
+   * Refuses to clean {@code public} if that would also wipe a schema that Flyway does not manage.
+   */
   private void checkOwnership() throws SQLException {
     String second = secondName();
     Configuration configuration = database.getConfiguration();

@@ -16,11 +16,13 @@ final class LockstepTable extends Table<LockstepFlywayDatabase, LockstepSchema> 
 
   @Override
   protected boolean doExists() throws SQLException {
-    return schema.exists() && jdbcTemplate.queryForInt(
-            "SELECT count(*) FROM pragma_table_list WHERE schema = ? AND name = ? COLLATE NOCASE",
-            LockstepSchema.MAIN,
-            name)
-        > 0;
+    return schema.exists()
+        && jdbcTemplate.queryForInt(
+                "SELECT count(*) FROM pragma_table_list WHERE schema = ? AND name = ? COLLATE"
+                    + " NOCASE",
+                LockstepSchema.MAIN,
+                name)
+            > 0;
   }
 
   @Override

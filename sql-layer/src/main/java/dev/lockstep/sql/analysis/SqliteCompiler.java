@@ -1,7 +1,6 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.SchemaName;
-import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.error.ErrorLocation;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
@@ -26,6 +25,7 @@ import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.function.LockFunction;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.sqlitemode.StandardSql;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -133,7 +133,8 @@ public final class SqliteCompiler {
       return false;
     }
     String name = SqlNames.lower(TextRules.definedName(definition));
-    return !name.equals(SchemaName.VIEW) && !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
+    return !name.equals(SchemaName.VIEW)
+        && !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
   }
 
   /** Takes note of DDL that has run since this compiler was created. */

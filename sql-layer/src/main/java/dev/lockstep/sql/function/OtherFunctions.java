@@ -1,6 +1,5 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.text.Words;
 import static dev.lockstep.sql.function.Overload.takes;
 import static dev.lockstep.sql.function.ParameterType.REAL;
 import static dev.lockstep.sql.function.SqlFunction.scalar;
@@ -11,6 +10,7 @@ import static dev.lockstep.sql.function.TextParameters.WHOLE;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.SqlFunction.Volatility;
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.text.Words;
 import dev.lockstep.sql.type.SqlType;
 import java.util.List;
 
@@ -42,9 +42,18 @@ final class OtherFunctions {
           scalar("changes()", "The rows that the last write changed", "changes()")
               .with(Volatility.STABLE)
               .with(takes().returns(SqlType.COUNT)),
-          scalar("current_schema()", "`public`, or the name from `CREATE SCHEMA`", "current_schema()::text")
+          scalar(
+                  "current_schema()",
+                  "`public`, or the name from `CREATE SCHEMA`",
+                  "current_schema()::text")
               .with(Volatility.STABLE)
-              .with(takes().definedBy(call -> "CAST(" + Words.string(call.site().catalog().schemaName()) + " AS TEXT)")),
+              .with(
+                  takes()
+                      .definedBy(
+                          call ->
+                              "CAST("
+                                  + Words.string(call.site().catalog().schemaName())
+                                  + " AS TEXT)")),
           scalar(
                   "current_setting(name[, missing_ok])",
                   "A setting of the session",

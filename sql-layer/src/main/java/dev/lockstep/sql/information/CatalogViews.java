@@ -156,7 +156,9 @@ final class CatalogViews {
   }
 
   static List<String> schemas(DescribedSchema schema) {
-    return Stream.of(Stream.of(NAME), schema.names(), Stream.of(InformationSchema.NAME)).flatMap(names -> names).toList();
+    return Stream.of(Stream.of(NAME), schema.names(), Stream.of(InformationSchema.NAME))
+        .flatMap(names -> names)
+        .toList();
   }
 
   private static View<?> namespaces(DescribedSchema schema) {

@@ -1,13 +1,12 @@
 package dev.lockstep.sql.information;
 
-import java.util.stream.Stream;
-import dev.lockstep.sql.catalog.SchemaName;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.catalog.SchemaName;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.error.StatementException;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads the user's objects from a schema, for one statement. */
 final class DescribedSchema {

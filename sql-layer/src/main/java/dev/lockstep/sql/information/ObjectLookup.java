@@ -101,7 +101,9 @@ record ObjectLookup(Expression node, String type) {
     String prefix = View.SCHEMA + ".";
     for (String name : List.copyOf(oids.keySet())) {
       if (name.startsWith(prefix)) {
-        oids.put(key(schema.catalog().schemaName()) + "." + name.substring(prefix.length()), oids.get(name));
+        oids.put(
+            key(schema.catalog().schemaName()) + "." + name.substring(prefix.length()),
+            oids.get(name));
       }
     }
     return oids;

@@ -1,9 +1,8 @@
 package dev.lockstep.sql.information;
 
-import java.util.stream.Stream;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
-import java.util.List;
+import java.util.stream.Stream;
 
 /** The views about tables, views, columns and sequences. */
 final class RelationViews {

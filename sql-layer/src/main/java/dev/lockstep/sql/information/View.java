@@ -146,7 +146,8 @@ final class View<T> {
                     column.name(),
                     column.type(),
                     column.kind(),
-                    row -> SCHEMA.equals(column.value().apply(row)) ? name : column.value().apply(row))
+                    row ->
+                        SCHEMA.equals(column.value().apply(row)) ? name : column.value().apply(row))
                 : column);
     return this;
   }

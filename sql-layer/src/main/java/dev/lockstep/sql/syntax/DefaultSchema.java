@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Removes the prefix {@code public.}, or that of the only schema's second name, and the {@code pg_catalog.} of
- * built-in functions and types. This precedes parsing, so it holds for every kind of statement.
+ * Removes the prefix {@code public.}, or that of the only schema's second name, and the {@code
+ * pg_catalog.} of built-in functions and types. This precedes parsing, so it holds for every kind
+ * of statement.
  */
 public final class DefaultSchema {
   private static final String PUBLIC = "public";
@@ -107,7 +108,9 @@ public final class DefaultSchema {
 
   private boolean mayHideName(int index) {
     return words.are(index, "WITH")
-        || (words.afterName(index) == index + 1 && (SqlNames.same(words.unquoted(index), PUBLIC) || SqlNames.same(words.unquoted(index), name)));
+        || (words.afterName(index) == index + 1
+            && (SqlNames.same(words.unquoted(index), PUBLIC)
+                || SqlNames.same(words.unquoted(index), name)));
   }
 
   private void findLocalNames() {

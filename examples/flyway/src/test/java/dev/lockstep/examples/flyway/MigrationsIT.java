@@ -18,7 +18,9 @@ final class MigrationsIT {
   @Test
   void programPrintsWhatTheReadmeSays() throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
-    Migrations.run(LOCKSTEP.jdbcUrl(), new PrintStream(output, true, StandardCharsets.UTF_8));
+    Migrations.run(
+        LOCKSTEP.jdbcUrl() + "?dialect=postgresql&isolation=serializable",
+        new PrintStream(output, true, StandardCharsets.UTF_8));
 
     assertThat(output.toString(StandardCharsets.UTF_8)).contains("at once, have applied 4");
     assertThat(Files.readString(Path.of("README.md")))

@@ -45,7 +45,8 @@ final class Libraries {
     try (InputStream file = Libraries.class.getResourceAsStream("/quartz.properties")) {
       settings.load(file);
     }
-    settings.setProperty("org.quartz.dataSource.lockstep.URL", url + "?dialect=postgresql&isolation=serializable");
+    settings.setProperty(
+        "org.quartz.dataSource.lockstep.URL", url + "?dialect=postgresql&isolation=serializable");
     // Set the instance id explicitly. Quartz's AUTO setting would give the same id to processes
     // that start on one host in the same millisecond.
     settings.setProperty("org.quartz.scheduler.instanceId", instance);

@@ -22,7 +22,9 @@ final class PlainJdbcIT {
   @Test
   void programPrintsWhatTheReadmeSays() throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
-    PlainJdbc.run(LOCKSTEP.jdbcUrl(), new PrintStream(output, true, StandardCharsets.UTF_8));
+    PlainJdbc.run(
+        LOCKSTEP.jdbcUrl() + "?dialect=postgresql&isolation=serializable",
+        new PrintStream(output, true, StandardCharsets.UTF_8));
 
     assertThat(output.toString(StandardCharsets.UTF_8)).contains("was run 2 times");
     assertThat(Files.readString(Path.of("README.md")))

@@ -59,7 +59,9 @@ final class MusicShopIT {
 
   @BeforeAll
   static void startInstances() throws Exception {
-    String url = LOCKSTEP.jdbcUrl() + "?dialect=postgresql&isolation=serializable&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+    String url =
+        LOCKSTEP.jdbcUrl()
+            + "?dialect=postgresql&isolation=serializable&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
     for (int i = 1; i <= INSTANCES; i++) {
       SHOPS.add(new Instance(directory.resolve("shop" + i + ".log"), url));
     }

@@ -72,8 +72,8 @@ final class SchemaNameIT {
       assertThat(
               texts(
                   sql.executeQuery(
-                      "SELECT table_name FROM information_schema.tables WHERE table_schema = 'stock'"
-                          + " AND table_schema = current_schema() ORDER BY 1"),
+                      "SELECT table_name FROM information_schema.tables WHERE table_schema ="
+                          + " 'stock' AND table_schema = current_schema() ORDER BY 1"),
                   1))
           .containsExactly("flyway_schema_history", "large", "log", "move", "stock");
       assertThat(texts(connection.getMetaData().getSchemas(), 1)).contains("public", "stock");

@@ -34,7 +34,8 @@ final class FlywaySchemasIT {
 
       managing.apply("other").clean();
       assertThatThrownBy(managing.apply("other")::migrate).hasMessageContaining("CREATE DATABASE");
-      assertThatThrownBy(managing.apply("public")::clean).hasMessageContaining("also the schema app");
+      assertThatThrownBy(managing.apply("public")::clean)
+          .hasMessageContaining("also the schema app");
       assertThat(managing.apply("app").migrate().migrationsExecuted).isZero();
 
       managing.apply("app").clean();
