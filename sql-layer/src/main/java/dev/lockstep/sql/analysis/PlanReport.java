@@ -30,6 +30,7 @@ public final class PlanReport implements AutoCloseable {
 
   private final Connection connection;
   private final String sql;
+  private final AnalyzedStatement explaining;
   private final Object[] parameters;
   private final ClientDialect dialect;
   private final List<String> lines = new ArrayList<>();
@@ -38,8 +39,9 @@ public final class PlanReport implements AutoCloseable {
   private SchemaCopy copy;
 
   private PlanReport(
-      Connection connection, String sql, Object[] parameters, ClientDialect dialect) {
-    this.dialect = dialect;
+      Connection connection, String sql, Object[] parameters, AnalyzedStatement explaining) {
+    this.explaining = explaining;
+    this.dialect = explaining.planRequest().dialect();
     this.connection = connection;
     this.sql = sql;
     this.parameters = parameters;
@@ -60,8 +62,7 @@ public final class PlanReport implements AutoCloseable {
       throws SQLException {
     String sql = explaining.sql().substring(PlanRequest.PREFIX.length());
     PlanRequest request = explaining.planRequest();
-    try (PlanReport report =
-        new PlanReport(reader.connection(), sql, parameters, request.dialect())) {
+    try (PlanReport report = new PlanReport(reader.connection(), sql, parameters, explaining)) {
       List<PlanStep> steps = PlanStep.of(reader.connection(), sql, parameters);
       PlanNames names = new PlanNames(reader.connection(), request.tables());
       report.lines.addAll(PlanWords.of(steps, names).stream().limit(LINES_MAX).toList());
@@ -112,7 +113,7 @@ public final class PlanReport implements AutoCloseable {
           copy.execute(each.sql());
         }
       }
-      return PlanStep.of(copy.connection(), sql, parameters);
+      return PlanStep.of(copy.connection(), translatedOnCopy(), parameters);
     } catch (StatementException refused) {
       return null;
     } catch (SQLException e) {
@@ -123,6 +124,19 @@ public final class PlanReport implements AutoCloseable {
     } finally {
       copy.execute("ROLLBACK");
     }
+  }
+
+  /** The rewrite rules depend on the indexes, so a trial needs its own translation. */
+  private String translatedOnCopy() throws StatementException, SQLException {
+    String original = explaining.mode().originalSql();
+    return original == null
+        ? sql
+        : TextAnalysis.of(original, copy.connection(), copy.compiler(dialect))
+            .statements()
+            .get(0)
+            .chosenFor(List.<Object[]>of(parameters))
+            .sql()
+            .substring(PlanRequest.PREFIX.length());
   }
 
   private String asQuery() {

@@ -31,6 +31,7 @@ final class PrefixRange {
     Bound subject = call.node().operand(0);
     Bound written = call.node().operand(1);
     if (!context.searches(RewriteRule.PREFIX_RANGE)
+        || written.literal() != null
         || !(subject.is(Kind.TEXT) || EqualityKeys.isCitext(subject))
         || !Operand.isRepeatable(subject)
         || pattern.length() > Operand.REPEATED_CHARACTERS_MAX

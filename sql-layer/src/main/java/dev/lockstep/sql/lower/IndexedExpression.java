@@ -67,10 +67,15 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
     return condition;
   }
 
-  /** Such a value is the same in both forms, unless the stored form fails. */
+  /**
+   * Such a value is the same in both forms, unless the stored form fails. It may for a row that is
+   * not stored.
+   */
   private static boolean isArithmetic(Operand value) {
     return value.is(Form.ARITHMETIC)
         && !value.isQuotient()
+        && Conditions.referencesIn(value.bound()).stream()
+            .noneMatch(name -> name.source().isNamed("excluded"))
         && !value.bound().contains(part -> !part.type().isNumber() && !part.is(Kind.DATE));
   }
 
