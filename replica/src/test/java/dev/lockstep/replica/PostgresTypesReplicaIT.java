@@ -11,9 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,33 @@ final class PostgresTypesReplicaIT {
           }
         }
         assertThat(rows(replica, TYPED.get(0))).containsExactly("tired", "blue", "ok");
+      }
+    }
+  }
+
+  @Test
+  void queryThatNeedsTheTimeZoneGoesToANode(@TempDir Path directory) throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1);
+        Connection node = connect(url(cluster))) {
+      execute(
+          node,
+          "ALTER DATABASE SET sql_mode = standard",
+          "CREATE TABLE t (id INT PRIMARY KEY, at TIMESTAMPTZ)",
+          "INSERT INTO t VALUES (1, '2026-01-31 20:00')",
+          "CREATE FEED catalog ON t KEEP 1 HOUR");
+      try (Connection replica =
+              connect(url(url(cluster), directory.resolve("replica")) + "&dialect=postgresql");
+          PreparedStatement since = replica.prepareStatement("SELECT id FROM t WHERE at >= ?")) {
+        execute(replica, "SET TIME ZONE 'Asia/Tokyo'");
+
+        assertThat(localRows(replica, "SELECT id FROM t WHERE at = '2026-01-31 20:00Z'"))
+            .containsExactly("1");
+        assertThat(rows(replica, "SELECT at::date FROM t")).containsExactly("2026-02-01");
+        assertThat(rows(replica, "SELECT id FROM t WHERE at >= '2026-02-01'")).containsExactly("1");
+        since.setObject(1, LocalDate.of(2026, 2, 1));
+        try (ResultSet rows = since.executeQuery()) {
+          assertThat(rows.next()).isTrue();
+        }
       }
     }
   }

@@ -159,7 +159,7 @@ Berlin> 7 | 9 | 12
 SELECT count(*) FILTER (WHERE at = ?) AS at, count(*) FILTER (WHERE noted >= ?) AS noted, count(*) FILTER (WHERE day < ?) AS day FROM t
 ? other 2026-02-01 00:30
 ? other 2026-02-01 00:30
-? other 2026-02-01 00:30
+? other 2026-02-01
 > at int8 | noted int8 | day int8
 > 2 | 5 | 6
 Berlin> at int8 | noted int8 | day int8
@@ -219,7 +219,7 @@ Berlin> a time | b time | c text | d text
 Berlin> 08:30:00 | 00:30:00 | 2026-02-01 00:30:00.12+01 | 2026-02-01 00:30:00+01
 Los Angeles> a time | b time | c text | d text
 Los Angeles> 08:30:00 | 15:30:00 | 2026-01-31 15:30:00.12-08 | 2026-01-31 15:30:00-08
-SELECT coalesce(?, at) AS a, coalesce(?, noted) AS b, at - ? AS c, noted - ? AS d, day - ? AS e FROM t WHERE id = 1
+SELECT coalesce(?, at) AS a, coalesce(?, noted) AS b, at - ? AS c, noted - ? AS d, (day - ?)::int AS e FROM t WHERE id = 1
 ? timestamp 2026-02-01T00:30
 ? Timestamp 2026-01-31T23:30:00Z
 ? Timestamp 2026-01-31T20:00:00Z

@@ -490,6 +490,12 @@ Berlin> id int4
 Berlin> 1
 Berlin> 4
 SELECT (ARRAY['2026-07-01 12:00']::timestamptz[])[1] AS a, (ARRAY['2026-07-01 12:00+05']::timestamp[])[1] AS b, (ARRAY[noted]::timestamptz[])[1] AS c FROM sale WHERE id = 1
+> a timestamptz | b timestamp | c timestamptz
+> 2026-07-01 12:00:00+00 | 2026-07-01 12:00:00 | 2026-02-01 00:30:00+00
+Berlin> a timestamptz | b timestamp | c timestamptz
+Berlin> 2026-07-01 12:00:00+02 | 2026-07-01 12:00:00 | 2026-02-01 00:30:00+01
+Los Angeles> a timestamptz | b timestamp | c timestamptz
+Los Angeles> 2026-07-01 12:00:00-07 | 2026-07-01 12:00:00 | 2026-02-01 00:30:00-08
 SELECT (ARRAY[sold, noted])[2] AS a FROM sale WHERE id = 1
 > a timestamptz
 > 2026-02-01 00:30:00+00
@@ -567,14 +573,14 @@ Los Angeles> 237 days 22:15:00 | -01:45:00 | 304 days 00:45:00 | 2027-06-27 00:0
 Los Angeles> NULL | NULL | NULL | NULL
 SELECT age(sold, '2025-12-31') AS a, age(sold, noted - INTERVAL '3 hours') AS b, age(sold, TIMESTAMPTZ '2025-07-01 00:00+00') AS c FROM sale WHERE id IN (1, 3) ORDER BY id
 > a interval | b interval | c interval
-> 1 mon 23:30:00 | -01:00:00 | 6 mons 30 days 23:30:00
-> 9 mons 25 days 00:45:00 | -01:45:00 | 1 year 3 mons 24 days 00:45:00
+> 1 mon 23:30:00 | 02:00:00 | 6 mons 30 days 23:30:00
+> 9 mons 25 days 00:45:00 | 01:15:00 | 1 year 3 mons 24 days 00:45:00
 Berlin> a interval | b interval | c interval
-Berlin> 1 mon 1 day 00:30:00 | 00:00:00 | 6 mons 30 days 22:30:00
-Berlin> 9 mons 25 days 02:45:00 | 1 mon -30 days -23:45:00 | 1 year 3 mons 24 days 00:45:00
+Berlin> 1 mon 1 day 00:30:00 | 03:00:00 | 6 mons 30 days 22:30:00
+Berlin> 9 mons 25 days 02:45:00 | 03:15:00 | 1 year 3 mons 24 days 00:45:00
 Los Angeles> a interval | b interval | c interval
-Los Angeles> 1 mon 15:30:00 | -09:00:00 | 7 mons 22:30:00
-Los Angeles> 9 mons 24 days 17:45:00 | -08:45:00 | 1 year 3 mons 24 days 00:45:00
+Los Angeles> 1 mon 15:30:00 | -06:00:00 | 7 mons 22:30:00
+Los Angeles> 9 mons 24 days 17:45:00 | -05:45:00 | 1 year 3 mons 24 days 00:45:00
 SELECT g FROM generate_series(TIMESTAMPTZ '2026-03-28', '2026-03-30', '1 day') AS g
 > g timestamptz
 > 2026-03-28 00:00:00+00

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ZoneOffsetsTest {
@@ -24,6 +26,50 @@ final class ZoneOffsetsTest {
             .isEqualTo(rules.getOffset(Instant.ofEpochSecond(second)).getTotalSeconds());
       }
     }
+  }
+
+  @Test
+  void completeZonesKnowAllYears() {
+    for (String id :
+        List.of(
+            "Europe/Berlin",
+            "America/Los_Angeles",
+            "Australia/Lord_Howe",
+            "America/Sao_Paulo",
+            "Asia/Kathmandu",
+            "Africa/Monrovia")) {
+      ZoneOffsets zone = ZoneOffsets.parse(ZoneOffsets.ofAllYears(ZoneId.of(id)).toText());
+      ZoneRules rules = ZoneId.of(id).getRules();
+      ZoneOffsetTransition change = rules.nextTransition(Instant.parse("0001-01-01T00:00:00Z"));
+      for (;
+          change != null && change.getDateTimeAfter().getYear() < 2500;
+          change = rules.nextTransition(change.getInstant())) {
+        long second = change.toEpochSecond();
+        assertThat(List.of(zone.at(second - 1), zone.at(second)))
+            .as("%s: %s", id, change)
+            .containsExactly(
+                change.getOffsetBefore().getTotalSeconds(),
+                change.getOffsetAfter().getTotalSeconds());
+      }
+    }
+  }
+
+  @Test
+  void everyCompleteZoneCanBeSent() {
+    Instant summer = Instant.parse("2060-07-01T00:00:00Z");
+    for (String id : ZoneId.getAvailableZoneIds()) {
+      ZoneOffsets zone = ZoneOffsets.ofAllYears(ZoneId.of(id));
+      assertThat(zone == null ? 0 : ZoneOffsets.parse(zone.toText()).at(summer.getEpochSecond()))
+          .as(id)
+          .isEqualTo(ZoneId.of(id).getRules().getOffset(summer).getTotalSeconds());
+    }
+  }
+
+  @Test
+  void completeZoneKeepsItsBytes() {
+    assertThat(ZoneOffsets.ofAllYears(ZoneId.of("+02")).toText()).isEqualTo(bytes(0, 8, 0));
+    assertRefused(bytes(0, 8, 1, 0, 8), "out of order");
+    assertRefused(bytes(0, 96, 0), "a day or more");
   }
 
   @Test

@@ -1,0 +1,212 @@
+package dev.lockstep.testkit.dialect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Sessions with different time zones, and without one, on one database. The scripts {@code
+ * time-zones*.sql} compare a single session with PostgreSQL.
+ */
+final class TimeZonesIT {
+  private static LocalCluster node;
+  private static Connection plain;
+  private static Connection utc;
+  private static Connection tokyo;
+
+  @BeforeAll
+  static void connect(@TempDir Path data) throws Exception {
+    node = LocalCluster.start(data, 1);
+    plain = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+    utc = sessionIn("UTC");
+    tokyo = sessionIn("Asia/Tokyo");
+  }
+
+  private static Connection sessionIn(String zone) throws SQLException {
+    Connection connection = DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql");
+    execute(connection, "SET TIME ZONE '" + zone + "'");
+    return connection;
+  }
+
+  @AfterAll
+  static void close() throws Exception {
+    plain.close();
+    utc.close();
+    tokyo.close();
+    node.close();
+  }
+
+  @Test
+  void definitionsHaveTheZoneOfTheSessionThatRunsThem() throws SQLException {
+    execute(
+        utc,
+        "CREATE TABLE run (id INT, at TIMESTAMPTZ DEFAULT now(), noted TIMESTAMP DEFAULT now(), day"
+            + " DATE)",
+        "CREATE VIEW run_hour AS SELECT id, extract(hour FROM at) AS hour FROM run",
+        "CREATE TRIGGER run_day AFTER INSERT ON run BEGIN UPDATE run SET day = '2026-01-31"
+            + " 20:00Z'::timestamptz WHERE id = NEW.id; END");
+    // A connection without the property must not take the zone out of a definition.
+    execute(plain, "ALTER TABLE run ALTER COLUMN id TYPE NUMERIC(4,0)");
+    execute(tokyo, "INSERT INTO run (id) VALUES (1)");
+    execute(plain, "INSERT INTO run (id) VALUES (2)");
+
+    assertThat(values(plain, "SELECT (noted - at) || ' ' || day FROM run ORDER BY id"))
+        .containsExactly("09:00:00 2026-02-01", "00:00:00 2026-01-31");
+    execute(plain, "UPDATE run SET at = '2026-01-31 20:00'");
+    assertThat(values(tokyo, "SELECT max(hour) FROM run_hour")).containsExactly("5");
+    assertThat(values(utc, "SELECT max(hour) FROM run_hour")).containsExactly("20");
+    assertThat(values(plain, "SELECT max(hour) FROM run_hour")).containsExactly("20");
+    assertThat(warningOf(tokyo, "INSERT INTO run (id) SELECT id FROM run_hour")).isEmpty();
+  }
+
+  @Test
+  void definitionsWithoutThePropertyStayInUtcAndWarn() throws SQLException {
+    String view = "VIEW old_month AS SELECT date_trunc('month', at) AS month FROM old";
+    execute(
+        plain,
+        "CREATE TABLE old (id INT, at TIMESTAMPTZ DEFAULT '2026-01-31 20:00', noted TIMESTAMP"
+            + " DEFAULT now(), in_utc TIMESTAMP DEFAULT (now() AT TIME ZONE 'UTC'), day DATE)",
+        "CREATE " + view,
+        "CREATE VIEW old_outer AS SELECT * FROM old_month",
+        "CREATE VIEW old_plain AS SELECT at, noted::date AS day FROM old",
+        "CREATE TRIGGER old_day AFTER INSERT ON old BEGIN UPDATE old SET day = CURRENT_DATE; END");
+    execute(tokyo, "ALTER TABLE old ALTER COLUMN id TYPE NUMERIC(4,0)");
+
+    assertThat(warningOf(tokyo, "INSERT INTO old (id) VALUES (1)"))
+        .contains("the default of old.noted computes in UTC", "the trigger old_day")
+        .doesNotContain("in_utc", "old.at");
+    assertThat(values(plain, "SELECT at || ' ' || (noted - in_utc) FROM old"))
+        .containsExactly("2026-01-31 20:00:00 00:00:00");
+    assertThat(warningOf(tokyo, "SELECT * FROM old_outer")).contains("the view old_month");
+    assertThat(warningOf(tokyo, "SELECT * FROM old_plain")).isEmpty();
+    assertThat(warningOf(utc, "SELECT * FROM old_outer")).isEmpty();
+    assertThat(warningOf(plain, "SELECT * FROM old_outer")).isEmpty();
+
+    execute(
+        tokyo,
+        "ALTER TABLE old ALTER COLUMN noted SET DEFAULT now()",
+        "CREATE OR REPLACE " + view,
+        "DROP TRIGGER old_day");
+    assertThat(warningOf(tokyo, "INSERT INTO old (id) SELECT 2 FROM old_outer")).isEmpty();
+    assertThat(values(tokyo, "SELECT DISTINCT month::text FROM old_outer"))
+        .containsExactly("2026-02-01 00:00:00+09");
+  }
+
+  @Test
+  void manualConvertsTimestampsThatWereStoredInUtc() throws SQLException {
+    execute(
+        plain,
+        "CREATE TABLE orders (placed TIMESTAMP DEFAULT now(), shipped TIMESTAMP)",
+        "INSERT INTO orders VALUES ('2026-07-01 10:00', '2026-07-01 10:00')");
+
+    execute(
+        tokyo,
+        "ALTER TABLE orders ALTER COLUMN placed TYPE TIMESTAMPTZ USING placed AT TIME ZONE 'UTC'",
+        "UPDATE orders SET shipped = shipped AT TIME ZONE 'UTC' AT TIME ZONE 'Europe/Berlin'");
+
+    assertThat(values(tokyo, "SELECT placed || ' ' || shipped FROM orders"))
+        .containsExactly("2026-07-01 19:00:00+09 2026-07-01 12:00:00");
+    assertThat(values(tokyo, "INSERT INTO orders DEFAULT VALUES RETURNING (placed = now())::text"))
+        .containsExactly("true");
+  }
+
+  @Test
+  void comparisonsSearchIndexesButNoIndexOfUtcDays() throws SQLException {
+    execute(
+        plain,
+        "CREATE TABLE sale (sold TIMESTAMPTZ, noted TIMESTAMP, due DATE)",
+        "CREATE INDEX by_sold ON sale (sold)",
+        "CREATE INDEX by_noted ON sale (noted)",
+        "CREATE INDEX by_due ON sale (due)",
+        "CREATE INDEX by_day ON sale ((sold::date))",
+        "CREATE INDEX by_month ON sale (date_trunc('month', sold))",
+        "INSERT INTO sale (sold) VALUES ('2026-01-31 20:00')");
+    execute(tokyo, "ALTER TABLE sale ALTER COLUMN noted TYPE TIMESTAMP(3)");
+
+    for (String condition :
+        List.of(
+            "sold >= '2026-02-01'",
+            "sold = DATE '2026-02-01'",
+            "sold BETWEEN current_date AND localtimestamp",
+            "sold > now() - INTERVAL '1 day'",
+            "noted > now() - INTERVAL '1 day'",
+            "due < now()")) {
+      assertThat(values(tokyo, "EXPLAIN QUERY PLAN SELECT * FROM sale WHERE " + condition))
+          .as(condition)
+          .anyMatch(step -> step.matches("SEARCH sale USING INDEX by_(sold|noted|due) .*"));
+    }
+    String day = "SELECT count(*) FROM sale WHERE sold::date = '2026-02-01'";
+    String month = "SELECT count(*) FROM sale WHERE date_trunc('month', sold) = '2026-02-01'";
+    assertThat(values(tokyo, day)).containsExactly("1");
+    assertThat(values(tokyo, month)).containsExactly("1");
+    assertThat(values(plain, day)).containsExactly("0");
+    assertThat(values(plain, "EXPLAIN QUERY PLAN " + month))
+        .anyMatch(step -> step.contains("by_month"));
+  }
+
+  @Test
+  void transactionAndUpdatableResultUseTheZone() throws SQLException {
+    execute(plain, "CREATE TABLE shift (at TIMESTAMPTZ PRIMARY KEY, ends TIMESTAMPTZ, day DATE)");
+    try (Connection session = sessionIn("Asia/Tokyo");
+        Statement statement =
+            session.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE)) {
+      session.setAutoCommit(false);
+      execute(session, "INSERT INTO shift (at) VALUES ('2026-02-01 05:00')");
+      assertThat(values(session, "SELECT at::time FROM shift WHERE at >= '2026-02-01' FOR UPDATE"))
+          .containsExactly("05:00:00");
+      execute(session, "UPDATE shift SET day = at WHERE at::date = '2026-02-01'");
+      try (ResultSet row = statement.executeQuery("SELECT * FROM shift")) {
+        row.next();
+        row.updateTimestamp("ends", Timestamp.from(Instant.parse("2026-02-01T04:00:00Z")));
+        row.updateRow();
+      }
+      session.commit();
+    }
+
+    assertThat(values(plain, "SELECT concat_ws(', ', at, ends, day) FROM shift"))
+        .containsExactly("2026-01-31 20:00:00, 2026-02-01 04:00:00, 2026-02-01");
+  }
+
+  private static void execute(Connection connection, String... statements) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
+    }
+  }
+
+  /** Returns the last column of each row. */
+  private static List<String> values(Connection connection, String query) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      List<String> values = new ArrayList<>();
+      while (rows.next()) {
+        values.add(rows.getString(rows.getMetaData().getColumnCount()));
+      }
+      return values;
+    }
+  }
+
+  private static String warningOf(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      SQLWarning warning = statement.getWarnings();
+      return warning == null ? "" : warning.getMessage();
+    }
+  }
+}
