@@ -58,11 +58,13 @@ public final class Catalog {
   private final Connection connection;
   private final Map<String, CatalogTable> tables = new HashMap<>();
   private final Map<String, TableModel> writtenTables = new HashMap<>();
+  private final TableIndexes indexes = new TableIndexes(this);
   private final boolean standard;
   private final ClientDialect dialect;
 
   private final UserTypes types;
   private final Routines routines;
+  private final String schemaName;
 
   /** Creates a catalog for work that no client's dialect affects. */
   public Catalog(Connection connection) throws SQLException {
@@ -76,11 +78,24 @@ public final class Catalog {
     List<String> views = standard ? internalViews() : List.of();
     this.types = new UserTypes(views.stream().filter(UserTypes::isView).toList());
     this.routines = new Routines(views);
+    this.schemaName = SchemaName.among(views);
   }
 
   /** Returns the dialect of the client whose statements are translated with this catalog. */
   public ClientDialect dialect() {
     return dialect;
+  }
+
+  /** Returns {@code public}, or the {@linkplain SchemaName name} that a migration has given it. */
+  public String schemaName() {
+    return schemaName;
+  }
+
+  /** Whether this is one of the names of the only schema. */
+  public boolean isThisSchema(String name) {
+    return SqlNames.same(name, schemaName)
+        || SqlNames.same(name, SchemaName.PUBLIC)
+        || SqlNames.same(name, "main");
   }
 
   private List<String> internalViews() throws SQLException {
@@ -96,6 +111,10 @@ public final class Catalog {
     return rows("SELECT sql FROM main.sqlite_schema WHERE type = ?", "trigger").stream()
         .map(row -> row.get(0))
         .toList();
+  }
+
+  public TableIndexes indexes() {
+    return indexes;
   }
 
   public Routines routines() {
@@ -440,7 +459,7 @@ public final class Catalog {
     return !rows(query, name).isEmpty();
   }
 
-  private List<List<String>> rows(String query, String name) throws SQLException {
+  List<List<String>> rows(String query, String name) throws SQLException {
     List<List<String>> rows = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(query)) {
       statement.setString(1, name);
