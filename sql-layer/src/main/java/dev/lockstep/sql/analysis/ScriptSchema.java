@@ -1,6 +1,7 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.error.Refusal;
@@ -157,6 +158,19 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     }
     catchUp();
     return copy == null ? present.analyze(sql) : analyzeOnCopy(sql);
+  }
+
+  @Override
+  public List<AnalyzedStatement> compile(String definition, ClientDialect dialect)
+      throws StatementException, SQLException {
+    if (dialect == present.dialect()) {
+      return compile(definition);
+    }
+    try {
+      return new StatementCompiler(schema(), dialect).analyze(definition);
+    } catch (StatementException e) {
+      throw e.withoutProbe();
+    }
   }
 
   @Override

@@ -5,7 +5,7 @@ import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
-import dev.lockstep.sql.runtime.function.ZoneFunctions;
+import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -112,8 +112,8 @@ public final class UtcDefinitions {
         table == null ? List.<CatalogTable.Column>of() : table.columns()) {
       if (column.defaultText() != null
           && given.stream().noneMatch(each -> SqlNames.same(each, column.name()))
-          && !readsZone(column.defaultText())
-          && readsZone(loweredAgain(table, column))) {
+          && !DateCalls.readsSessionZone(column.defaultText())
+          && DateCalls.readsSessionZone(loweredAgain(table, column))) {
         warnings.add("the default of " + table.name() + "." + column.name() + WARNING);
       }
     }
@@ -155,22 +155,19 @@ public final class UtcDefinitions {
   }
 
   private void check(String object, String stored) throws SQLException {
-    if (readsZone(stored)) {
+    if (DateCalls.readsSessionZone(stored)) {
       return;
     }
     String written = WrittenTexts.find(compiler.connection(), stored);
     try {
       Expansion expansion = new Expansion(compiler);
       ParsedStatement statement = Expansion.parse(written == null ? stored : written);
-      if (readsZone(expansion.lower(new FunctionFolding(catalog, expansion).fold(statement)))) {
+      if (DateCalls.readsSessionZone(
+          expansion.lower(new FunctionFolding(catalog, expansion).fold(statement)))) {
         warnings.add(object + WARNING);
       }
     } catch (StatementException untranslatable) {
       // The stored text still runs, and nothing is known about it.
     }
-  }
-
-  private static boolean readsZone(String sql) {
-    return ZoneFunctions.NAMES.stream().anyMatch(name -> sql.contains(name + "("));
   }
 }

@@ -67,7 +67,8 @@ public final class NewColumn {
       throws SQLException {
     String copy = CreateText.of(text, Dialect.EXTENDED).withName(object.name() + SqlNames.SCRATCH);
     try {
-      CreateText compiled = CreateText.of(workspace.compile(copy).get(0).sql(), Dialect.SQLITE);
+      CreateText compiled =
+          CreateText.of(workspace.recompile(object, copy).get(0).sql(), Dialect.SQLITE);
       CreateText present = CreateText.of(object.sql(), Dialect.SQLITE);
       return compiled == null ? object.sql() : present.withBody(compiled.body());
     } catch (StatementException invalid) {

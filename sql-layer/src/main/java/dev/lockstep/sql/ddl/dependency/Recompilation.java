@@ -215,7 +215,7 @@ public final class Recompilation {
       // An error of the statements so far is not this object's fault.
       workspace.schema();
       try {
-        List<AnalyzedStatement> translation = workspace.compile(text);
+        List<AnalyzedStatement> translation = workspace.recompile(object, text);
         texts.supersede(object.sql());
         texts.record(CreateText.of(text, Dialect.EXTENDED), translation);
         workspace.add(translation);

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.error.StatementException;
@@ -75,13 +76,18 @@ public record Rename(String table, String column, String spelling) {
     if (written == null) {
       return false;
     }
-    try {
-      String compiled =
-          workspace.compile(written.withName(stored.name() + SqlNames.SCRATCH)).get(0).sql();
-      return comparable(compiled).equals(comparable(stored.sql()));
-    } catch (StatementException e) {
-      return false;
+    String copy = written.withName(stored.name() + SqlNames.SCRATCH);
+    for (ClientDialect dialect : ClientDialect.values()) {
+      try {
+        if (comparable(workspace.compile(copy, dialect).get(0).sql())
+            .equals(comparable(stored.sql()))) {
+          return true;
+        }
+      } catch (StatementException e) {
+        // The object's author may have had another dialect.
+      }
     }
+    return false;
   }
 
   /**

@@ -1,6 +1,8 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.sql.Connection;
@@ -21,6 +23,18 @@ public interface Workspace {
 
   /** Translates a statement for the present {@link #schema}, without adding it. */
   List<AnalyzedStatement> compile(String sql) throws StatementException, SQLException;
+
+  /** Like {@link #compile}, for a definition that a client of any dialect has written. */
+  List<AnalyzedStatement> compile(String definition, ClientDialect dialect)
+      throws StatementException, SQLException;
+
+  /** Translates the new text of an object. One that follows the session's time zone still will. */
+  default List<AnalyzedStatement> recompile(StoredDefinition object, String text)
+      throws StatementException, SQLException {
+    return DateCalls.readsSessionZone(object.sql())
+        ? compile(text, ClientDialect.POSTGRESQL)
+        : compile(text);
+  }
 
   /** Like {@link #compile}, for an UPDATE that serves a definition and so fires no function. */
   AnalyzedStatement compileWithoutTriggers(String update) throws StatementException, SQLException;

@@ -45,6 +45,11 @@ public final class DateCalls {
         .anyMatch(name -> ZoneFunctions.NAMES.contains(SqlNames.lower(definition.text(name))));
   }
 
+  /** Whether lowered SQL calls one of the {@link ZoneFunctions} anywhere. */
+  public static boolean readsSessionZone(String sql) {
+    return ZoneFunctions.NAMES.stream().anyMatch(name -> sql.contains(name + "("));
+  }
+
   /** Whether a text makes a date function depend on the clock or time zone. */
   public static boolean isEnvironment(String text) {
     return isPlace(text) || PRESENT.contains(SqlNames.lower(text));

@@ -61,7 +61,11 @@ final class TimeZonesIT {
         "CREATE TRIGGER run_day AFTER INSERT ON run BEGIN UPDATE run SET day = '2026-01-31"
             + " 20:00Z'::timestamptz WHERE id = NEW.id; END");
     // A connection without the property must not take the zone out of a definition.
-    execute(plain, "ALTER TABLE run ALTER COLUMN id TYPE NUMERIC(4,0)");
+    execute(
+        plain,
+        "ALTER TABLE run RENAME COLUMN at TO a",
+        "ALTER TABLE run RENAME COLUMN a TO at",
+        "ALTER TABLE run ALTER COLUMN id TYPE NUMERIC(4,0)");
     execute(tokyo, "INSERT INTO run (id) VALUES (1)");
     execute(plain, "INSERT INTO run (id) VALUES (2)");
 
@@ -85,7 +89,11 @@ final class TimeZonesIT {
         "CREATE VIEW old_outer AS SELECT * FROM old_month",
         "CREATE VIEW old_plain AS SELECT at, noted::date AS day FROM old",
         "CREATE TRIGGER old_day AFTER INSERT ON old BEGIN UPDATE old SET day = CURRENT_DATE; END");
-    execute(tokyo, "ALTER TABLE old ALTER COLUMN id TYPE NUMERIC(4,0)");
+    execute(
+        tokyo,
+        "ALTER TABLE old RENAME COLUMN at TO a",
+        "ALTER TABLE old RENAME COLUMN a TO at",
+        "ALTER TABLE old ALTER COLUMN id TYPE NUMERIC(4,0)");
 
     assertThat(warningOf(tokyo, "INSERT INTO old (id) VALUES (1)"))
         .contains("the default of old.noted computes in UTC", "the trigger old_day")
@@ -111,16 +119,17 @@ final class TimeZonesIT {
   void manualConvertsTimestampsThatWereStoredInUtc() throws SQLException {
     execute(
         plain,
-        "CREATE TABLE orders (placed TIMESTAMP DEFAULT now(), shipped TIMESTAMP)",
-        "INSERT INTO orders VALUES ('2026-07-01 10:00', '2026-07-01 10:00')");
+        "CREATE TABLE orders (placed TIMESTAMP DEFAULT now(), shipped TIMESTAMP, due TIMESTAMPTZ)",
+        "INSERT INTO orders VALUES ('2026-07-01 10:00', '2026-07-01 10:00', '2026-07-01 12:00')");
 
     execute(
         tokyo,
         "ALTER TABLE orders ALTER COLUMN placed TYPE TIMESTAMPTZ USING placed AT TIME ZONE 'UTC'",
-        "UPDATE orders SET shipped = shipped AT TIME ZONE 'UTC' AT TIME ZONE 'Europe/Berlin'");
+        "UPDATE orders SET shipped = shipped AT TIME ZONE 'UTC' AT TIME ZONE 'Europe/Berlin'",
+        "UPDATE orders SET due = due AT TIME ZONE 'UTC' AT TIME ZONE 'Europe/Berlin'");
 
-    assertThat(values(tokyo, "SELECT placed || ' ' || shipped FROM orders"))
-        .containsExactly("2026-07-01 19:00:00+09 2026-07-01 12:00:00");
+    assertThat(values(tokyo, "SELECT placed || ' ' || shipped || ' ' || due FROM orders"))
+        .containsExactly("2026-07-01 19:00:00+09 2026-07-01 12:00:00 2026-07-01 19:00:00+09");
     assertThat(values(tokyo, "INSERT INTO orders DEFAULT VALUES RETURNING (placed = now())::text"))
         .containsExactly("true");
   }
