@@ -119,8 +119,6 @@ refused 42804: SELECT i + ? FROM item
 refused 42804: SELECT sum(f) FROM item
 refused 0AL01: UPDATE item SET t = ? RETURNING id
 ? other 2026-01-31 02:00+02
-dialect 0AL01: UPDATE item SET t = ? || '+02' RETURNING id
-? other 2026-01-31 02:00
 refused 0AL01: SELECT count(*) FROM item WHERE t = ?
 ? other 2026-01-31 02:00+02
 

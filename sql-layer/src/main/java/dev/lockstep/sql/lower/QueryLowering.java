@@ -8,6 +8,8 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -246,6 +248,10 @@ final class QueryLowering {
       return ifNull;
     }
     String sql = expressions.checked(value).sql();
+    if (value.is(Form.PARAMETER) && context.site().dialect().isPostgresql()) {
+      Use use = ifNull.equals("0") ? Use.OFFSET : Use.LIMIT;
+      context.parameters().convert(value, ColumnType.BIGINT, use, null);
+    }
     return value.literal() != null || value.is(Form.PARAMETER) || value.isCallOf("coalesce")
         ? sql
         : "coalesce(" + sql + ", " + ifNull + ")";
