@@ -273,7 +273,7 @@ public final class TextAnalysis implements AutoCloseable {
     }
     Hints hints =
         Hints.mayBeIn(piece)
-            ? Hints.of(piece, new Catalog(schema.schema()))
+            ? Hints.of(piece, new Catalog(schema.schema(), present.dialect()))
             : new Hints(piece, List.of());
     String remainder = hints.remainder();
     try {

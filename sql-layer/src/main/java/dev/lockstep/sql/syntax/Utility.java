@@ -14,7 +14,6 @@ public sealed interface Utility {
     CLUSTER,
     COMMENT,
     GRANT_USAGE,
-    RESET,
     SET_ISOLATION,
     SET_OWNER,
     STATISTICS
@@ -57,6 +56,9 @@ public sealed interface Utility {
    * @param value without quotes; the items of a list are joined by commas
    */
   record Setting(String name, String value, boolean isQuery) implements Utility {}
+
+  /** RESET, with the setting's name in lower case, or {@code all}. */
+  record Reset(String name) implements Utility {}
 
   /** SHOW, with the setting's name in lower case. */
   record Show(String name) implements Utility {}

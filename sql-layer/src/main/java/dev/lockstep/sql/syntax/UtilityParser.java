@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.function.Function;
 
 /**
  * Parses a {@link Utility}. Many begin like other statements, so a rule returns null if the text
@@ -71,8 +72,8 @@ final class UtilityParser {
           case "REINDEX" -> reindex();
           case "VACUUM", "ANALYZE", "ANALYSE" -> maintain(verb);
           case "SET" -> set();
-          case "RESET" -> reset();
-          case "SHOW" -> show();
+          case "RESET" -> about(Utility.Reset::new);
+          case "SHOW" -> about(Utility.Show::new);
           case "SELECT" -> setConfig();
           default -> null;
         };
@@ -263,24 +264,17 @@ final class UtilityParser {
     return tables;
   }
 
-  private Utility reset() throws StatementException {
-    return tokens.accept("TIME", "ZONE")
-            || tokens.accept("SESSION", "AUTHORIZATION")
-            || operand() != null
-        ? Plain.RESET
-        : null;
-  }
-
-  private Utility show() throws StatementException {
+  /** Reads the setting after SHOW or RESET. */
+  private Utility about(Function<String, Utility> statement) throws StatementException {
     if (tokens.accept("TIME", "ZONE")) {
-      return new Utility.Show("timezone");
+      return statement.apply("timezone");
     } else if (tokens.accept("TRANSACTION", "ISOLATION", "LEVEL")) {
-      return new Utility.Show("transaction_isolation");
+      return statement.apply("transaction_isolation");
     } else if (tokens.accept("SESSION", "AUTHORIZATION")) {
-      return new Utility.Show("session_authorization");
+      return statement.apply("session_authorization");
     }
     String name = settingName();
-    return name == null ? null : new Utility.Show(name);
+    return name == null ? null : statement.apply(name);
   }
 
   /** Reads a name with any number of dots. Returns null at the end of the statement. */

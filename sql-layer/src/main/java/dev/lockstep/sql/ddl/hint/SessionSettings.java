@@ -1,13 +1,13 @@
 package dev.lockstep.sql.ddl.hint;
 
 import dev.lockstep.sql.catalog.Catalog;
-import java.util.Arrays;
-import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.syntax.Utility;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -54,13 +54,31 @@ final class SessionSettings {
   private SessionSettings() {}
 
   static Hints translate(Utility.Setting setting, Catalog catalog) throws StatementException {
+    refuseIfOfTheDriver(setting.name(), catalog);
     boolean namesSchema =
         setting.name().equals("search_path")
             && Arrays.stream(setting.value().split(",", -1))
                 .anyMatch(each -> catalog.isThisSchema(each.replace("\"", "").strip()));
     String query = "SELECT " + Words.string(setting.value()) + " AS set_config";
     return new Hints(
-        setting.isQuery() ? query : "", List.of(warning(setting.name(), namesSchema ? "default" : setting.value())));
+        setting.isQuery() ? query : "",
+        List.of(warning(setting.name(), namesSchema ? "default" : setting.value())));
+  }
+
+  static Hints reset(String name, Catalog catalog) throws StatementException {
+    refuseIfOfTheDriver(name, catalog);
+    return Hints.skip("RESET is ignored: the setting has its default");
+  }
+
+  /** A node cannot change what the driver keeps, and skipping the change would alter results. */
+  private static void refuseIfOfTheDriver(String name, Catalog catalog) throws StatementException {
+    if (name.contains(".") || (catalog.dialect().isPostgresql() && name.matches("timezone|all"))) {
+      throw Refusal.unsupported(
+          "the setting "
+              + name
+              + " is not supported here; the JDBC driver changes it outside routines and batches,"
+              + " to a constant with SET or to any value with SELECT set_config(…)");
+    }
   }
 
   static Hints show(String name) throws StatementException {
@@ -84,12 +102,6 @@ final class SessionSettings {
       return ignored + "the node's limits and Statement.setQueryTimeout apply";
     } else if (TUNING.matcher(name).matches()) {
       return ignored + "it changes no result";
-    } else if (name.contains(".")) {
-      throw Refusal.unsupported(
-          "the setting "
-              + name
-              + " is not supported here; the JDBC driver sets it, outside routines and batches,"
-              + " to a constant with SET or to any value with SELECT set_config(…)");
     } else if (fixed == null) {
       throw Refusal.unsupported(
           "the setting "

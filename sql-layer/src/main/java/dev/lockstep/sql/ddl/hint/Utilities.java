@@ -68,6 +68,8 @@ record Utilities(String sql, Catalog catalog) {
       return catalog.isUsed("verbose")
           ? new Hints(sql, List.of())
           : maintain(new Utility.Maintain(false, true, List.of()));
+    } else if (utility instanceof Utility.Reset reset) {
+      return SessionSettings.reset(reset.name(), catalog);
     } else if (utility instanceof Utility.Show show) {
       return SessionSettings.show(show.name());
     }
@@ -81,7 +83,6 @@ record Utilities(String sql, Catalog catalog) {
       case CLUSTER -> DefinitionHints.warning(Hint.Topic.CLUSTER);
       case COMMENT -> "the comment is discarded: only tables, views and columns keep one";
       case GRANT_USAGE -> "USAGE is not granted: every user has it for the schema public";
-      case RESET -> "RESET is ignored: every setting has its default";
       case SET_ISOLATION -> "the isolation level is ignored: transactions are serializable";
       case SET_OWNER -> DefinitionHints.warning(Hint.Topic.OWNER);
       case STATISTICS -> "extended statistics are ignored: ANALYZE measures the indexes";

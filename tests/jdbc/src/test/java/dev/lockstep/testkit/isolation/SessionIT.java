@@ -283,6 +283,13 @@ final class SessionIT {
     waiter.setAutoCommit(false);
     assertThatThrownBy(() -> run(waiter, "SELECT n FROM counter WHERE id = 1 FOR UPDATE"))
         .hasMessageContaining("within 20 ms");
+    assertThatThrownBy(() -> run(waiter, "UPDATE counter SET n = 0 WHERE id = 1"))
+        .hasMessageContaining("within 20 ms");
+    assertThat(run(waiter, BOOK)).isEqualTo("1");
+    waiter.commit();
+
+    run(waiter, "RESET lock_timeout; SET statement_timeout = '20ms'");
+    assertThat(outcome(waiter, LOCK)).isEqualTo("57014");
   }
 
   @Test
