@@ -360,13 +360,17 @@ public final class Permissions {
   }
 
   private void checkFormat(String feature, int format) throws RefusedException {
-    if (database.replica().format() < format) {
-      throw refused(
-          SqlState.NOT_IN_PREREQUISITE_STATE.code(),
+    int agreed = database.replica().format();
+    if (agreed < format) {
+      String why =
           feature
               + " is available when all members run a version that reads format "
               + format
-              + "; 'lockstep status' says which do not");
+              + "; 'lockstep status' says which do not";
+      // A new cluster has format 1 until all its members have answered, so the client must retry.
+      throw agreed == 1
+          ? new RefusedException(Failures.formatNotAgreed(why))
+          : refused(SqlState.NOT_IN_PREREQUISITE_STATE.code(), why);
     }
   }
 
