@@ -1,19 +1,21 @@
 -- The header of pg_dump.
-warns: SET statement_timeout = 0
+SET statement_timeout = 0
 warns: SET client_encoding = 'UTF8'
 warns: SET standard_conforming_strings = on
 warns: SELECT pg_catalog.set_config('search_path', 'public', false)
 > set_config text
 > public
 warns: SET search_path TO "$user", public
-warns: SET LOCAL lock_timeout TO '5s'
-warns: SET TIME ZONE 'UTC'
-warns: RESET lock_timeout
-refused 0AL01: SET TIME ZONE 'Europe/Vienna'
+SET LOCAL lock_timeout TO '5s'
+dialect 0AL01: SET TIME ZONE 'Europe/Vienna'
+SET TIME ZONE 'UTC'
+RESET lock_timeout
 refused 0AL01: SET search_path = shop
 refused 0AL01: SET standard_conforming_strings = off
 refused 0AL01: SET session_replication_role = replica
-refused 0AL01: SELECT set_config('app.tenant', '7', true)
+SELECT set_config('app.tenant', '7', true)
+> set_config text
+> 7
 refused 0AL01: SET ROLE reader
 warns: CREATE SCHEMA IF NOT EXISTS public
 warns: CREATE EXTENSION IF NOT EXISTS plpgsql WITH SCHEMA pg_catalog
@@ -89,7 +91,7 @@ warns: ANALYZE t (n), copied
 warns: REINDEX TABLE t
 fails 42P01: VACUUM ANALYZE missing
 BEGIN
-warns: SET TRANSACTION ISOLATION LEVEL REPEATABLE READ
+SET TRANSACTION ISOLATION LEVEL REPEATABLE READ
 warns: LOCK TABLE t, copied IN SHARE ROW EXCLUSIVE MODE
 DELETE FROM copied
 > 3 changed

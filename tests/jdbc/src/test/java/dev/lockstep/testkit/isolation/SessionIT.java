@@ -229,6 +229,24 @@ final class SessionIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET statement_timeout = 1",
+        "SET TIME ZONE 'GMT'",
+        "RESET lock_timeout",
+        "SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
+      })
+  void withoutTheDialectASettingIsIgnoredWithAWarning(String sql) throws SQLException {
+    try (Statement statement = other.createStatement()) {
+      statement.execute(sql);
+      assertThat((Throwable) statement.getWarnings()).hasMessageContaining("is ignored");
+    }
+    assertThat(
+            run(other, "SELECT current_setting('statement_timeout'), current_setting('timezone')"))
+        .isEqualTo("0=UTC");
+  }
+
   @Test
   void settingsAreBounded() throws SQLException {
     Connection connection = connect("");
