@@ -109,6 +109,8 @@
     <mybatis.version>3.5.19</mybatis.version>
     <slf4j.version>2.0.20</slf4j.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+    <!-- Later versions need a newer Java than 17. -->
+    <tpch.version>1.2</tpch.version>
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -435,6 +437,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trino.tpch</groupId>
+        <artifactId>tpch</artifactId>
+        <version>${tpch.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A local cluster of three node processes. Closing the cluster stops the processes. */
+/** A local cluster of node processes, usually three. Closing the cluster stops the processes. */
 final class BenchmarkCluster implements AutoCloseable {
   static final int NODES = 3;
   private static final int RAFT_PORT_OFFSET = 10;
@@ -35,6 +35,7 @@ final class BenchmarkCluster implements AutoCloseable {
           "-XX:InlineSmallCode=800",
           "-Dio.netty.leakDetection.level=disabled");
 
+  private final int size;
   private final Path base;
   private final int firstPort;
   private final List<String> jvmOptions;
@@ -53,6 +54,13 @@ final class BenchmarkCluster implements AutoCloseable {
 
   /** Creates a cluster whose nodes get additional command line {@code arguments}. */
   BenchmarkCluster(Path base, int firstPort, List<String> jvmOptions, List<String> arguments) {
+    this(NODES, base, firstPort, jvmOptions, arguments);
+  }
+
+  /** Creates a cluster of {@code size} nodes. */
+  BenchmarkCluster(
+      int size, Path base, int firstPort, List<String> jvmOptions, List<String> arguments) {
+    this.size = size;
     this.arguments = List.copyOf(arguments);
     this.base = base;
     this.firstPort = firstPort;
@@ -60,7 +68,7 @@ final class BenchmarkCluster implements AutoCloseable {
   }
 
   String url() {
-    return IntStream.range(0, NODES)
+    return IntStream.range(0, size)
         .mapToObj(i -> HOST + ":" + (firstPort + i))
         .collect(Collectors.joining(",", "jdbc:lockstep://", "/" + DATABASE));
   }
@@ -101,14 +109,14 @@ final class BenchmarkCluster implements AutoCloseable {
    */
   void start() throws IOException, InterruptedException {
     Files.createDirectories(base);
-    for (int i = 0; i < NODES; i++) {
+    for (int i = 0; i < size; i++) {
       nodes.add(startNode(i));
     }
     awaitWritable();
   }
 
   private String members() {
-    return IntStream.range(0, NODES)
+    return IntStream.range(0, size)
         .mapToObj(
             i ->
                 "n%d=%s:%d:%d"

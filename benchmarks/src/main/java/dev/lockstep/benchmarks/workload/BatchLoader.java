@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Fills a table quickly, by batches of INSERTs that have many rows each. */
-final class BatchLoader {
+public final class BatchLoader {
   private static final int STATEMENT_ROWS = 25;
   private static final int BATCH_ROWS = 80 * STATEMENT_ROWS;
 
@@ -16,7 +16,7 @@ final class BatchLoader {
   private final String table;
   private final List<Object[]> pending = new ArrayList<>();
 
-  BatchLoader(Connection connection, String table) {
+  public BatchLoader(Connection connection, String table) {
     this.connection = connection;
     this.table = table;
   }
@@ -25,14 +25,14 @@ final class BatchLoader {
    * Buffers a row, which must have a value for each column. The row is inserted when the batch is
    * full or {@link #flush} is called.
    */
-  void add(Object... row) throws SQLException {
+  public void add(Object... row) throws SQLException {
     pending.add(row);
     if (pending.size() == BATCH_ROWS) {
       flush();
     }
   }
 
-  void flush() throws SQLException {
+  public void flush() throws SQLException {
     int inFullStatements = pending.size() - pending.size() % STATEMENT_ROWS;
     insert(pending.subList(0, inFullStatements), STATEMENT_ROWS);
     insert(pending.subList(inFullStatements, pending.size()), 1);
