@@ -46,6 +46,7 @@ import dev.lockstep.server.state.snapshot.SnapshotStatus;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.StateSnapshot;
 import dev.lockstep.sql.file.SqliteBackup;
+import dev.lockstep.sql.runtime.connection.CacheBudget;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
@@ -99,6 +100,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final ApplyingMark applying;
   private final AtomicBoolean read = new AtomicBoolean();
   private final DiskSpace room;
+  private volatile CacheBudget readerCaches = CacheBudget.none();
 
   /** Whether the log has had a leader since it opened. Until then, a wait would block a start. */
   private volatile boolean hasFollowed;
@@ -527,10 +529,15 @@ public final class Replica implements StateMachine, AutoCloseable {
     walLimit().set(() -> bytesMax > 0 ? bytesMax : (room.freeBytes() + walBytes()) / 2);
   }
 
-  /** Shares the page cache and the rate of snapshots with the node's other databases. */
+  /** Shares the page caches and the rate of snapshots with the node's other databases. */
   public void shareWith(NodeShares shares, TransferThrottle snapshots) {
     writer.cache().shareAmong(shares::databases);
+    readerCaches = shares.readerCaches();
     snapshotPace.shareRate(snapshots);
+  }
+
+  public CacheBudget readerCaches() {
+    return readerCaches;
   }
 
   public WalLimit walLimit() {

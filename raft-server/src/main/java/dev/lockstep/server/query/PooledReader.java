@@ -2,6 +2,7 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.sql.runtime.connection.CacheBudget;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -37,8 +38,8 @@ final class PooledReader {
    */
   private boolean pinned;
 
-  PooledReader(Path file) throws SQLException {
-    this.reader = SqliteReader.open(file);
+  PooledReader(Path file, CacheBudget caches) throws SQLException {
+    this.reader = SqliteReader.open(file, caches);
     this.file = file;
   }
 

@@ -11,6 +11,7 @@ import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.share.Share;
 import dev.lockstep.server.state.WalLimit;
+import dev.lockstep.sql.runtime.connection.CacheBudget;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -45,6 +46,7 @@ public final class ReaderPool implements AutoCloseable {
   private final Supplier<Path> file;
   private final int readersMax;
   private final Share share;
+  private final CacheBudget caches;
   private final int waitersMax;
 
   /**
@@ -88,6 +90,7 @@ public final class ReaderPool implements AutoCloseable {
       long openRowsBytesMax,
       NodeShares.Account shares) {
     this.share = shares.of(Resource.READERS);
+    this.caches = shares.readerCaches();
     this.openRows = new MemoryBudget(openRowsBytesMax, shares.of(Resource.CURSOR_BYTES));
     this.file = file;
     this.readersMax = readersMax;
@@ -204,7 +207,7 @@ public final class ReaderPool implements AutoCloseable {
   private void giveBack(PooledReader reader, boolean healthy) {
     boolean keep;
     synchronized (this) {
-      keep = reader != null && healthy && !closed;
+      keep = reader != null && healthy && !closed && !reader.reader().isWorn();
       if (keep) {
         idle.push(new Idle(reader, System.nanoTime()));
       }
@@ -285,7 +288,7 @@ public final class ReaderPool implements AutoCloseable {
           }
           closeQuietly(found.reader());
         }
-        reader = new PooledReader(current);
+        reader = new PooledReader(current, caches);
       }
       return reader.reader();
     }

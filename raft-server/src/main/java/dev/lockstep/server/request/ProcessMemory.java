@@ -61,6 +61,20 @@ public record ProcessMemory(
     return Math.min(total, maxRam());
   }
 
+  /**
+   * Returns the memory for the readers' page caches, or 0 if the limit is unknown. Their sorts can
+   * take as much again, and both must stay well below the {@link MemoryGauge.Level#CROWDED} level.
+   */
+  public static long readerCacheBytes() {
+    try {
+      long heapBytes = Math.min(Runtime.getRuntime().maxMemory(), limit());
+      return Math.max(0, limit() - heapBytes - BESIDE_HEAP_BYTES) / 16;
+    } catch (RuntimeException | LinkageError e) {
+      LOG.debug("this JVM does not tell how much memory it may use", e);
+      return 0;
+    }
+  }
+
   private static long maxRam() {
     try {
       HotSpotDiagnosticMXBean options =

@@ -1,5 +1,6 @@
 package dev.lockstep.server.share;
 
+import dev.lockstep.sql.runtime.connection.CacheBudget;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class NodeShares {
   private final Map<Resource, List<Share>> all = new EnumMap<>(Resource.class);
 
+  private final CacheBudget readerCaches;
+
   public NodeShares() {
+    this(CacheBudget.none());
+  }
+
+  public NodeShares(CacheBudget readerCaches) {
+    this.readerCaches = readerCaches;
     for (Resource resource : Resource.values()) {
       all.put(resource, new CopyOnWriteArrayList<>());
     }
@@ -18,6 +26,11 @@ public final class NodeShares {
   /** Returns the number of open accounts. */
   public int databases() {
     return all.get(Resource.WORKERS).size();
+  }
+
+  /** Returns the memory for the page caches of all readers, whichever database they read. */
+  public CacheBudget readerCaches() {
+    return readerCaches;
   }
 
   /** Opens an account for one more database. */
@@ -40,6 +53,10 @@ public final class NodeShares {
 
     public Share of(Resource resource) {
       return own.get(resource);
+    }
+
+    public CacheBudget readerCaches() {
+      return readerCaches;
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.runtime.connection.CacheBudget;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.Stepping;
@@ -44,9 +45,9 @@ final class SnapshotReader implements AutoCloseable {
   /** When the snapshot was taken. */
   long pinnedNanos;
 
-  SnapshotReader(Path file) throws SQLException {
+  SnapshotReader(Path file, CacheBudget caches) throws SQLException {
     this.file = file;
-    this.reader = SqliteReader.open(file);
+    this.reader = SqliteReader.open(file, caches);
   }
 
   /** The result of a step's queries, with its digest. */

@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -44,7 +45,7 @@ final class SnapshotReaders implements AutoCloseable {
         reader.close();
         reader = null;
       }
-      reader = reader == null ? new SnapshotReader(file) : reader;
+      reader = reader == null ? new SnapshotReader(file, replica.readerCaches()) : reader;
       reader.pin();
       return reader;
     } catch (SQLException | RuntimeException | Error e) {
@@ -54,7 +55,8 @@ final class SnapshotReaders implements AutoCloseable {
   }
 
   void giveBack(SnapshotReader reader) {
-    end(reader, !reader.connection().showsSystem() && reader.unpin());
+    SqliteReader connection = reader.connection();
+    end(reader, !connection.showsSystem() && !connection.isWorn() && reader.unpin());
   }
 
   private void end(SnapshotReader reader, boolean reusable) {

@@ -12,9 +12,11 @@ import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.membership.SilentNodes;
 import dev.lockstep.server.request.DatabaseClock;
+import dev.lockstep.server.request.ProcessMemory;
 import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.sql.runtime.connection.CacheBudget;
 import java.io.IOException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +28,7 @@ final class NodeResources implements AutoCloseable {
 
   final Function<Members, LogFactory> logs;
   final Measurements measurements;
-  final NodeShares shares = new NodeShares();
+  final NodeShares shares = new NodeShares(new CacheBudget(ProcessMemory.readerCacheBytes()));
   final FirstDatabaseView first = new FirstDatabaseView();
   final DatabaseClock clock = new DatabaseClock();
   final SilentNodes silent = new SilentNodes();

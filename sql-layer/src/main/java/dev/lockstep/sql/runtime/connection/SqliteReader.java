@@ -1,6 +1,5 @@
 package dev.lockstep.sql.runtime.connection;
 
-import java.util.Map;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.RandomKey;
@@ -16,6 +15,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongToIntFunction;
@@ -50,6 +50,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private static final AtomicLong OWN_SEEDS = new AtomicLong();
 
   private final SQLiteConnection connection;
+  private final ReaderCache cache;
   private final StatementContext context = new StatementContext();
   private final ReaderProgress progress = new ReaderProgress();
   private final Object closing = new Object();
@@ -84,13 +85,19 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private boolean showsSystem;
   private long clockMillis = SYSTEM_CLOCK;
 
-  private SqliteReader(SQLiteConnection connection) {
+  private SqliteReader(SQLiteConnection connection, CacheBudget caches) {
     this.connection = connection;
+    this.cache = new ReaderCache(connection, caches);
   }
 
   /** Opens an existing database file read-only, with {@code PRAGMA query_only} set. */
   public static SqliteReader open(Path file) throws SQLException {
-    SqliteReader reader = new SqliteReader(Connections.reader(file));
+    return open(file, CacheBudget.none());
+  }
+
+  /** Opens a reader whose page cache may grow by a part of {@code caches}. */
+  public static SqliteReader open(Path file, CacheBudget caches) throws SQLException {
+    SqliteReader reader = new SqliteReader(Connections.reader(file), caches);
     try {
       reader.prepareOwn();
       return reader;
@@ -134,7 +141,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
         inTransaction = true;
       }
       // BEGIN alone does not take a snapshot; SQLite takes the snapshot at the first read.
-      pinned((int) readSchemaVersion.queryLong());
+      long startNanos = System.nanoTime();
+      pinned((int) readSchemaVersion.queryLong(), startNanos);
     }
     return schemaVersion;
   }
@@ -147,17 +155,25 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    */
   public void beginOneRequest() throws SQLException {
     if (!pinned) {
-      pinned((int) readSchemaVersion.startLong());
+      long startNanos = System.nanoTime();
+      pinned((int) readSchemaVersion.startLong(), startNanos);
     }
   }
 
-  private void pinned(int version) throws SQLException {
+  private void pinned(int version, long startNanos) throws SQLException {
+    cache.began(System.nanoTime() - startNanos);
     schemaVersion = version;
     if (version != loadedSchemaVersion || loadWasInterrupted) {
       loadSchema();
       loadedSchemaVersion = version;
     }
+    cache.adjust();
     pinned = true;
+  }
+
+  /** Whether snapshots have become so slow to begin that a pool should replace this reader. */
+  public boolean isWorn() {
+    return cache.isWorn();
   }
 
   private void loadSchema() throws SQLException {
@@ -293,6 +309,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
       throws SQLException, E {
     boolean followed = bytesMax > QueryMemory.SMALL_BYTES && Program.anySorts(connection, texts);
     if (followed) {
+      // SQLite sorts as much at once as the cache holds, and the forecast expects the least size.
+      cache.shrink();
       long pageBytes = Stepping.queryLong(statements.prepare("PRAGMA page_size"));
       progress.follow(connection, new SortForecast(pageBytes), room);
     }
@@ -426,6 +444,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
       }
       closed = true;
     }
+    cache.close();
     try {
       if (statements != null) {
         statements.close();
