@@ -64,8 +64,9 @@ final class Arithmetic {
     } else if (operator.equals("%")) {
       left.refuseRandomAsInteger();
     }
+    Calculation first = Calculation.of(left);
     Calculation second = Calculation.of(right);
-    Calculation result = Calculation.of(left).apply(operator, second);
+    Calculation result = first.apply(operator, second);
     SqlType type = result.type();
     if (operator.equals("/") && type.is(Kind.DYNAMIC) && (hidesType(left) || hidesType(right))) {
       call.context().parameters().requireIntegerAlternatives(call.node());
@@ -81,7 +82,10 @@ final class Arithmetic {
             call.node(), decimals.nearestReal(left), decimals.nearestReal(right));
       }
     }
-    return write(call, result);
+    Operand value = write(call, result);
+    return operator.equals("/") && type.is(Kind.DECIMAL)
+        ? value.with(new Quotient(first, second))
+        : value;
   }
 
   /**

@@ -73,8 +73,8 @@ final class ArrayOperators {
               .givesArray(call -> call.plain("set", call.array(0), call.index(1), call.item(2)))
               .named("[]=")
               .when(call -> call.has(ArrayTypes::isArray)),
-          test("@>", call -> call.typed("contains", call.array(0), call.array(1))),
-          test("<@", call -> call.typed("contains", call.array(1), call.array(0))),
+          test("@>", call -> contains(call, 0)),
+          test("<@", call -> contains(call, 1)),
           test("&&", call -> call.typed("overlap", call.array(0), call.array(1))),
           ArrayQuantifier.overload(),
           // As in PostgreSQL, a literal next to an array is an array too. So is a parameter.
@@ -114,6 +114,12 @@ final class ArrayOperators {
         .gives(SqlType.BOOLEAN, writer)
         .named(operator)
         .when(call -> call.has(ArrayTypes::isArray));
+  }
+
+  private static String contains(ArrayCall call, int whole) throws StatementException {
+    String array = call.array(whole);
+    String part = call.array(1 - whole);
+    return Prefilter.ofArray(call, whole, array, part, call.typed("contains", array, part));
   }
 
   private static String constructor(ArrayCall array) throws StatementException {

@@ -62,9 +62,10 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
             && !common.type().holdsJsonb();
     String members = isMembership ? members(elements) : null;
     if (members == null) {
+      String item = common.item(VALUE);
+      String usual = common.typed(all ? "all" : "any", item, Coercion.literal(operator), elements);
       return call.marked(
-          common.typed(
-              all ? "all" : "any", common.item(VALUE), Coercion.literal(operator), elements));
+          isMembership && !all ? Prefilter.ofElement(common, item, elements, usual) : usual);
     }
     // A type marker would hide the condition from SQLite's planner.
     return call.result(

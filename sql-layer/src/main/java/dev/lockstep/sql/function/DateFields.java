@@ -100,7 +100,7 @@ final class DateFields {
   private static Operand wholeField(Call call, String field, Operand source)
       throws StatementException {
     if (!source.type().isInterval()) {
-      return Operand.of(ofMoment(call.zones(), field, source), WHOLE);
+      return Operand.of(ofMoment(call, field, source), WHOLE);
     }
     Operand released = IntervalValues.released(source);
     if (released != null && tellsField(released.type(), field)) {
@@ -115,15 +115,18 @@ final class DateFields {
         field.matches("day|hour") ? WHOLE_OF_INTERVAL : WHOLE);
   }
 
-  private static String ofMoment(Zones zones, String field, Operand source)
+  private static String ofMoment(Call call, String field, Operand source)
       throws StatementException {
+    Zones zones = call.zones();
     if (zones.applyTo(source) && OF_OFFSET.containsKey(field)) {
       return "(" + zones.call("lockstep_local_offset", source.sql()) + OF_OFFSET.get(field) + ")";
     }
     Operand moment = field.equals("epoch") ? source : zones.toWallClock(source);
-    return moment.type().hasDate() && OF_DATE.containsKey(field)
-        ? "substr(" + moment.sql() + ", " + OF_DATE.get(field) + ")"
-        : inJava("lockstep_field", field, moment);
+    if (moment.type().hasDate() && OF_DATE.containsKey(field)) {
+      return "substr(" + moment.sql() + ", " + OF_DATE.get(field) + ")";
+    }
+    String text = DateText.field(call, field, moment);
+    return text == null ? inJava("lockstep_field", field, moment) : text;
   }
 
   /** Most released forms cannot tell a day from 24 hours. */

@@ -324,13 +324,21 @@ final class DateFunctions {
     Zones zones = call.zones();
     // A call of the Java function is part of a stored definition, and keeps its meaning.
     if (!zones.apply() || call.name().equals(call.javaName())) {
-      return call.renamed(call.javaName(), call.arguments());
+      return truncate(call, call.argument(1));
     } else if (call.type().hasZone()) {
-      return call.marked(
-          zones.call("lockstep_local_trunc", call.sql(0), zones.toInstant(call.argument(1)).sql()));
+      Operand moment = call.argument(1);
+      String usual = zones.call("lockstep_local_trunc", call.sql(0), zones.toInstant(moment).sql());
+      String inUtc = zones.maySkip(moment) ? DateText.truncated(call, moment) : null;
+      return call.marked(zones.unlessUtc(moment, inUtc, usual));
     }
-    return call.renamed(
-        call.javaName(), List.of(call.argument(0), zones.toWallClock(call.argument(1))));
+    return truncate(call, zones.toWallClock(call.argument(1)));
+  }
+
+  private static Operand truncate(Call call, Operand moment) throws StatementException {
+    String text = DateText.truncated(call, moment);
+    return text == null
+        ? call.renamed(call.javaName(), List.of(call.argument(0), moment))
+        : call.result(text);
   }
 
   /**
@@ -342,7 +350,9 @@ final class DateFunctions {
       return call.marked(call.conversions().convert(value, ColumnType.DATE, Use.CAST, null));
     }
     call.conversions().useAsDate(value);
-    Operand date = call.keep(List.of(call.zones().toWallClock(value)));
+    Operand local = call.zones().toWallClock(value);
+    String day = DateText.day(call, local);
+    Operand date = day == null ? call.keep(List.of(local)) : call.result(day);
     if (!value.is(Kind.TEXT)
         || (value.literal() instanceof String text && SqlNames.same("now", text))) {
       return date;

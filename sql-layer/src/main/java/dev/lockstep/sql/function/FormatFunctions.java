@@ -92,21 +92,26 @@ final class FormatFunctions {
 
   private static Operand toChar(String function, Call call) throws StatementException {
     call.context().parameters().restrict(call.argument(0), Rule.NO_FLOATING_POINT);
-    return call.callOf(
-        function,
-        call.zones().toWallClock(call.argument(0)).sql(),
-        call.converted(call.argument(1), SqlType.TEXT));
+    Operand value = call.zones().toWallClock(call.argument(0));
+    String text = DateText.formatted(call, value);
+    return text == null
+        ? call.callOf(function, value.sql(), call.converted(call.argument(1), SqlType.TEXT))
+        : call.marked(text);
   }
 
   private static Operand instantToChar(Call call) throws StatementException {
     Zones zones = call.zones();
-    return zones.apply()
-        ? call.marked(
-            zones.call(
-                "lockstep_local_to_char",
-                zones.toInstant(call.argument(0)).sql(),
-                call.converted(call.argument(1), SqlType.TEXT)))
-        : toChar("lockstep_instant_to_char", call);
+    if (!zones.apply()) {
+      return toChar("lockstep_instant_to_char", call);
+    }
+    Operand moment = call.argument(0);
+    String usual =
+        zones.call(
+            "lockstep_local_to_char",
+            zones.toInstant(moment).sql(),
+            call.converted(call.argument(1), SqlType.TEXT));
+    String inUtc = zones.maySkip(moment) ? DateText.formatted(call, moment) : null;
+    return call.marked(zones.unlessUtc(moment, inUtc, usual));
   }
 
   private static Operand toTimestamp(Call call) throws StatementException {

@@ -76,7 +76,11 @@ final class JsonArrows {
             ? "CASE WHEN substr(%s, 1, 1) IN ('{', '[') THEN %s ELSE %s END"
                 .formatted(part.json(), normal, part.text().sql())
             : "lockstep_json_text(" + normal + ")";
-    Operand text = part.text().with(new JsonForms.Spaced(spaced));
+    String usual = part.text().sql();
+    String sql = JsonPath.text(call, usual);
+    Operand text =
+        (sql.equals(usual) ? part.text() : part.text().marked(sql, SqlType.TEXT))
+            .with(new JsonForms.Spaced(JsonPath.text(call, spaced)));
     return call.context().computesResults()
         ? JsonValues.spaced(call.context(), List.of(text)).get(0)
         : text;

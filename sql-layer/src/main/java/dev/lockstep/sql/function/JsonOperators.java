@@ -60,17 +60,21 @@ final class JsonOperators {
                     checkedDocument(call);
                     return SqlType.TEXT;
                   })
-              .loweredBy(call -> JsonArrows.unquoted(call, at(call), typeOf(call.argument(0)))),
+              .loweredBy(JsonOperators::textAt),
           JsonSignature.of("jsonb_extract_path", DOCUMENT, PATH)
               .givesDocument()
               .named("[]")
               .when(call -> JsonTypes.isJsonb(call.argument(0))),
-          CONTAINS.gives(SqlType.BOOLEAN).named("@>").when(JsonOperators::hasJson),
+          CONTAINS
+              .gives(SqlType.BOOLEAN)
+              .named("@>")
+              .when(JsonOperators::hasJson)
+              .loweredBy(call -> contains(call, 0)),
           CONTAINS
               .gives(SqlType.BOOLEAN)
               .named("<@")
               .when(JsonOperators::hasJson)
-              .loweredBy(JsonOperators::isContained),
+              .loweredBy(call -> contains(call, 1)),
           JsonSignature.of("jsonb_exists", DOCUMENT, PATH).gives(SqlType.BOOLEAN).named("?"),
           JsonSignature.of("jsonb_exists_any", DOCUMENT, PATH).gives(SqlType.BOOLEAN).named("?|"),
           JsonSignature.of("jsonb_exists_all", DOCUMENT, PATH).gives(SqlType.BOOLEAN).named("?&"),
@@ -133,13 +137,20 @@ final class JsonOperators {
     return "lockstep_json_at(" + document.sql() + ", " + call.sql(1) + ")";
   }
 
+  private static Operand textAt(Call call) throws StatementException {
+    Operand usual = JsonArrows.unquoted(call, at(call), typeOf(call.argument(0)));
+    String sql = JsonPath.text(call, usual.sql());
+    return sql.equals(usual.sql()) ? usual : call.marked(sql);
+  }
+
   private static boolean hasJson(Application call) {
     return call.has(JsonTypes::isJson) && !ArrayTypes.isArray(call.argument(0));
   }
 
-  private static Operand isContained(Call call) throws StatementException {
+  private static Operand contains(Call call, int whole) throws StatementException {
     List<String> sides = CONTAINS.arguments(call);
-    return call.callOf(CONTAINS.javaName(call), sides.get(1), sides.get(0));
+    Operand usual = call.callOf(CONTAINS.javaName(call), sides.get(whole), sides.get(1 - whole));
+    return Prefilter.ofDocument(call, whole, sides, usual);
   }
 
   /** With unchecked JSON, {@code (doc -> 'n') - 1} remains SQLite's subtraction. */

@@ -85,7 +85,7 @@ final class Likes {
           String.join(" ", text.sql(), call.name(), pattern.sql(), "ESCAPE", character));
     }
     String folding = isIlike(call) || text.type().ignoresCase() ? "lockstep_lower" : "";
-    String subject = folded(folding, text.sql());
+    String subject = folding.isEmpty() ? text.sql() : AsciiCase.lower(call, text);
     boolean isNegated = call.name().startsWith("NOT");
     String match = subject + (isNegated ? " NOT GLOB " : " GLOB ") + folded(folding, glob);
     boolean isKnown = pattern.literal() != null && folding.isEmpty();

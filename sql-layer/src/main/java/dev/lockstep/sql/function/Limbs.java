@@ -59,6 +59,13 @@ final class Limbs {
     return Objects.requireNonNull(total);
   }
 
+  /** Returns a total of a fixed scale with a units form, which joins the sums of its limbs. */
+  static Calculation withUnits(Calculation total) {
+    List<String> sums = total.arguments();
+    String units = String.join(" + " + BASE + " * (", sums) + ")".repeat(sums.size() - 1);
+    return new Calculation(total.type(), total.formula(), sums, "(" + units + ")", true, true);
+  }
+
   /** SQLite computes the limb, unless the term's units overflow. */
   private static String limb(Calculation term, int scale, int index, boolean isLast) {
     Calculation whole =

@@ -88,6 +88,9 @@ final class Rounding {
           call, value.then(Calculation.of(call.argument(1)), step, SqlType.NUMERIC, null));
     }
     Calculation rounded = value.toScale(step, digits);
+    if (step.equals("round") && operand.otherForms() instanceof Quotient quotient) {
+      return quotient.round(call, rounded);
+    }
     return digits > 0 && operand.otherForms() instanceof LongDecimals.PlainSum sum
         ? Arithmetic.write(call, sum.calculation().toScale(step, digits)).with(rounded)
         : Arithmetic.write(call, rounded);

@@ -23,7 +23,10 @@ final class SpecialForms {
           Overload.of("CAST", ANY)
               .when(call -> !namesCustomType(call) && isChecked(call))
               .returns(call -> Casts.cast(call.argument(0), call.syntax().name()))
-              .loweredBy(call -> call.conversions().cast(call.argument(0), call.node().name())),
+              .loweredBy(
+                  call ->
+                      JsonPath.cast(
+                          call, call.conversions().cast(call.argument(0), call.node().name()))),
           Overload.of("CAST", ANY)
               .when(SpecialForms::namesCustomType)
               .returns(SpecialForms::customType)

@@ -5,6 +5,7 @@ import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.runtime.compute.ValueRange;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
@@ -49,14 +50,23 @@ final class Sums {
       return plain;
     }
     Calculation term = Calculation.of(call.argument(0));
-    Calculation total = Limbs.sum(call, term);
+    Calculation total =
+        Limbs.sum(
+            call,
+            call.argument(0).otherForms() instanceof Quotient.Rounded rounded
+                ? rounded.calculation()
+                : term);
     if (term.type().scale() < 0) {
       return plain.with(total);
     } else if (term.units() == null || term.type().scale() > SMALL_SCALE_MAX) {
       return Arithmetic.write(call, total);
     }
     Calculation inUnits = plain.calculation();
-    return (inUnits == null ? plain : plain.with(new LongDecimals.PlainSum(inUnits))).with(total);
+    if (inUnits == null) {
+      return plain.with(total);
+    }
+    Calculation ofLimbs = inUnits.repeatable() ? Limbs.withUnits(total) : total;
+    return plain.with(new LongDecimals.PlainSum(inUnits, ofLimbs)).with(total);
   }
 
   private static boolean needsLimbs(Call call) throws StatementException {
@@ -85,8 +95,10 @@ final class Sums {
     if (units == null) {
       return call.renamed("lockstep_sum", List.of(term.withAllDigits())).marked();
     }
-    // Other programs can evaluate the form that repeats the sum. The other one is shorter.
-    boolean repeatable = call.site().isPortable() && units.isRepeatable();
+    // The form that repeats the sum needs no Java, so other programs can evaluate it too.
+    boolean repeatable =
+        units.isRepeatable()
+            && (call.site().isPortable() || call.context().applies(RewriteRule.INTEGER_ARITHMETIC));
     return Arithmetic.write(call, Calculation.ofUnits(units.sql(), term.type(), repeatable));
   }
 

@@ -68,6 +68,7 @@ final class TextCalls {
       return call.keep();
     }
     Operand text = call.conversions().toText(Padding.withoutPadding(call.argument(0)));
-    return call.renamed("lockstep_" + call.name(), List.of(text));
+    return AsciiCase.change(
+        call, call.name(), text, call.renamed("lockstep_" + call.name(), List.of(text)));
   }
 }

@@ -60,7 +60,10 @@ final class TextOperators {
       }
     }
     List<String> texts = texts(call);
-    return test(call, texts.get(0), texts.get(1));
+    Operand usual = test(call, texts.get(0), texts.get(1));
+    return call.name().startsWith("!")
+        ? usual
+        : Prefilter.ofPattern(call, texts.get(0), ignoresCase(call), usual);
   }
 
   private static Operand similar(Call call) throws StatementException {
@@ -83,11 +86,14 @@ final class TextOperators {
   }
 
   private static Operand test(Call call, String text, String pattern) throws StatementException {
-    boolean ignoresCase = call.name().endsWith("*") || CitextTypes.isCitext(call.argument(0));
     return call.callOf(
         (call.name().startsWith("!") ? "NOT " : "") + "lockstep_regexp_like",
         text,
         pattern,
-        ignoresCase ? "'i'" : "''");
+        ignoresCase(call) ? "'i'" : "''");
+  }
+
+  private static boolean ignoresCase(Call call) throws StatementException {
+    return call.name().endsWith("*") || CitextTypes.isCitext(call.argument(0));
   }
 }

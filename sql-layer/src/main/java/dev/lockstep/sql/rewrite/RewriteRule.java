@@ -10,7 +10,13 @@ public enum RewriteRule {
   INDEXED_EXPRESSION("spells an expression as an index stores it"),
   SORTED_PREFIX("finds the first rows in an index that sorts NULL or a key otherwise"),
   TEMPORARY_INDEX("indexes a table once for a correlated subquery"),
-  ROW_NOT_IN("looks up a row that cannot hold NULL in the set of NOT IN");
+  ROW_NOT_IN("looks up a row that cannot hold NULL in the set of NOT IN"),
+  DATE_TEXT("cuts the parts of a date out of its stored text"),
+  UTC_SESSION("skips the conversion of instants while the session is in UTC"),
+  JSON_PATH("reads a value from a document with one path"),
+  ASCII_CASE("lets SQLite change the case of a text that is ASCII"),
+  PREFILTER("looks for a substring before it parses or matches a value"),
+  INTEGER_ARITHMETIC("computes sums and rounded quotients of decimals with integers");
 
   private final String description;
 

@@ -30,8 +30,11 @@ public final class LongDecimals {
   /**
    * A total of few decimal places as one sum of units, which is faster than the exact one. It
    * overflows only if its digits before the point leave no room for a fraction.
+   *
+   * @param ofLimbs the exact total, with a units form if the rule of integer arithmetic applies
    */
-  public record PlainSum(Calculation calculation) implements Operand.OtherForms {}
+  public record PlainSum(Calculation calculation, Calculation ofLimbs)
+      implements Operand.OtherForms {}
 
   private final Context context;
 
@@ -108,6 +111,11 @@ public final class LongDecimals {
     return value.otherForms() instanceof PlainSum sum ? sum.calculation() : Calculation.of(value);
   }
 
+  /** Returns the exact calculation, in the form that is fastest to compare. */
+  private static Calculation compared(Operand value) {
+    return value.otherForms() instanceof PlainSum sum ? sum.ofLimbs() : Calculation.of(value);
+  }
+
   /** Returns a long value as the nearest floating-point number. */
   public Operand nearestReal(Operand value) {
     return isLong(value) ? value.marked(nearestReal(Calculation.of(value)), SqlType.REAL) : value;
@@ -145,7 +153,7 @@ public final class LongDecimals {
         || sides.stream().noneMatch(this::isLong)) {
       return null;
     }
-    Calculation difference = Calculation.of(sides.get(0)).apply("-", Calculation.of(sides.get(1)));
+    Calculation difference = compared(sides.get(0)).apply("-", compared(sides.get(1)));
     String sign = difference.ifOverflowing("CAST(" + difference.unrounded("digits") + " AS REAL)");
     return List.of(sides.get(0).with(sign, SqlType.REAL), sides.get(1).with("0", SqlType.REAL));
   }
@@ -202,7 +210,7 @@ public final class LongDecimals {
               + (mayBeRounded ? " OR " + exact.apply("/", DECIMAL_ONE).call() + list : "");
       between = "CASE WHEN %s THEN %s ELSE %s END".formatted(tie, exact.call(), between);
     }
-    return value.marked(exact.ifLong(unlessHuge(value, others, between)), value.type());
+    return value.marked(compared(value).ifLong(unlessHuge(value, others, between)), value.type());
   }
 
   /**

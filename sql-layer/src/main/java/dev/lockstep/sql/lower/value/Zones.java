@@ -2,6 +2,7 @@ package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -61,8 +62,27 @@ public final class Zones {
   public Operand toLocal(Operand value) throws StatementException {
     return applyTo(value)
         ? value.marked(
-            call("lockstep_local", value.sql()), SqlType.TIMESTAMP.withScale(value.type().scale()))
+            unlessUtc(value, value.sql(), call("lockstep_local", value.sql())),
+            SqlType.TIMESTAMP.withScale(value.type().scale()))
         : value;
+  }
+
+  /** Whether {@link #unlessUtc} will use the SQL for UTC, which repeats the instant. */
+  public boolean maySkip(Operand instant) {
+    return instant.type().hasZone()
+        && RowRules.isColumn(instant)
+        && context.allows(RewriteRule.UTC_SESSION);
+  }
+
+  /**
+   * Returns SQL that saves a session in UTC the call of Java for each row.
+   *
+   * @param inUtc null if there is no such SQL
+   */
+  public String unlessUtc(Operand instant, @Nullable String inUtc, String usual) {
+    return inUtc != null && maySkip(instant) && context.applies(RewriteRule.UTC_SESSION)
+        ? "CASE WHEN lockstep_in_utc() THEN " + inUtc + " ELSE " + usual + " END"
+        : usual;
   }
 
   /** Like {@link #toLocal}, and drops the offset of a value whose type is unknown. */

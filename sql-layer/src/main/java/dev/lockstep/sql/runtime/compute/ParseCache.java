@@ -13,14 +13,22 @@ public final class ParseCache<K, V> {
     V parse(K source) throws InvalidValueException;
   }
 
+  private record Entry<K, V>(K source, V parsed) {}
+
   private final Map<K, V> entries = new ConcurrentHashMap<>();
   private final Parser<K, V> parser;
+  private volatile Entry<K, V> latest;
 
   public ParseCache(Parser<K, V> parser) {
     this.parser = parser;
   }
 
   public V get(K source) throws InvalidValueException {
+    Entry<K, V> known = latest;
+    // Comparing a long text is much faster than computing its hash code.
+    if (known != null && known.source().equals(source)) {
+      return known.parsed();
+    }
     V parsed = entries.get(source);
     if (parsed == null) {
       parsed = parser.parse(source);
@@ -29,6 +37,7 @@ public final class ParseCache<K, V> {
       }
       entries.put(source, parsed);
     }
+    latest = new Entry<>(source, parsed);
     return parsed;
   }
 }

@@ -35,8 +35,13 @@ final class ZoneHistory {
     }
   }
 
+  private record Around(int year, List<Transition> transitions) {}
+
   private final List<Transition> transitions = new ArrayList<>();
   private final List<Yearly> rules = new ArrayList<>();
+
+  /** The last result of {@link #around}, since most rows are from the year of the row before. */
+  private volatile Around latest;
 
   static ZoneHistory of(String text) throws InvalidValueException {
     return CACHE.get(text);
@@ -73,8 +78,23 @@ final class ZoneHistory {
   }
 
   private long offsetAt(LocalDateTime moment, boolean isLocal) {
+    List<Transition> all = around(moment.getYear());
+    long second = moment.toEpochSecond(ZoneOffset.UTC);
+    int i = all.size() - 1;
+    while (second - (isLocal ? all.get(i).offset() : 0) < all.get(i).instant()) {
+      i--;
+    }
+    return all.get(i).offset();
+  }
+
+  /** Returns the transitions, followed by the yearly ones around a year. */
+  private List<Transition> around(int middle) {
+    Around known = latest;
+    if (known != null && known.year() == middle) {
+      return known.transitions();
+    }
     List<Transition> all = new ArrayList<>(transitions);
-    for (int year = moment.getYear() - 1; year <= moment.getYear() + 1; year++) {
+    for (int year = middle - 1; year <= middle + 1; year++) {
       for (Yearly rule : rules) {
         Transition next = rule.in(year);
         if (next.instant() > all.get(all.size() - 1).instant()) {
@@ -82,12 +102,8 @@ final class ZoneHistory {
         }
       }
     }
-    long second = moment.toEpochSecond(ZoneOffset.UTC);
-    int i = all.size() - 1;
-    while (second - (isLocal ? all.get(i).offset() : 0) < all.get(i).instant()) {
-      i--;
-    }
-    return all.get(i).offset();
+    latest = new Around(middle, all);
+    return all;
   }
 
   private static InvalidValueException malformed() {

@@ -43,6 +43,7 @@ public final class ZoneFunctions {
 
   private static final List<Entry> ALL =
       List.of(
+          new Entry("lockstep_in_utc", 0, (zone, a) -> zone.isUtc() ? 1L : 0L),
           new Entry("lockstep_instant", 1, (zone, a) -> zone.prepare(a[0], INSTANT)),
           new Entry("lockstep_instants", 1, (zone, a) -> zone.prepare(a[0], INSTANTS)),
           new Entry("lockstep_local", 1, ZoneFunctions::local),

@@ -42,6 +42,11 @@ public final class Timestamps {
 
   /** Parses a date or timestamp, and converts it to UTC. */
   public static LocalDateTime parse(String text) throws InvalidValueException {
+    if (isStoredDate(text)) {
+      return storedDate(text).atStartOfDay();
+    } else if (isStored(text, ColumnType.SECOND_SCALE_MAX)) {
+      return storedDate(text).atTime(storedTime(text));
+    }
     Matcher fields = match(WITH_DATE, text, "2026-01-31 or 2026-01-31 23:59:59");
     LocalDateTime local = date(fields).atTime(time(fields));
     String offset = fields.group("offset");
@@ -50,6 +55,24 @@ public final class Timestamps {
     } catch (DateTimeException e) {
       throw new InvalidValueException(DATETIME_OVERFLOW, "there is no such time zone offset");
     }
+  }
+
+  private static LocalDate storedDate(String text) {
+    return LocalDate.of(digits(text, 0, 4), digits(text, 5, 7), digits(text, 8, 10));
+  }
+
+  private static LocalTime storedTime(String text) {
+    int nanos = digits(text, STORED_SHAPE.indexOf('.') + 1, STORED_SHAPE.length());
+    return LocalTime.of(digits(text, 11, 13), digits(text, 14, 16), digits(text, 17, 19), nanos);
+  }
+
+  /** Reads a number from a text of the stored shape. Digits beyond its end count as zeros. */
+  private static int digits(String text, int start, int end) {
+    int number = 0;
+    for (int i = start; i < end; i++) {
+      number = 10 * number + (i < text.length() ? text.charAt(i) - '0' : 0);
+    }
+    return number;
   }
 
   /**
@@ -66,7 +89,7 @@ public final class Timestamps {
             || text.endsWith("000"))) {
       return false;
     }
-    return hasStoredShape(text) && Integer.parseInt(text, 11, 13, 10) < 24;
+    return hasStoredShape(text) && digits(text, 11, 13) < 24;
   }
 
   /** Whether the string is a valid date in the storage format, {@code YYYY-MM-DD}. */
@@ -82,13 +105,13 @@ public final class Timestamps {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       char greatest = STORED_SHAPE.charAt(i);
-      if (Character.isDigit(greatest) ? c < '0' || c > greatest : c != greatest) {
+      if (greatest >= '0' && greatest <= '9' ? c < '0' || c > greatest : c != greatest) {
         return false;
       }
     }
-    int year = Integer.parseInt(text, 0, 4, 10);
-    int month = Integer.parseInt(text, 5, 7, 10);
-    int day = Integer.parseInt(text, 8, 10, 10);
+    int year = digits(text, 0, 4);
+    int month = digits(text, 5, 7);
+    int day = digits(text, 8, 10);
 
     return year >= 1 && month >= 1 && month <= 12 && YearMonth.of(year, month).isValidDay(day);
   }

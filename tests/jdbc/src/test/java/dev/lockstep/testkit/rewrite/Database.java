@@ -15,6 +15,7 @@ import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.text.StatementKind;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -132,7 +133,12 @@ final class Database implements AutoCloseable {
     while (result.next()) {
       StringJoiner row = new StringJoiner(" | ");
       for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-        row.add(String.valueOf(result.getObject(i)));
+        Object value = result.getObject(i);
+        // SQLite may hold a whole decimal as an integer or as a REAL.
+        row.add(
+            value instanceof Double real
+                ? BigDecimal.valueOf(real).stripTrailingZeros().toPlainString()
+                : String.valueOf(value));
       }
       rows.add(row.toString());
     }
