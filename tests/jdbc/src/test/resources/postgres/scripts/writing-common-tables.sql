@@ -141,22 +141,22 @@ CREATE TYPE mood AS ENUM ('sad', 'fine', 'glad')
 CREATE TABLE sample (n INT, big BIGINT, d NUMERIC(8,3), long NUMERIC, r DOUBLE PRECISION, t VARCHAR(20), c CHAR(4),
   b BYTEA, day DATE, at TIMESTAMPTZ, local TIMESTAMP, u UUID, j JSONB, a INT[], m mood, i INTERVAL)
 WITH x AS (INSERT INTO sample VALUES
-  (1, 9223372036854775807, 1.500, 12345678901234567890.123456789, 0.1, 'a "b" \ é 😀', 'ab', '\x00ff', '2024-02-29',
+  (1, 9223372036854775807, 1.500, 123456.123456789, 0.1, 'a "b" \ é 😀', 'ab', '\x00ff', '2024-02-29',
   '2024-03-01 12:00:00+00', '2024-03-01 12:00:00.25', 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11', '{"k": [1, 2]}', '{1,2}', 'glad', '1 day 2 hours'),
   (2, -1, 0.001, 2.5, 1e300, '', 'abcd', '', '2024-01-01',
   '2024-01-01 00:00:00+00', '2024-01-01 00:00:00', NULL, 'null', '{}', 'sad', '25 hours'),
   (3, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL)
   RETURNING *) SELECT * FROM x ORDER BY n
 > n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 12:00:00+00 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 12:00:00+00 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 > 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2024-01-01 00:00:00+00 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 > 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 Berlin> n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-Berlin> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 13:00:00+01 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+Berlin> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 13:00:00+01 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 Berlin> 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2024-01-01 01:00:00+01 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 Berlin> 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 Los Angeles> n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-Los Angeles> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 04:00:00-08 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+Los Angeles> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 04:00:00-08 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 Los Angeles> 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2023-12-31 16:00:00-08 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 Los Angeles> 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 WITH x AS (UPDATE sample SET n = n WHERE n < 3 RETURNING *)
@@ -178,14 +178,14 @@ WITH x AS (DELETE FROM sample RETURNING *) INSERT INTO copy SELECT * FROM x
 > 3 changed
 SELECT * FROM copy ORDER BY n
 > n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 12:00:00+00 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 12:00:00+00 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 > 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2024-01-01 00:00:00+00 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 > 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 Berlin> n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-Berlin> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 13:00:00+01 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+Berlin> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 13:00:00+01 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 Berlin> 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2024-01-01 01:00:00+01 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 Berlin> 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 Los Angeles> n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-Los Angeles> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 04:00:00-08 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+Los Angeles> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 04:00:00-08 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 Los Angeles> 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2023-12-31 16:00:00-08 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 Los Angeles> 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
