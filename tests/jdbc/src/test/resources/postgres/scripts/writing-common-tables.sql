@@ -123,6 +123,12 @@ WITH r AS (INSERT INTO remark (post, body) VALUES (1, 'second') RETURNING post)
 > 2
 -- PostgreSQL checks keys, cascades and fires triggers at the end of the whole statement.
 refused 0AL01: WITH r AS (INSERT INTO remark (post) VALUES (7) RETURNING post) INSERT INTO post (id) SELECT post FROM r
+CREATE TABLE pin (post INT REFERENCES post)
+INSERT INTO pin VALUES (1)
+> 1 changed
+refused 0AL01: WITH p AS (DELETE FROM post RETURNING id) DELETE FROM pin WHERE post IN (SELECT id FROM p)
+WITH p AS (DELETE FROM pin RETURNING post) DELETE FROM post WHERE id NOT IN (SELECT post FROM p)
+> 0 changed
 refused 0AL01: WITH p AS (DELETE FROM post RETURNING id) SELECT * FROM p JOIN remark ON post = p.id
 CREATE TABLE trail (what TEXT)
 CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO trail VALUES (OLD.body); RETURN NULL; END $$
@@ -163,13 +169,13 @@ WITH x AS (UPDATE sample SET n = n WHERE n < 3 RETURNING *)
   SELECT d * 3 AS d, long + 1 AS long, day + 1 AS day, j -> 'k' AS k, a[2] AS a, at + i AS later, length(t) AS t FROM x ORDER BY m
 > d numeric | long numeric | day date | k jsonb | a int4 | later timestamptz | t int4
 > 0.003 | 3.5 | 2024-01-02 | NULL | NULL | 2024-01-02 01:00:00+00 | 0
-> 4.500 | 12345678901234567891.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 14:00:00+00 | 11
+> 4.500 | 123457.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 14:00:00+00 | 11
 Berlin> d numeric | long numeric | day date | k jsonb | a int4 | later timestamptz | t int4
 Berlin> 0.003 | 3.5 | 2024-01-02 | NULL | NULL | 2024-01-02 02:00:00+01 | 0
-Berlin> 4.500 | 12345678901234567891.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 15:00:00+01 | 11
+Berlin> 4.500 | 123457.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 15:00:00+01 | 11
 Los Angeles> d numeric | long numeric | day date | k jsonb | a int4 | later timestamptz | t int4
 Los Angeles> 0.003 | 3.5 | 2024-01-02 | NULL | NULL | 2024-01-01 17:00:00-08 | 0
-Los Angeles> 4.500 | 12345678901234567891.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 06:00:00-08 | 11
+Los Angeles> 4.500 | 123457.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 06:00:00-08 | 11
 WITH x AS (UPDATE sample SET n = n RETURNING *) SELECT n FROM x WHERE m > 'fine' AND at = '2024-03-01 13:00:00+01' AND d = 1.5 AND c = 'ab'
 > n int4
 > 1

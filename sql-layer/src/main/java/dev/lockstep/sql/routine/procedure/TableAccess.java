@@ -16,10 +16,6 @@ public record TableAccess(Set<String> read, Set<String> written) {
     return new TableAccess(union(read, other.read), union(written, other.written));
   }
 
-  Set<String> all() {
-    return union(read, written);
-  }
-
   private static Set<String> union(Set<String> some, Set<String> others) {
     return Stream.concat(some.stream(), others.stream()).collect(Collectors.toSet());
   }

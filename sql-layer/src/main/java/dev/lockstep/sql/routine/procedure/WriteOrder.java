@@ -1,30 +1,50 @@
 package dev.lockstep.sql.routine.procedure;
 
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import java.util.ArrayList;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.routine.trigger.Firing;
-import dev.lockstep.sql.routine.trigger.UsedTables;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.ProgramFacts;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collections;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.routine.trigger.Firing;
 import java.util.HashSet;
 import java.util.List;
+import dev.lockstep.sql.statement.ProgramFacts;
+import java.sql.SQLException;
 import java.util.Set;
-
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.catalog.TableModel;
+import java.util.TreeSet;
+import dev.lockstep.sql.routine.trigger.UsedTables;
 /**
  * Proves that the pieces of one statement may run one after the other. In PostgreSQL they all see
  * the tables as they were before the statement, and foreign keys and AFTER triggers act at its end.
  * No piece can tell the difference if it keeps clear of the tables of those before it.
  */
 final class WriteOrder {
-  private record Write(String name, TableAccess own, TableAccess triggers) {}
+
+  /** A piece with the tables that it uses itself, and through its AFTER triggers. */
+  private record Use(String name, StatementTree tree, TableAccess own, TableAccess triggers) {
+    Set<String> changed() {
+      return own.and(triggers).written();
+    }
+
+    boolean onlyAdds() {
+      return tree instanceof StatementTree.Insert insert
+          && insert.target().resolution() == null
+          && insert.upserts().stream().allMatch(upsert -> upsert.assignments().isEmpty());
+    }
+
+    boolean deletes() {
+      return tree instanceof StatementTree.Delete;
+    }
+  }
 
   private final Catalog catalog;
   private final StatementTranslator translator;
-  private final List<Write> earlier = new ArrayList<>();
+  private final List<Use> writes = new ArrayList<>();
 
   WriteOrder(Catalog catalog, StatementTranslator translator) {
     this.catalog = catalog;
@@ -35,48 +55,78 @@ final class WriteOrder {
    * Adds the next piece.
    *
    * @param name what the refusal calls the piece
-   * @param sql its text before the translation
-   * @param sources the names in the FROM clauses of that text
+   * @param sources the names in its FROM clauses, and in those of the common tables that it runs
    * @return why it cannot follow the earlier ones, or null
    */
-  String add(
-      String name, String sql, Set<String> sources, AnalyzedStatement piece, boolean isUpdate)
+  String add(String name, StatementTree tree, Set<String> sources, AnalyzedStatement piece)
       throws StatementException, SQLException {
-    TableAccess own = translator.tables(piece);
-    TableAccess triggers = triggersOf(piece);
-    Set<String> changed = own.and(triggers).written();
-    Set<String> seen = new HashSet<>(own.read());
+    Use next = new Use(name, tree, translator.tables(piece), triggersOf(piece));
+    Set<String> seen = new HashSet<>(next.own.read());
     if (piece.writes()) {
       // The check of a foreign key should see the earlier writes, so only named tables count.
       boolean readsOthers = piece.callerView() != null || hasView(sources);
-      seen.retainAll(readsOthers ? UsedTables.in(sql, catalog) : sources);
+      seen.retainAll(readsOthers ? UsedTables.in(piece.sql(), catalog) : sources);
     }
-    for (Write first : earlier) {
-      Set<String> changedFirst = first.own.and(first.triggers).written();
-      String table = anyOf(changedFirst, changed);
-      if (table != null) {
-        return "%s and %s both change the table %s; send them as two statements"
-            .formatted(first.name, name, table);
-      }
-      table = anyOf(changedFirst, seen);
-      if (table != null) {
-        return ("%s reads the table %s, which %s changes; read it in a common table of its own,"
-                + " or add its columns to RETURNING")
-            .formatted(name, table, first.name);
-      }
-      // An UPDATE of a foreign key's columns would read the table at the key's other end.
-      boolean keepsKeys = isUpdate && Collections.disjoint(own.read(), first.own.written());
-      table = anyOf((keepsKeys ? first.triggers : first.triggers.and(first.own)).all(), changed);
-      if (table != null) {
-        return ("%s changes the table %s, which %s or its keys and triggers use; send them as two"
-                + " statements")
-            .formatted(name, table, first.name);
+    for (Use first : writes) {
+      String conflict = conflict(first, next, seen);
+      if (conflict != null) {
+        return conflict;
       }
     }
     if (piece.writes()) {
-      earlier.add(new Write(name, own, triggers));
+      writes.add(next);
     }
     return null;
+  }
+
+  private String conflict(Use first, Use next, Set<String> seen) throws SQLException {
+    for (String table : new TreeSet<>(first.changed())) {
+      if (next.changed().contains(table)) {
+        return "%s and %s both change the table %s; send them as two statements"
+            .formatted(first.name, next.name, table);
+      } else if (seen.contains(table)) {
+        return ("%s reads the table %s, which %s changes; read it in a common table of its own,"
+                + " or add its columns to RETURNING")
+            .formatted(next.name, table, first.name);
+      }
+    }
+    for (String table : new TreeSet<>(next.changed())) {
+      if (first.triggers.read().contains(table) || mayMendKey(first, next, table)) {
+        return ("%s changes the table %s, which the foreign keys or triggers of %s use; send them as"
+                + " two statements")
+            .formatted(next.name, table, first.name);
+      }
+    }
+    return null;
+  }
+
+  /** Whether a later write to a table could satisfy a foreign key that the first has violated. */
+  private boolean mayMendKey(Use first, Use next, String table) throws SQLException {
+    // An UPDATE of a foreign key's columns reads the table at the key's other end.
+    boolean keepsKeys =
+        next.tree instanceof StatementTree.Update
+            && Collections.disjoint(next.own.read(), first.own.written());
+    if (!first.own.read().contains(table) || (keepsKeys && next.own.written().contains(table))) {
+      return false;
+    }
+    for (String written : first.own.written()) {
+      if ((!first.deletes() && !next.deletes() && refers(written, table))
+          || (!first.onlyAdds() && !next.onlyAdds() && refers(table, written))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean refers(String child, String parent) throws SQLException {
+    CatalogTable table = catalog.table(child);
+    return table != null
+        && table.createTable() != null
+        && TableModel.of(table.createTable()).clauses().stream()
+            .anyMatch(
+                clause ->
+                    clause.rule() instanceof Constraint.ForeignKey key
+                        && SqlNames.same(parent, key.parent().name()));
   }
 
   private boolean hasView(Set<String> sources) throws SQLException {
@@ -97,9 +147,5 @@ final class WriteOrder {
       all = all.and(translator.tables(part.statement()));
     }
     return all;
-  }
-
-  private static String anyOf(Set<String> some, Set<String> others) {
-    return some.stream().filter(others::contains).sorted().findFirst().orElse(null);
   }
 }

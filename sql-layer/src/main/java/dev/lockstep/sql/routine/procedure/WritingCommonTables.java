@@ -7,7 +7,6 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.compute.PackedRows;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.WritingWith;
 import dev.lockstep.sql.syntax.WritingWith.Piece;
 import dev.lockstep.sql.syntax.WritingWith.Table;
@@ -231,8 +230,7 @@ public final class WritingCommonTables {
     usedBy(piece).stream()
         .filter(table -> !computed.contains(table))
         .forEach(table -> sources.addAll(table.body().sources()));
-    boolean isUpdate = piece.tree() instanceof StatementTree.Update;
-    String conflict = order.add(name, sql, sources, translated.statement(), isUpdate);
+    String conflict = order.add(name, piece.tree(), sources, translated.statement());
     if (conflict != null) {
       throw new Conflict(conflict);
     }
