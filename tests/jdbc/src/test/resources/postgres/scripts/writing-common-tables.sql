@@ -15,8 +15,9 @@ WITH mine AS (UPDATE job j SET taken = ? WHERE (j.id, j.kind) IN (SELECT k.id, k
 > 2 | mail | t | NULL
 > 1 | mail | t | 5
 WITH next AS (SELECT id FROM job WHERE NOT taken ORDER BY id LIMIT 2 FOR UPDATE SKIP LOCKED),
-  mine AS (UPDATE job SET taken = TRUE FROM next WHERE job.id = next.id RETURNING job.id, job.kind)
-  SELECT m.id, k.cost * ? AS cost FROM mine m JOIN kind k ON k.name = m.kind ORDER BY m.id
+  mine AS (UPDATE job SET taken = ? FROM next WHERE job.id = next.id RETURNING job.id, job.kind, UPPER(kind), CAST(0.5 AS FLOAT4) AS Half)
+  SELECT m.id * ? AS twice, k.cost, upper, half FROM mine m JOIN kind k ON k.name = m.kind ORDER BY m.id
+? boolean true
 ? integer 2
 > id int4 | cost numeric
 > 3 | 2.50
@@ -114,7 +115,7 @@ CREATE TABLE post (id SERIAL PRIMARY KEY, comments INT NOT NULL DEFAULT 0)
 CREATE TABLE remark (id SERIAL PRIMARY KEY, post INT NOT NULL REFERENCES post ON DELETE CASCADE, body TEXT)
 WITH p AS (INSERT INTO post (comments) VALUES (1) RETURNING id),
   r AS (INSERT INTO remark (post, body) SELECT id, 'first' FROM p RETURNING id)
-  SELECT p.id AS post, r.id AS remark FROM p, r
+  SELECT p.id + 0 AS post, r.id + 0 AS remark FROM p, r
 > post serial | remark serial
 > 1 | 1
 WITH r AS (INSERT INTO remark (post, body) VALUES (1, 'second') RETURNING post)

@@ -10,6 +10,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.metadata.Family;
 import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.runtime.compute.PackedRows;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Constraint;
@@ -269,6 +270,7 @@ final class PostgresTypes {
       case "extract" -> Numeric.NUMERIC;
       case "date_part" -> Numeric.FLOAT8;
       case "abs" -> argument;
+      case PackedRows.CELL -> number(call.operand(call.operands().size() - 1));
       case "variance", "var_pop", "var_samp", "stddev", "stddev_pop", "stddev_samp" ->
           argument.isFloat() ? Numeric.FLOAT8 : Numeric.NUMERIC;
       case "mod", "gcd", "lcm" -> isInlined ? null : common(call.operands(), bound);

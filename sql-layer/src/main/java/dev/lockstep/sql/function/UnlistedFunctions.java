@@ -27,10 +27,11 @@ final class UnlistedFunctions {
               .with(takes(ANY, ANY, ANY).optional(1).returns(UnlistedFunctions::convertedType)),
           internal("lockstep_convert(value, type, use, column)")
               .with(takes(ANY, ANY, ANY, ANY).returns(UnlistedFunctions::namedType)),
-          internal(PackedRows.CELL + "(row, column, sample)")
+          internal(PackedRows.CELL + "(row, column[, sample])")
               .with(
                   takes(ANY, ANY, ANY)
-                      .returns(call -> call.argument(2).type())
+                      .optional(1)
+                      .returns(call -> call.size() > 2 ? call.argument(2).type() : SqlType.DYNAMIC)
                       .loweredBy(UnlistedFunctions::cell)),
           internal("lockstep_in_message(value)")
               .with(takes(ANY).returns(SqlType.TEXT).loweredBy(Concatenations::inMessage)),

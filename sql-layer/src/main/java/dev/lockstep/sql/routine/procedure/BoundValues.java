@@ -5,6 +5,8 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.metadata.StatementTypes;
 import dev.lockstep.sql.metadata.StatementTypes.Parameter;
+import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
+import dev.lockstep.sql.metadata.ValueType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
@@ -17,10 +19,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The client's bind parameters, which fill the first registers and are converted beforehand. */
 final class BoundValues {
+
+  private static final Pattern PARAMETER = Pattern.compile("\\?(\\d++)");
 
   final int count;
   private final Map<Integer, ParameterCoercion> coercions = new TreeMap<>();
@@ -82,7 +87,10 @@ final class BoundValues {
       }
       warnings.addAll(effects.warnings());
     }
-    ModeEffects last = pieces.get(pieces.size() - 1).statement().mode();
+    Unit.Translated main = pieces.get(pieces.size() - 1);
+    ModeEffects last = main.statement().mode();
+    List<ResultColumn> columns =
+        last.description().columns().stream().map(each -> renumbered(each, main)).toList();
     return new ModeEffects(
         sql,
         conversions(),
@@ -90,10 +98,24 @@ final class BoundValues {
         List.copyOf(warnings),
         List.of(),
         last.resultTypes(),
-        new StatementTypes(last.description().columns(), parameters),
+        new StatementTypes(columns, parameters),
         pieces.stream()
             .flatMap(piece -> piece.statement().mode().rules().stream())
             .collect(Collectors.toSet()));
+  }
+
+  /** A type that depends on bound values names their parameters, as in {@code INTEGER?2}. */
+  private static ResultColumn renumbered(ResultColumn column, Unit.Translated piece) {
+    String declaration =
+        PARAMETER
+            .matcher(column.type().declaration())
+            .replaceAll(
+                found -> "?" + (piece.arguments().get(Integer.parseInt(found.group(1)) - 1) + 1));
+    return new ResultColumn(
+        new ValueType(declaration, column.type().family()),
+        column.nullability(),
+        column.rowid(),
+        column.label());
   }
 
   ModeEffects effects(String sql, List<Field> columns) {

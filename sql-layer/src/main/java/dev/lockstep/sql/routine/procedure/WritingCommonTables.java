@@ -4,6 +4,8 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
+import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.compute.PackedRows;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.EditedText;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -193,19 +196,34 @@ public final class WritingCommonTables {
   private String rowsOf(Unit.Translated piece) throws StatementException, SQLException {
     int cursor = program.main.open(piece);
     List<String> cells = new ArrayList<>();
-    for (Field field : Field.of(piece.statement())) {
+    List<Field> fields = Field.of(piece.statement());
+    List<ResultColumn> described =
+        piece.statement().mode().description().padded(fields.size(), 0).columns();
+    for (int i = 0; i < fields.size(); i++) {
+      String label = Objects.requireNonNullElse(described.get(i).label(), fields.get(i).name());
       cells.add(
           "%s(lockstep_rows.value, %s, %s) AS %s"
               .formatted(
                   PackedRows.CELL,
-                  cells.size(),
-                  field.type().typed("NULL"),
-                  SqlNames.quoted(field.name())));
+                  i,
+                  sample(fields.get(i), described.get(i)),
+                  SqlNames.quoted(label)));
     }
     return cells.isEmpty()
         ? null
         : "SELECT %s FROM json_each(?%s) AS lockstep_rows"
             .formatted(String.join(", ", cells), cursor + 1);
+  }
+
+  /** Returns a NULL of a column's type. Only its description knows the width of some numbers. */
+  private static String sample(Field field, ResultColumn described) {
+    String declaration = described.type().declaration();
+    if (declaration.equals("FLOAT4")) {
+      return "CAST(NULL AS FLOAT4)";
+    } else if (field.type().isKey() && declaration.matches("SERIAL|INTEGER")) {
+      return VariableType.INTEGER.typed("NULL");
+    }
+    return field.type().typed("NULL");
   }
 
   private Unit.Translated translate(String name, Piece piece)
