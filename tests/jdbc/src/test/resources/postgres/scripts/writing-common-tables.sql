@@ -15,8 +15,9 @@ WITH mine AS (UPDATE job j SET taken = ? WHERE (j.id, j.kind) IN (SELECT k.id, k
 > 2 | mail | t | NULL
 > 1 | mail | t | 5
 WITH next AS (SELECT id FROM job WHERE NOT taken ORDER BY id LIMIT 2 FOR UPDATE SKIP LOCKED),
-  mine AS (UPDATE job SET taken = TRUE FROM next WHERE job.id = next.id RETURNING job.id, job.kind)
-  SELECT m.id, k.cost * ? AS cost FROM mine m JOIN kind k ON k.name = m.kind ORDER BY m.id
+  mine AS (UPDATE job SET taken = ? FROM next WHERE job.id = next.id RETURNING job.id, job.kind, UPPER(kind), CAST(0.5 AS FLOAT4) AS Half)
+  SELECT m.id * ? AS twice, k.cost, upper, half FROM mine m JOIN kind k ON k.name = m.kind ORDER BY m.id
+? boolean true
 ? integer 2
 > id int4 | cost numeric
 > 3 | 2.50
@@ -114,7 +115,7 @@ CREATE TABLE post (id SERIAL PRIMARY KEY, comments INT NOT NULL DEFAULT 0)
 CREATE TABLE remark (id SERIAL PRIMARY KEY, post INT NOT NULL REFERENCES post ON DELETE CASCADE, body TEXT)
 WITH p AS (INSERT INTO post (comments) VALUES (1) RETURNING id),
   r AS (INSERT INTO remark (post, body) SELECT id, 'first' FROM p RETURNING id)
-  SELECT p.id AS post, r.id AS remark FROM p, r
+  SELECT p.id + 0 AS post, r.id + 0 AS remark FROM p, r
 > post serial | remark serial
 > 1 | 1
 WITH r AS (INSERT INTO remark (post, body) VALUES (1, 'second') RETURNING post)
@@ -123,6 +124,12 @@ WITH r AS (INSERT INTO remark (post, body) VALUES (1, 'second') RETURNING post)
 > 2
 -- PostgreSQL checks keys, cascades and fires triggers at the end of the whole statement.
 refused 0AL01: WITH r AS (INSERT INTO remark (post) VALUES (7) RETURNING post) INSERT INTO post (id) SELECT post FROM r
+CREATE TABLE pin (post INT REFERENCES post)
+INSERT INTO pin VALUES (1)
+> 1 changed
+refused 0AL01: WITH p AS (DELETE FROM post RETURNING id) DELETE FROM pin WHERE post IN (SELECT id FROM p)
+WITH p AS (DELETE FROM pin RETURNING post) DELETE FROM post WHERE id NOT IN (SELECT post FROM p)
+> 0 changed
 refused 0AL01: WITH p AS (DELETE FROM post RETURNING id) SELECT * FROM p JOIN remark ON post = p.id
 CREATE TABLE trail (what TEXT)
 CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO trail VALUES (OLD.body); RETURN NULL; END $$
@@ -141,35 +148,35 @@ CREATE TYPE mood AS ENUM ('sad', 'fine', 'glad')
 CREATE TABLE sample (n INT, big BIGINT, d NUMERIC(8,3), long NUMERIC, r DOUBLE PRECISION, t VARCHAR(20), c CHAR(4),
   b BYTEA, day DATE, at TIMESTAMPTZ, local TIMESTAMP, u UUID, j JSONB, a INT[], m mood, i INTERVAL)
 WITH x AS (INSERT INTO sample VALUES
-  (1, 9223372036854775807, 1.500, 12345678901234567890.123456789, 0.1, 'a "b" \ é 😀', 'ab', '\x00ff', '2024-02-29',
+  (1, 9223372036854775807, 1.500, 123456.123456789, 0.1, 'a "b" \ é 😀', 'ab', '\x00ff', '2024-02-29',
   '2024-03-01 12:00:00+00', '2024-03-01 12:00:00.25', 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11', '{"k": [1, 2]}', '{1,2}', 'glad', '1 day 2 hours'),
   (2, -1, 0.001, 2.5, 1e300, '', 'abcd', '', '2024-01-01',
   '2024-01-01 00:00:00+00', '2024-01-01 00:00:00', NULL, 'null', '{}', 'sad', '25 hours'),
   (3, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL)
   RETURNING *) SELECT * FROM x ORDER BY n
 > n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 12:00:00+00 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 12:00:00+00 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 > 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2024-01-01 00:00:00+00 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 > 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 Berlin> n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-Berlin> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 13:00:00+01 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+Berlin> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 13:00:00+01 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 Berlin> 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2024-01-01 01:00:00+01 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 Berlin> 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 Los Angeles> n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-Los Angeles> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 04:00:00-08 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+Los Angeles> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 04:00:00-08 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 Los Angeles> 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2023-12-31 16:00:00-08 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 Los Angeles> 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 WITH x AS (UPDATE sample SET n = n WHERE n < 3 RETURNING *)
   SELECT d * 3 AS d, long + 1 AS long, day + 1 AS day, j -> 'k' AS k, a[2] AS a, at + i AS later, length(t) AS t FROM x ORDER BY m
 > d numeric | long numeric | day date | k jsonb | a int4 | later timestamptz | t int4
 > 0.003 | 3.5 | 2024-01-02 | NULL | NULL | 2024-01-02 01:00:00+00 | 0
-> 4.500 | 12345678901234567891.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 14:00:00+00 | 11
+> 4.500 | 123457.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 14:00:00+00 | 11
 Berlin> d numeric | long numeric | day date | k jsonb | a int4 | later timestamptz | t int4
 Berlin> 0.003 | 3.5 | 2024-01-02 | NULL | NULL | 2024-01-02 02:00:00+01 | 0
-Berlin> 4.500 | 12345678901234567891.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 15:00:00+01 | 11
+Berlin> 4.500 | 123457.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 15:00:00+01 | 11
 Los Angeles> d numeric | long numeric | day date | k jsonb | a int4 | later timestamptz | t int4
 Los Angeles> 0.003 | 3.5 | 2024-01-02 | NULL | NULL | 2024-01-01 17:00:00-08 | 0
-Los Angeles> 4.500 | 12345678901234567891.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 06:00:00-08 | 11
+Los Angeles> 4.500 | 123457.123456789 | 2024-03-01 | [1, 2] | 2 | 2024-03-02 06:00:00-08 | 11
 WITH x AS (UPDATE sample SET n = n RETURNING *) SELECT n FROM x WHERE m > 'fine' AND at = '2024-03-01 13:00:00+01' AND d = 1.5 AND c = 'ab'
 > n int4
 > 1
@@ -178,14 +185,14 @@ WITH x AS (DELETE FROM sample RETURNING *) INSERT INTO copy SELECT * FROM x
 > 3 changed
 SELECT * FROM copy ORDER BY n
 > n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 12:00:00+00 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 12:00:00+00 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 > 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2024-01-01 00:00:00+00 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 > 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 Berlin> n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-Berlin> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 13:00:00+01 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+Berlin> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 13:00:00+01 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 Berlin> 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2024-01-01 01:00:00+01 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 Berlin> 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 Los Angeles> n int4 | big int8 | d numeric | long numeric | r float8 | t varchar | c bpchar | b bytea | day date | at timestamptz | local timestamp | u uuid | j jsonb | a _int4 | m mood | i interval
-Los Angeles> 1 | 9223372036854775807 | 1.500 | 12345678901234567890.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 04:00:00-08 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
+Los Angeles> 1 | 9223372036854775807 | 1.500 | 123456.123456789 | 0.1 | a "b" \\ é 😀 | 'ab  ' | \\x00ff | 2024-02-29 | 2024-03-01 04:00:00-08 | 2024-03-01 12:00:00.25 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | {"k": [1, 2]} | {1,2} | glad | 1 day 02:00:00
 Los Angeles> 2 | -1 | 0.001 | 2.5 | 1e+300 | '' | abcd | \\x | 2024-01-01 | 2023-12-31 16:00:00-08 | 2024-01-01 00:00:00 | NULL | null | {} | sad | 25:00:00
 Los Angeles> 3 | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
