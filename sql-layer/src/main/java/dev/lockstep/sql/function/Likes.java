@@ -88,9 +88,8 @@ final class Likes {
     String subject = folding.isEmpty() ? text.sql() : AsciiCase.lower(call, text);
     boolean isNegated = call.name().startsWith("NOT");
     String match = subject + (isNegated ? " NOT GLOB " : " GLOB ") + folded(folding, glob);
-    boolean isKnown = pattern.literal() != null && folding.isEmpty();
     String range =
-        isNegated || isKnown || !(knownEscape instanceof String)
+        isNegated || !(knownEscape instanceof String)
             ? null
             : PrefixRange.of(call, subject, pattern.sql(), character, folding);
     return call.result(range == null ? match : "(%s AND %s)".formatted(match, range));

@@ -3,11 +3,11 @@ package dev.lockstep.sql.lower.value;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.WholeRow;
-import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.IndexTerms;
+import dev.lockstep.sql.catalog.TableIndex;
 import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
-import java.sql.SQLException;
 
 /**
  * Decides where the rules apply that save a call of Java for each row. They give an expression
@@ -24,7 +24,7 @@ public final class RowRules {
   public static boolean apply(Context context, RewriteRule rule, Bound expression, String word) {
     return context.allows(rule)
         && expression.contains(part -> part.meaning() instanceof Reference)
-        && !mayBeIndexed(context, expression, word)
+        && !StoredColumn.isIndexedIn(expression, context, index -> mentions(index, word))
         && context.applies(rule);
   }
 
@@ -49,23 +49,10 @@ public final class RowRules {
         || part.isSubquery();
   }
 
-  private static boolean mayBeIndexed(Context context, Bound expression, String word) {
-    try {
-      return context.site().catalog().indexesWith("(").stream()
-          .map(SqlNames::lower)
-          .filter(index -> index.contains(SqlNames.lower(word)))
-          .anyMatch(index -> !expression.contains(part -> isColumnMissingFrom(index, part)));
-    } catch (SQLException e) {
-      throw new IllegalStateException("cannot read the indexes", e);
-    }
-  }
-
-  /** A column of a subquery or view may have any name in an index. So may one with a quote. */
-  private static boolean isColumnMissingFrom(String index, Bound part) {
-    CatalogTable.Column stored =
-        part.meaning() instanceof Reference name ? name.column().lineage().stored() : null;
-    return stored != null
-        && stored.name().matches("\\w+")
-        && !index.contains(SqlNames.lower(stored.name()));
+  private static boolean mentions(TableIndex index, String word) {
+    IndexTerms terms = index.terms();
+    return terms != null
+        && terms.texts().stream()
+            .anyMatch(sql -> SqlNames.lower(sql).contains(SqlNames.lower(word)));
   }
 }

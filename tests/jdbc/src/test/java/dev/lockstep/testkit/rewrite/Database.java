@@ -101,7 +101,7 @@ final class Database implements AutoCloseable {
     if (!compilers.containsKey(disabled)) {
       compilers.put(
           disabled,
-          new StatementCompiler(writer.connection(), ClientDialect.LOCKSTEP).without(disabled));
+          new StatementCompiler(writer.connection(), ClientDialect.POSTGRESQL).without(disabled));
     }
     return TextAnalysis.of(sql, writer.connection(), compilers.get(disabled));
   }

@@ -132,6 +132,7 @@ final class RewriteRulesIT {
     try (PostgresServer server = PostgresServer.start(data);
         Connection postgres = server.connect();
         Connection lockstep = begin()) {
+      run(postgres, new Case("SET TIME ZONE 'UTC'", List.of()));
       postgres.setAutoCommit(false);
       for (Case step : cases.setup()) {
         run(postgres, step);
