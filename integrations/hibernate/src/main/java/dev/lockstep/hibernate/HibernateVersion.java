@@ -22,7 +22,9 @@ public final class HibernateVersion implements ServiceContributor {
 
   private static boolean namesLockstep(Object setting) {
     return setting instanceof String text
-        && (text.startsWith("dev.lockstep.hibernate.") || text.startsWith("jdbc:lockstep:"));
+        && (text.startsWith("dev.lockstep.hibernate.")
+            || (text.startsWith("jdbc:lockstep:")
+                && !text.matches("(?is).*(lockstep:|[?&]dialect=)postgresql.*")));
   }
 
   /** Refuses the versions that cannot load the dialect. */

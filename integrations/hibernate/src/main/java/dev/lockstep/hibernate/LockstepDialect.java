@@ -77,6 +77,12 @@ public class LockstepDialect extends BaseDialect {
   /** Creates the dialect from the driver's database metadata. */
   public LockstepDialect(DialectResolutionInfo info) {
     super(info);
+    if (LockstepDialectResolver.actsAsPostgresql(info)) {
+      // This dialect converts between zones itself, and the session would convert once more.
+      throw new IllegalArgumentException(
+          "LockstepDialect does not work with dialect=postgresql; remove the setting"
+              + " hibernate.dialect, so that Hibernate uses its PostgreSQLDialect");
+    }
     String mode = clientInfo(info, "sqlMode", "unknown");
     standardMode = mode.equals("standard");
     sqliteMode = mode.equals("sqlite");

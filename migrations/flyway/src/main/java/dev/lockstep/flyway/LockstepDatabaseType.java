@@ -15,9 +15,9 @@ import org.flywaydb.core.internal.parser.Parser;
 import org.flywaydb.core.internal.parser.ParsingContext;
 
 /**
- * Registers Lockstep with Flyway through a service file. Its priority is above that of Flyway's
- * SQLite type, which also matches: the driver reports SQLite as its product so that tools without a
- * plug-in work.
+ * Registers Lockstep with Flyway through a service file. Its priority is above those of Flyway's
+ * types for SQLite and PostgreSQL, which also match, because the driver reports one of these
+ * products.
  */
 public final class LockstepDatabaseType extends BaseDatabaseType {
   private static final String URL_PREFIX = "jdbc:lockstep:";
@@ -25,12 +25,20 @@ public final class LockstepDatabaseType extends BaseDatabaseType {
   /** The URL prefix when the driver is wrapped by the P6Spy logging driver. */
   private static final String P6SPY_URL_PREFIX = "jdbc:p6spy:lockstep:";
 
+  /**
+   * Also above the types of PostgreSQL's relatives, which would send queries to recognise theirs.
+   */
+  private static final int PRIORITY = 100;
+
+  /** Identifies a connection, whose URL may be given as PostgreSQL's. */
+  private static final String DRIVER_NAME = "Lockstep JDBC";
+
   private static final String DRIVER = "dev.lockstep.jdbc.Driver";
   private static final String P6SPY_DRIVER = "com.p6spy.engine.spy.P6SpyDriver";
 
   @Override
   public int getPriority() {
-    return 1;
+    return PRIORITY;
   }
 
   @Override
@@ -57,10 +65,10 @@ public final class LockstepDatabaseType extends BaseDatabaseType {
   public boolean handlesDatabaseProductNameAndVersion(
       String productName, String productVersion, Connection connection) {
     try {
-      String url = connection.getMetaData().getURL();
-      return url != null && handlesJDBCUrl(url);
+      String driver = connection.getMetaData().getDriverName();
+      return driver != null && driver.startsWith(DRIVER_NAME);
     } catch (SQLException e) {
-      throw new FlywayException("The connection has no URL", e);
+      throw new FlywayException("Unable to read the name of the driver", e);
     }
   }
 

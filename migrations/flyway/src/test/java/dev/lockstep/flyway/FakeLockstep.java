@@ -54,7 +54,7 @@ final class FakeLockstep implements DataSource {
         override(
             DatabaseMetaData.class,
             connection.getMetaData(),
-            Map.of("getURL", URL, "getUserName", "clerk"));
+            Map.of("getURL", URL, "getDriverName", "Lockstep JDBC Driver", "getUserName", "clerk"));
     return override(Connection.class, connection, Map.of("getMetaData", metaData));
   }
 

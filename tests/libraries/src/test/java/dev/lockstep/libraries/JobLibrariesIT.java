@@ -3,6 +3,7 @@ package dev.lockstep.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.SchedulerBuilder;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.zaxxer.hikari.HikariDataSource;
@@ -19,7 +20,7 @@ import org.jobrunr.configuration.JobRunr;
 import org.jobrunr.scheduling.JobScheduler;
 import org.jobrunr.server.BackgroundJobServerConfiguration;
 import org.jobrunr.server.carbonaware.CarbonAwareJobProcessingConfiguration;
-import org.jobrunr.storage.sql.sqlite.SqLiteStorageProvider;
+import org.jobrunr.storage.sql.common.SqlStorageProviderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,14 +33,14 @@ final class JobLibrariesIT {
 
   @RegisterExtension
   static final LockstepExtension LOCKSTEP =
-      LockstepExtension.threeNodes().withSchema(TestedMode.selected()::applyTo);
+      LockstepExtension.threeNodes().withSchema(TestedMode.STANDARD::applyTo);
 
   private HikariDataSource pool;
 
   @BeforeEach
   void openPool() {
     pool = new HikariDataSource();
-    pool.setJdbcUrl(LOCKSTEP.jdbcUrl());
+    pool.setJdbcUrl(LOCKSTEP.jdbcUrl() + "?dialect=postgresql");
     Effects.keepIn(pool);
   }
 
@@ -48,20 +49,20 @@ final class JobLibrariesIT {
     pool.close();
   }
 
-  /** The table is db-scheduler's for SQLite. */
+  /** The table is db-scheduler's for PostgreSQL. One instance claims tasks in a common table. */
   @Test
   void dbSchedulerRunsEachTaskOnceInOneOfTwoInstances() {
     JdbcTemplate jdbc = new JdbcTemplate(pool);
     jdbc.execute(
-        "CREATE TABLE scheduled_tasks (task_name VARCHAR(100), task_instance VARCHAR(100),"
-            + " task_data BLOB, execution_time TIMESTAMP, picked BIT, picked_by VARCHAR(50),"
-            + " last_success TIMESTAMP, last_failure TIMESTAMP, consecutive_failures INT,"
-            + " last_heartbeat TIMESTAMP, version BIGINT, priority SMALLINT,"
+        "CREATE TABLE scheduled_tasks (task_name TEXT, task_instance TEXT,"
+            + " task_data BYTEA, execution_time TIMESTAMPTZ, picked BOOLEAN, picked_by TEXT,"
+            + " last_success TIMESTAMPTZ, last_failure TIMESTAMPTZ, consecutive_failures INT,"
+            + " last_heartbeat TIMESTAMPTZ, version BIGINT, priority SMALLINT,"
             + " PRIMARY KEY (task_name, task_instance))");
     OneTimeTask<Void> mail =
         Tasks.oneTime("mail").execute((task, context) -> Effects.add("mail " + task.getId()));
-    Scheduler first = scheduler(mail);
-    Scheduler second = scheduler(mail);
+    Scheduler first = scheduler(mail).build();
+    Scheduler second = scheduler(mail).pollUsingLockAndFetch(0.5, 1).build();
     try {
       first.start();
       second.start();
@@ -79,19 +80,15 @@ final class JobLibrariesIT {
     }
   }
 
-  private Scheduler scheduler(OneTimeTask<Void> task) {
-    return Scheduler.create(pool, task)
-        .threads(3)
-        .pollingInterval(Duration.ofMillis(100))
-        .alwaysPersistTimestampInUTC()
-        .build();
+  private SchedulerBuilder scheduler(OneTimeTask<Void> task) {
+    return Scheduler.create(pool, task).threads(3).pollingInterval(Duration.ofMillis(100));
   }
 
   @Test
   void jobRunrRunsEachJobOnce() {
     JobScheduler jobs =
         JobRunr.configure()
-            .useStorageProvider(new SqLiteStorageProvider(pool))
+            .useStorageProvider(SqlStorageProviderFactory.using(pool))
             .useBackgroundJobServer(
                 BackgroundJobServerConfiguration.usingStandardBackgroundJobServerConfiguration()
                     .andPollIntervalInSeconds(5)
@@ -138,7 +135,7 @@ final class JobLibrariesIT {
     return new JdbcTemplateLockProvider(
         JdbcTemplateLockProvider.Configuration.builder()
             .withJdbcTemplate(jdbc)
-            .forceUtcTimeZone()
+            .usingDbTime()
             .build());
   }
 

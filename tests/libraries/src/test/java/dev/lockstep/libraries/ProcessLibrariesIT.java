@@ -16,10 +16,10 @@ import org.axonframework.eventhandling.GenericDomainEventMessage;
 import org.axonframework.eventhandling.GlobalSequenceTrackingToken;
 import org.axonframework.eventhandling.TrackedEventMessage;
 import org.axonframework.eventhandling.tokenstore.UnableToClaimTokenException;
-import org.axonframework.eventhandling.tokenstore.jdbc.GenericTokenTableFactory;
 import org.axonframework.eventhandling.tokenstore.jdbc.JdbcTokenStore;
-import org.axonframework.eventsourcing.eventstore.jdbc.HsqlEventTableFactory;
+import org.axonframework.eventhandling.tokenstore.jdbc.PostgresTokenTableFactory;
 import org.axonframework.eventsourcing.eventstore.jdbc.JdbcEventStorageEngine;
+import org.axonframework.eventsourcing.eventstore.jdbc.PostgresEventTableFactory;
 import org.axonframework.serialization.json.JacksonSerializer;
 import org.flowable.engine.ProcessEngine;
 import org.flowable.engine.ProcessEngineConfiguration;
@@ -34,14 +34,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class ProcessLibrariesIT {
   @RegisterExtension
   static final LockstepExtension LOCKSTEP =
-      LockstepExtension.threeNodes().withSchema(TestedMode.selected()::applyTo);
+      LockstepExtension.threeNodes().withSchema(TestedMode.STANDARD::applyTo);
 
   private HikariDataSource pool;
 
   @BeforeEach
   void openPool() {
     pool = new HikariDataSource();
-    pool.setJdbcUrl(LOCKSTEP.jdbcUrl());
+    pool.setJdbcUrl(LOCKSTEP.jdbcUrl() + "?dialect=postgresql");
     Effects.keepIn(pool);
   }
 
@@ -60,9 +60,9 @@ final class ProcessLibrariesIT {
             .eventSerializer(serializer)
             .snapshotSerializer(serializer)
             .build();
-    events.createSchema(HsqlEventTableFactory.INSTANCE);
+    events.createSchema(PostgresEventTableFactory.INSTANCE);
     JdbcTokenStore first = tokenStore("first", serializer);
-    first.createSchema(GenericTokenTableFactory.INSTANCE);
+    first.createSchema(PostgresTokenTableFactory.INSTANCE);
 
     for (int i = 0; i < 10; i++) {
       if (i == 5) {
@@ -139,7 +139,6 @@ final class ProcessLibrariesIT {
   void flowableRunsProcesses() {
     ProcessEngineConfiguration configuration = new StandaloneProcessEngineConfiguration();
     configuration.setDataSource(pool);
-    configuration.setDatabaseType("h2");
     configuration.setDatabaseSchemaUpdate(ProcessEngineConfiguration.DB_SCHEMA_UPDATE_TRUE);
     configuration.setAsyncExecutorActivate(true);
     ProcessEngine engine = configuration.buildProcessEngine();

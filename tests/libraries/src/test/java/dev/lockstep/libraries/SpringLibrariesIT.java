@@ -40,7 +40,7 @@ import org.springframework.integration.jdbc.lock.DefaultLockRepository;
 import org.springframework.integration.jdbc.lock.JdbcLockRegistry;
 import org.springframework.integration.jdbc.metadata.JdbcMetadataStore;
 import org.springframework.integration.jdbc.store.JdbcChannelMessageStore;
-import org.springframework.integration.jdbc.store.channel.H2ChannelMessageStoreQueryProvider;
+import org.springframework.integration.jdbc.store.channel.PostgresChannelMessageStoreQueryProvider;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.messaging.support.GenericMessage;
 import org.springframework.modulith.events.ApplicationModuleListener;
@@ -59,14 +59,16 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class SpringLibrariesIT {
   @RegisterExtension
   static final LockstepExtension LOCKSTEP =
-      LockstepExtension.threeNodes().withSchema(TestedMode.selected()::applyTo).keepingData();
+      LockstepExtension.threeNodes().withSchema(TestedMode.STANDARD::applyTo).keepingData();
 
   private static ConfigurableApplicationContext application;
 
   @BeforeAll
   static void startApplication() {
     application =
-        SpringApplication.run(Application.class, "--spring.datasource.url=" + LOCKSTEP.jdbcUrl());
+        SpringApplication.run(
+            Application.class,
+            "--spring.datasource.url=" + LOCKSTEP.jdbcUrl() + "?dialect=postgresql");
     Effects.keepIn(application.getBean(DataSource.class));
   }
 
@@ -116,7 +118,7 @@ final class SpringLibrariesIT {
     @Bean
     JdbcChannelMessageStore messages(DataSource dataSource) {
       JdbcChannelMessageStore store = new JdbcChannelMessageStore(dataSource);
-      store.setChannelMessageStoreQueryProvider(new H2ChannelMessageStoreQueryProvider());
+      store.setChannelMessageStoreQueryProvider(new PostgresChannelMessageStoreQueryProvider());
       return store;
     }
 
@@ -192,11 +194,22 @@ final class SpringLibrariesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-  void messageIsNotPolledWhileAnotherPollerHandlesIt(boolean byPriority, boolean cachesIds) {
+  @CsvSource({
+    "false, false, true",
+    "false, true, true",
+    "true, false, true",
+    "true, true, true",
+    "false, false, false",
+    "true, true, false"
+  })
+  void messageIsNotPolledWhileAnotherPollerHandlesIt(
+      boolean byPriority, boolean cachesIds, boolean withOwnQueries) {
     JdbcChannelMessageStore store =
         new JdbcChannelMessageStore(application.getBean(DataSource.class));
-    store.setChannelMessageStoreQueryProvider(new LockstepChannelQueries());
+    store.setChannelMessageStoreQueryProvider(
+        withOwnQueries
+            ? new LockstepChannelQueries()
+            : new PostgresChannelMessageStoreQueryProvider());
     store.setPriorityEnabled(byPriority);
     store.setUsingIdCache(cachesIds);
     store.afterPropertiesSet();

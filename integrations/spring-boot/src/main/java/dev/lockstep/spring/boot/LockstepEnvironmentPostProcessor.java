@@ -13,10 +13,11 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Adds defaults for an application whose data source is Lockstep:
+ * Adds defaults for an application whose data source is Lockstep. With {@code dialect=postgresql},
+ * these are only Quartz's intervals and the driver class, which Spring Boot cannot derive from the
+ * URL. Otherwise there are also:
  *
  * <ul>
- *   <li>the driver class, which Spring Boot cannot derive from the URL
  *   <li>the Hibernate dialect, if Hibernate is on the class path
  *   <li>schema scripts for libraries that have none for SQLite
  *   <li>with HikariCP, read-only transactions on followers, with read-your-writes consistency for
@@ -32,7 +33,9 @@ public final class LockstepEnvironmentPostProcessor
 
   private static final String HIBERNATES_DIALECT = "org.hibernate.dialect.Dialect";
   private static final String DRIVER_CLASS = "spring.datasource.driver-class-name";
-  private static final String OF_POOL = "spring.datasource.hikari.data-source-properties.";
+  private static final String DRIVER = "dev.lockstep.jdbc.Driver";
+  private static final String PGJDBC = "org.postgresql.Driver";
+  private static final String OVERRIDES = "lockstepDriver";
   private static final Map<String, String> DRIVER_PROPERTIES =
       Map.of("targetServerType", "preferFollower", "readConsistency", "process");
 
@@ -95,30 +98,45 @@ public final class LockstepEnvironmentPostProcessor
     }
     BootVersion.warning(SpringBootVersion.getVersion())
         .ifPresent(LogFactory.getLog(BootVersion.class)::warn);
-    Map<String, Object> defaults = new LinkedHashMap<>();
-    defaults.put(DRIVER_CLASS, "dev.lockstep.jdbc.Driver");
-    if (ClassUtils.isPresent(HIBERNATES_DIALECT, application.getClassLoader())) {
-      // Without this setting, Hibernate's choice between two dialects depends on class path order.
-      defaults.put("spring.jpa.database-platform", "dev.lockstep.hibernate.LockstepDialect");
-    }
-    defaults.putAll(SCRIPTS);
-    Map<String, String> driverProperties = new LinkedHashMap<>(DRIVER_PROPERTIES);
-    if (ClassUtils.isPresent(MODULITH, application.getClassLoader())) {
-      driverProperties.put("databaseProductName", "H2");
-    }
-    if ("jdbc".equalsIgnoreCase(environment.getProperty(QUARTZ_STORE))) {
-      driverProperties.put("requireRollback", "true");
+    Map<String, Object> defaults = new LinkedHashMap<>(Map.of(DRIVER_CLASS, DRIVER));
+    boolean hasQuartz = "jdbc".equalsIgnoreCase(environment.getProperty(QUARTZ_STORE));
+    if (hasQuartz) {
       defaults.putAll(QUARTZ_INTERVALS);
     }
-    driverProperties.forEach(
-        (name, value) -> {
-          if (!url.contains("?" + name + "=") && !url.contains("&" + name + "=")) {
-            defaults.put(OF_POOL + name, value);
-          }
-        });
+    if (!LockstepUrl.actsAsPostgresql(url, environment)) {
+      defaults.putAll(forSqlite(url, hasQuartz, application.getClassLoader()));
+    } else if (PGJDBC.equals(environment.getProperty(DRIVER_CLASS))) {
+      // That driver would refuse the URL.
+      environment
+          .getPropertySources()
+          .addFirst(new MapPropertySource(OVERRIDES, Map.of(DRIVER_CLASS, DRIVER)));
+    }
     // Skip keys that are already set. Spring Boot ranks SpringApplication.setDefaultProperties
     // last, so these defaults would otherwise override it.
     defaults.keySet().removeIf(environment::containsProperty);
     environment.getPropertySources().addLast(new MapPropertySource(DEFAULTS, defaults));
+  }
+
+  /** Returns the defaults for a connection that libraries take for SQLite. */
+  private static Map<String, String> forSqlite(String url, boolean hasQuartz, ClassLoader classes) {
+    Map<String, String> defaults = new LinkedHashMap<>(SCRIPTS);
+    if (ClassUtils.isPresent(HIBERNATES_DIALECT, classes)) {
+      // Without this setting, Hibernate's choice between two dialects depends on class path order.
+      defaults.put("spring.jpa.database-platform", "dev.lockstep.hibernate.LockstepDialect");
+    }
+    Map<String, String> driverProperties = new LinkedHashMap<>(DRIVER_PROPERTIES);
+    if (ClassUtils.isPresent(MODULITH, classes)) {
+      driverProperties.put("databaseProductName", "H2");
+    }
+    if (hasQuartz) {
+      driverProperties.put("requireRollback", "true");
+    }
+    driverProperties.forEach(
+        (name, value) -> {
+          if (!url.contains("?" + name + "=") && !url.contains("&" + name + "=")) {
+            defaults.put(LockstepUrl.OF_POOL + name, value);
+          }
+        });
+    return defaults;
   }
 }

@@ -4,6 +4,9 @@ import org.springframework.core.env.Environment;
 
 /** Reads the data source URL from the application's settings. */
 final class LockstepUrl {
+  /** The prefix of the settings that the pool passes to the driver. */
+  static final String OF_POOL = "spring.datasource.hikari.data-source-properties.";
+
   private static final String PROPERTY = "spring.datasource.url";
   private static final String PREFIX = "jdbc:lockstep:";
 
@@ -13,5 +16,11 @@ final class LockstepUrl {
   static String of(Environment environment) {
     String url = environment.getProperty(PROPERTY);
     return url != null && url.startsWith(PREFIX) ? url : null;
+  }
+
+  /** Whether the URL or the pool's settings choose {@code dialect=postgresql}. */
+  static boolean actsAsPostgresql(String url, Environment environment) {
+    return url.matches("(?is).*(lockstep:|[?&]dialect=)postgresql.*")
+        || "postgresql".equalsIgnoreCase(environment.getProperty(OF_POOL + "dialect"));
   }
 }

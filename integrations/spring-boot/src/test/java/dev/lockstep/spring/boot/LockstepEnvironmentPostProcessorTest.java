@@ -2,6 +2,7 @@ package dev.lockstep.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
@@ -79,6 +80,23 @@ class LockstepEnvironmentPostProcessorTest {
                 .get(LockstepEnvironmentPostProcessor.DEFAULTS)
                 .containsProperty(TARGET))
         .isFalse();
+  }
+
+  @Test
+  void applicationForPostgresqlGetsOnlyTheDriverEvenIfItNamesPgjdbc() {
+    for (String url :
+        List.of("jdbc:lockstep://a/shop?dialect=postgresql", "jdbc:lockstep:postgresql://a/shop")) {
+      StandardEnvironment environment =
+          of(Map.of("spring.datasource.url", url, DRIVER, "org.postgresql.Driver"));
+      assertThat(environment.getProperty(DRIVER)).isEqualTo("dev.lockstep.jdbc.Driver");
+      assertThat(
+              List.of(
+                  TARGET,
+                  CONSISTENCY,
+                  "spring.jpa.database-platform",
+                  "spring.quartz.jdbc.platform"))
+          .noneMatch(environment::containsProperty);
+    }
   }
 
   @Test

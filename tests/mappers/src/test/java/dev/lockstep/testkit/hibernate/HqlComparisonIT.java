@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs HQL's functions and predicates on PostgreSQL and in both SQL modes, in a JVM outside UTC.
+ * Runs HQL's functions and predicates on PostgreSQL, with Lockstep's dialect in both SQL modes, and
+ * with Hibernate's dialect for PostgreSQL. The JVM is outside UTC.
  */
 @Tag("hibernate")
 @Tag("slow")
@@ -41,7 +42,9 @@ final class HqlComparisonIT {
   @AutoClose private static PostgresServer server;
   @AutoClose private static LocalCluster standardNode;
   @AutoClose private static LocalCluster sqliteNode;
+  @AutoClose private static LocalCluster stockNode;
   private static SessionFactory postgres;
+  private static SessionFactory stock;
   private static SessionFactory standard;
   private static SessionFactory sqlite;
 
@@ -51,11 +54,13 @@ final class HqlComparisonIT {
     server = PostgresServer.start(postgresDirectory);
     standardNode = LocalCluster.start(directory.resolve("standard"), 1);
     sqliteNode = LocalCluster.start(directory.resolve("sqlite"), 1);
+    stockNode = LocalCluster.start(directory.resolve("stock"), 1);
+    stock = open(stockNode.jdbcUrl() + "?dialect=postgresql");
     TestedMode.STANDARD.applyTo(standardNode.jdbcUrl());
     postgres = open(server.jdbcUrl());
     standard = open(standardNode.jdbcUrl());
     sqlite = open(sqliteNode.jdbcUrl());
-    for (SessionFactory sessions : List.of(postgres, standard, sqlite)) {
+    for (SessionFactory sessions : List.of(postgres, stock, standard, sqlite)) {
       sessions.inTransaction(session -> HqlItem.samples().forEach(session::persist));
     }
   }
@@ -71,18 +76,24 @@ final class HqlComparisonIT {
   @AfterAll
   static void stop() {
     TimeZone.setDefault(HOME);
-    Stream.of(postgres, standard, sqlite).filter(Objects::nonNull).forEach(SessionFactory::close);
+    Stream.of(postgres, stock, standard, sqlite)
+        .filter(Objects::nonNull)
+        .forEach(SessionFactory::close);
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("dev.lockstep.testkit.hibernate.HqlCase#all")
   void givesTheRowsOfPostgresOrWhatTheCaseNotes(HqlCase hql) {
     Map<String, String> notes = hql.notes();
-    String reference = new HqlCase(notes.getOrDefault("postgres", hql.text()), notes).run(postgres);
+    HqlCase original = new HqlCase(notes.getOrDefault("postgres", hql.text()), notes);
+    String reference = original.run(postgres);
     assertThat(reference).as("PostgreSQL").doesNotStartWith(HqlCase.REFUSED);
     String expected = notes.getOrDefault("lockstep", reference);
     SoftAssertions.assertSoftly(
         softly -> {
+          check(
+              softly.assertThat(original.run(stock)).as("stock"),
+              notes.getOrDefault("stock", reference));
           check(
               softly.assertThat(hql.run(standard)).as("standard"),
               notes.getOrDefault("standard", expected));

@@ -11,8 +11,9 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Flyway with the settings and quotes of a project for PostgreSQL. */
 @Tag("flyway")
@@ -44,9 +45,10 @@ final class FlywayPostgresScriptsIT {
       END $$;
       """;
 
-  @Test
-  void migratesAndCleansTheSchemaPublic(@TempDir Path data, @TempDir Path scripts)
-      throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "?dialect=postgresql"})
+  void migratesAndCleansTheSchemaPublic(
+      String properties, @TempDir Path data, @TempDir Path scripts) throws Exception {
     Files.writeString(scripts.resolve("V1__note.sql"), SCRIPT);
     Files.writeString(scripts.resolve("V2__compact.sql"), "VACUUM;");
     Files.writeString(scripts.resolve("V3__blocks.sql"), BLOCKS);
@@ -56,7 +58,7 @@ final class FlywayPostgresScriptsIT {
         Statement statement = connection.createStatement()) {
       Flyway flyway =
           Flyway.configure()
-              .dataSource(node.jdbcUrl(), null, null)
+              .dataSource(node.jdbcUrl() + properties, null, null)
               .locations("filesystem:" + scripts)
               .schemas("public")
               .defaultSchema("public")
@@ -64,7 +66,9 @@ final class FlywayPostgresScriptsIT {
               .load();
 
       flyway.migrate();
-      assertThat(flyway.info().applied()).hasSize(4);
+      assertThat(flyway.info().applied())
+          .hasSize(4)
+          .allMatch(each -> each.getInstalledOn() != null);
       try (ResultSet row =
           statement.executeQuery(
               "SELECT string_agg(body, '|'), sum([owner's; mark]), sum(runs) FROM note")) {

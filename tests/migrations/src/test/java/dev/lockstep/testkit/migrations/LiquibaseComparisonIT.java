@@ -37,13 +37,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each type of change on filled tables with children: on PostgreSQL, and on Lockstep in both
- * SQL modes. The JVM is not in UTC.
+ * Runs each type of change on filled tables with children: on PostgreSQL, with the extension in
+ * both SQL modes, and with Liquibase's own support for PostgreSQL. The JVM is not in UTC.
  */
 @Tag("liquibase")
 @Tag("slow")
 @Tag("default-version-only")
 final class LiquibaseComparisonIT {
+  private static final String DIALECT = "?dialect=postgresql";
   private static final TimeZone ORIGINAL_ZONE = TimeZone.getDefault();
 
   @TempDir private static Path directory;
@@ -107,6 +108,16 @@ final class LiquibaseComparisonIT {
         assertThat(actual.error()).as(label).contains(errors);
       }
     }
+
+    Outcome stock = run(change, standardMode.jdbcUrl() + DIALECT);
+    if (stock.error() == null) {
+      assertThat(expected.error()).as("%s succeeds under the dialect", change).isNull();
+      assertThat(stock.content())
+          .as("%s under the dialect", change)
+          .containsExactlyElementsOf(expected.content());
+    } else {
+      assertThat(errors).as("%s fails under the dialect: %s", change, stock.error()).isNotEmpty();
+    }
   }
 
   private static Outcome run(ChangeCase change, String url) throws Exception {
@@ -154,7 +165,7 @@ final class LiquibaseComparisonIT {
     if (url.equals(postgres.jdbcUrl())) {
       ComparableRows.of(connection, "DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     } else {
-      try (Liquibase liquibase = open(url)) {
+      try (Liquibase liquibase = open(url.replace(DIALECT, ""))) {
         liquibase.getDatabase().dropDatabaseObjects(CatalogAndSchema.DEFAULT, null);
       }
     }
