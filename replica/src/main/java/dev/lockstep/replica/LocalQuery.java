@@ -8,7 +8,9 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rows.TableUse;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * A query whose result depends only on copied tables and its parameters. It is analysed, and
@@ -61,14 +64,20 @@ final class LocalQuery {
   private static final int DEPTH_MAX = 500;
 
   private final AnalyzedStatement statement;
+
+  /** Throws if a value needs the session's zone, so that a node answers. Null if there is none. */
+  private final SessionZone zone;
+
   private final List<Column> columns;
   private final String warning;
   private volatile long remoteUntilNanos = System.nanoTime();
 
-  private LocalQuery(AnalyzedStatement statement) {
+  private LocalQuery(AnalyzedStatement statement, boolean hasSessionZone) {
+    this.zone = hasSessionZone ? new SessionZone(ScriptConnection.UNKNOWN_ZONE) : null;
     this.statement = statement;
     this.columns =
-        statement.columns().stream()
+        IntStream.range(0, statement.columns().size())
+            .mapToObj(i -> statement.mode().shown(statement.columns(), i))
             .map(
                 column ->
                     new Column(
@@ -127,6 +136,7 @@ final class LocalQuery {
         || statement.program() != null
         || statement.ofTheNode()
         || statement.usesChanges()
+        || statement.usesSettings()
         || statement.usesLastInsertRowid()
         || statement.dates() != DateUse.NONE) {
       return Optional.empty();
@@ -135,7 +145,7 @@ final class LocalQuery {
     Program program = Program.explain(file, statement.sql());
     return tables == null || tables.isEmpty() || REMOTE_FUNCTIONS.stream().anyMatch(program::calls)
         ? Optional.empty()
-        : Optional.of(new LocalQuery(statement));
+        : Optional.of(new LocalQuery(statement, compiler.dialect().isPostgresql()));
   }
 
   String sql() {
@@ -162,8 +172,8 @@ final class LocalQuery {
     }
     try {
       return TypedValues.convertRow(
-          parameters, statement.mode().checks(), statement.mode().parameters());
-    } catch (InvalidValueException e) {
+          parameters, statement.mode().checks(), statement.mode().parameters(), zone);
+    } catch (InvalidValueException | IllegalStateException e) {
       throw new RemoteReadException(RemoteReason.ERROR);
     }
   }
