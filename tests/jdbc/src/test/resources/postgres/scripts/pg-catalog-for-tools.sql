@@ -86,13 +86,13 @@ SELECT relname::text, obj_description(c.oid, 'pg_class'), objsubid, description 
 > author | Who writes | 2 | In full
 > names | Of authors | 0 | Of authors
 > names | Of authors | 1 | As above
-SELECT c.relname::text, seqstart, seqincrement, seqmin, seqmax, seqcycle, format_type(seqtypid, NULL),
+SELECT lower(c.relname::text), seqstart, seqincrement, seqmin, seqmax, seqcycle, format_type(seqtypid, NULL),
   pg_sequence_last_value(c.oid::regclass), deptype::text, refobjid::regclass::text, refobjsubid
   FROM pg_class c JOIN pg_sequence s ON c.oid = s.seqrelid
-  LEFT JOIN pg_depend d ON c.oid = d.objid AND d.deptype IN ('a', 'i') ORDER BY c.relname COLLATE "C"
-> relname text | seqstart int8 | seqincrement int8 | seqmin int8 | seqmax int8 | seqcycle bool | format_type text | pg_sequence_last_value int8 | deptype text | refobjid text | refobjsubid int4
-> Book_id_seq | 1 | 1 | 1 | 9223372036854775807 | f | bigint | NULL | i | "Book" | 1
+  LEFT JOIN pg_depend d ON c.oid = d.objid AND d.deptype IN ('a', 'i') ORDER BY 1
+> lower text | seqstart int8 | seqincrement int8 | seqmin int8 | seqmax int8 | seqcycle bool | format_type text | pg_sequence_last_value int8 | deptype text | refobjid text | refobjsubid int4
 > author_id_seq | 1 | 1 | 1 | 9223372036854775807 | f | bigint | 2 | a | author | 1
+> book_id_seq | 1 | 1 | 1 | 9223372036854775807 | f | bigint | NULL | i | "Book" | 1
 > ticket | 5 | 10 | 1 | 9223372036854775807 | f | bigint | NULL | NULL | NULL | NULL
 SELECT nextval('ticket')
 > nextval int8

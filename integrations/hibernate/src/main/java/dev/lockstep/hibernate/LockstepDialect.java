@@ -10,6 +10,7 @@ import java.util.Calendar;
 import java.util.Date;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.function.Consumer;
@@ -79,7 +80,8 @@ public class LockstepDialect extends BaseDialect {
     super(info);
     if (LockstepDialectResolver.actsAsPostgresql(info)) {
       // This dialect converts between zones itself, and the session would convert once more.
-      throw new IllegalArgumentException(
+      // After an exception, Hibernate would create the dialect without the metadata.
+      throw new ServiceConfigurationError(
           "LockstepDialect does not work with dialect=postgresql; remove the setting"
               + " hibernate.dialect, so that Hibernate uses its PostgreSQLDialect");
     }

@@ -51,7 +51,10 @@ final class AggregateFunctions {
                   "The number of rows, or of values",
                   "count(*)",
                   "count(DISTINCT paid)")
-              .with(takes(ANY).optional(1).returns(SqlType.COUNT), RowCounts.OVERLOAD),
+              .with(
+                  RowCounts.OF_COLUMNS,
+                  takes(ANY).optional(1).returns(SqlType.COUNT),
+                  RowCounts.OVERLOAD),
           ofPairs("covar_pop", "The covariance of a population"),
           ofPairs("covar_samp", "The covariance of a sample"),
           aggregate(

@@ -2,7 +2,9 @@ package dev.lockstep.sql.information;
 
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ final class CatalogViews {
       Map.ofEntries(
           Map.entry("pg_namespace", CatalogViews::namespaces),
           Map.entry("pg_database", schema -> database(schema)),
+          Map.entry("pg_settings", schema -> settings()),
           Map.entry("pg_class", ClassViews::classes),
           Map.entry("pg_attribute", ClassViews::attributes),
           Map.entry("pg_attrdef", ClassViews::defaults),
@@ -156,7 +159,9 @@ final class CatalogViews {
   }
 
   static List<String> schemas(DescribedSchema schema) {
-    return Stream.of(Stream.of(NAME), schema.names(), Stream.of(InformationSchema.NAME)).flatMap(names -> names).toList();
+    return Stream.of(Stream.of(NAME), schema.names(), Stream.of(InformationSchema.NAME))
+        .flatMap(names -> names)
+        .toList();
   }
 
   private static View<?> namespaces(DescribedSchema schema) {
@@ -168,5 +173,11 @@ final class CatalogViews {
         .oid("oid", Sequence::spelled)
         .text("datname", name -> name)
         .bool("datistemplate", name -> false);
+  }
+
+  private static View<?> settings() {
+    return new View<>(List.copyOf(SettingFunction.DEFAULTS.keySet()))
+        .text("name", name -> name)
+        .computed("setting", "TEXT", name -> "current_setting(" + Words.string(name) + ")");
   }
 }

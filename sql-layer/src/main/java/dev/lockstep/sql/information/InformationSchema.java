@@ -18,8 +18,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -43,6 +45,7 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   private final Set<Expression> lookups = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Set<Expression> vectors = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<QueryTree.Named> views = new ArrayList<>();
+  private final Map<String, View<?>> built = new HashMap<>();
   private boolean needsAllColumns;
 
   /** Null until a view or a lookup needs it. */
@@ -109,13 +112,19 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   }
 
   private View<?> view(QueryTree.Named table) throws StatementException, SQLException {
-    return CatalogViews.named(ownerOf(table), SqlNames.lower(table.name()), schema());
+    String name = SqlNames.lower(table.name());
+    if (!built.containsKey(name)) {
+      built.put(name, CatalogViews.named(ownerOf(table), name, schema()));
+    }
+    return built.get(name);
   }
 
   @Override
   public String definitionOf(Expression node) throws StatementException, SQLException {
     if (vectors.contains(node)) {
       return views.isEmpty() ? null : Vectors.definitionOf(node);
+    } else if (Oids.isNumberTest(node) && isOid(node.operand(0)) && !isOid(node.operand(1))) {
+      return Oids.numberTest(node);
     } else if (!lookups.contains(node)) {
       return null;
     } else if (CatalogFunctions.isCall(node)) {

@@ -48,6 +48,7 @@ final class StandardOperandParser {
       case "N", "E", "U", "_UTF8", "_UTF16", "_LATIN1" -> prefixedString();
       case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
           typedLiteral();
+      case "BYTEA", "JSONB" -> tokens.isStandardMode() ? typedLiteral() : null;
       case "INTERVAL" -> interval();
       case "NEXT", "NEXTVAL" -> nextValue();
       default -> tokens.peek(1).equals("(") ? call() : null;

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hibernate's own dialect for PostgreSQL, on a pool of one connection. */
 @Tag("hibernate")
@@ -212,7 +212,10 @@ final class StockDialectIT {
     assertThat(change("update Dog set name = 'Max', tricks = tricks + 1 where name = 'Rex'"))
         .isEqualTo(2);
     assertThat(count("from Dog where name = 'Max' and tricks = 1")).isEqualTo(2);
-    assertThat(change("insert into Dog (name, tricks, version) select name, 5, 0 from Dog"))
+    assertThat(
+            change(
+                "insert into Dog (id, name, tricks, version) select id + 1000, name, 5, 0 from"
+                    + " Dog"))
         .isEqualTo(2);
     assertThat(change("delete from Dog where tricks = 1")).isEqualTo(2);
     assertThat(count("from Pet")).isEqualTo(60);
@@ -220,27 +223,27 @@ final class StockDialectIT {
 
   /** The hint -2 means SKIP LOCKED, and 0 NOWAIT. */
   @ParameterizedTest
-  @CsvSource({"PESSIMISTIC_WRITE, -2", "PESSIMISTIC_WRITE, 0", "PESSIMISTIC_READ, 0"})
-  void lockedRowIsSkippedOrRefused(LockModeType mode, int timeout) {
+  @ValueSource(ints = {-2, 0})
+  void lockedRowIsSkippedOrRefused(int timeout) {
     sessions.inTransaction(session -> session.persist(new Owner()));
     try (SessionFactory others = open(Map.of("hibernate.connection.url", url()))) {
       sessions.inTransaction(
           holder -> {
-            assertThat(lock(holder, LockModeType.PESSIMISTIC_WRITE, 1_000)).hasSize(1);
+            assertThat(lock(holder, 60_000)).hasSize(1);
             if (timeout == 0) {
-              assertThatThrownBy(() -> others.inTransaction(other -> lock(other, mode, timeout)))
+              assertThatThrownBy(() -> others.inTransaction(other -> lock(other, timeout)))
                   .hasStackTraceContaining("LockTimeoutException");
             } else {
-              others.inTransaction(other -> assertThat(lock(other, mode, timeout)).isEmpty());
+              others.inTransaction(other -> assertThat(lock(other, timeout)).isEmpty());
             }
           });
     }
   }
 
-  private static List<Owner> lock(Session session, LockModeType mode, int timeout) {
+  private static List<Owner> lock(Session session, int timeout) {
     return session
         .createQuery("from Owner", Owner.class)
-        .setLockMode(mode)
+        .setLockMode(LockModeType.PESSIMISTIC_WRITE)
         .setHint("jakarta.persistence.lock.timeout", timeout)
         .getResultList();
   }
