@@ -94,6 +94,10 @@ SELECT lower(c.relname::text), seqstart, seqincrement, seqmin, seqmax, seqcycle,
 > author_id_seq | 1 | 1 | 1 | 9223372036854775807 | f | bigint | 2 | a | author | 1
 > book_id_seq | 1 | 1 | 1 | 9223372036854775807 | f | bigint | NULL | i | "Book" | 1
 > ticket | 5 | 10 | 1 | 9223372036854775807 | f | bigint | NULL | NULL | NULL | NULL
+SELECT nullif(cast(maximum_value AS decimal), power(cast(2 AS decimal), cast((sequences.numeric_precision - 1) AS decimal)) - 1) IS NULL AS unlimited
+  FROM information_schema.sequences WHERE sequence_name = 'ticket'
+> unlimited bool
+> t
 SELECT nextval('ticket')
 > nextval int8
 > 5

@@ -248,8 +248,9 @@ final class ExpressionBinder {
       if (node.form() != Form.CALL) {
         requireValue(operand);
       }
-      // CASE (a, b) WHEN (1, 2) compares rows.
-      if (node.form() != Form.SIMPLE_CASE) {
+      // CASE (a, b) WHEN (1, 2) compares rows, and count((a, b)) counts them.
+      if (node.form() != Form.SIMPLE_CASE
+          && !(node.isCallOf("count") && operand.form() == Form.ROW)) {
         Widths.requireSingle(operand);
       }
       operands.add(Operators.passesOverflowOn(node) ? operand : checked(operand));

@@ -123,6 +123,8 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   public String definitionOf(Expression node) throws StatementException, SQLException {
     if (vectors.contains(node)) {
       return views.isEmpty() ? null : Vectors.definitionOf(node);
+    } else if (!views.isEmpty() && SequenceViews.isGreatest(node)) {
+      return SequenceViews.GREATEST;
     } else if (Oids.isNumberTest(node) && isOid(node.operand(0)) && !isOid(node.operand(1))) {
       return Oids.numberTest(node);
     } else if (!lookups.contains(node)) {

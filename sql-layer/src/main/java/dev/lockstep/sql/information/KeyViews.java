@@ -6,6 +6,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
@@ -24,7 +25,8 @@ final class KeyViews {
     }
 
     String condition() {
-      return "(" + domain.checks().get(name) + ")";
+      Words words = Words.of(domain.checks().get(name));
+      return "(" + words.replaceEach(i -> words.are(i, "VALUE") ? "VALUE" : null) + ")";
     }
   }
 

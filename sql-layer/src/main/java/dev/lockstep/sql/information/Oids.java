@@ -64,7 +64,9 @@ final class Oids {
     String own =
         Stream.concat(
                 DescribedType.BUILT_IN.stream().map(name -> DescribedType.of(name).oid()),
-                Stream.concat(CatalogViews.schemas().stream(), CatalogViews.names().stream()))
+                Stream.concat(
+                    Stream.of(CatalogViews.NAME, InformationSchema.NAME),
+                    CatalogViews.names().stream()))
             .map(Words::string)
             .collect(Collectors.joining(", "));
     return "(CASE WHEN ?1 = '0' THEN 0 WHEN ?1 = '%s' THEN %s WHEN replace(?1, '[]', '') IN (%s) THEN 1 WHEN ?1 IS NOT NULL THEN %s END %s ?2)"

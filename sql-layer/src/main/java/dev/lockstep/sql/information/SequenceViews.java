@@ -2,6 +2,8 @@ package dev.lockstep.sql.information;
 
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
@@ -9,6 +11,9 @@ import java.util.List;
 
 /** The views of {@code pg_catalog} about sequences. Their numbers are read when a query runs. */
 final class SequenceViews {
+  /** The greatest value of every sequence's type. */
+  static final String GREATEST = "CAST('" + Long.MAX_VALUE + "' AS NUMERIC)";
+
   private SequenceViews() {}
 
   static View<?> parameters(DescribedSchema schema) throws SQLException {
@@ -64,5 +69,41 @@ final class SequenceViews {
             .formatted(CounterUpdate.last(sequence.table()), sequence.start() - 1)
         : "(SELECT max(next_val - increment_by) FROM main.%s WHERE next_val <> %s)"
             .formatted(Words.name(sequence.name()), sequence.start());
+  }
+
+  /**
+   * Whether this is {@code power(2, sequences.numeric_precision - 1) - 1}, by which tools recognise
+   * a sequence without a maximum. It is {@link #GREATEST}, for which a power has too few digits.
+   */
+  static boolean isGreatest(Expression node) {
+    Expression power = withoutOne(node);
+    if (power == null
+        || !power.isCallOf("power")
+        || power.operands().size() != 2
+        || !isNumber(power.operand(0), "2")) {
+      return false;
+    }
+    Expression bits = withoutOne(plain(power.operand(1)));
+    return bits != null
+        && bits.form() == Form.COLUMN
+        && SqlNames.same("sequences", bits.qualifier())
+        && SqlNames.same("numeric_precision", bits.name());
+  }
+
+  /** Returns the x of {@code x - 1}, or null for any other expression. */
+  private static Expression withoutOne(Expression node) {
+    return node.form() == Form.ARITHMETIC
+            && node.name().equals("-")
+            && isNumber(node.operand(1), "1")
+        ? plain(node.operand(0))
+        : null;
+  }
+
+  private static boolean isNumber(Expression node, String number) {
+    return plain(node).form() == Form.NUMBER && plain(node).name().equals(number);
+  }
+
+  private static Expression plain(Expression node) {
+    return node.form() == Form.CAST || node.form() == Form.GROUP ? plain(node.operand(0)) : node;
   }
 }

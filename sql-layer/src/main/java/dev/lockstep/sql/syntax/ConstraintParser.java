@@ -229,12 +229,31 @@ final class ConstraintParser {
 
   private Constraint.Deferral deferral() {
     int start = tokens.start();
+    if (tokens.isStandardMode()
+        && (tokens.at("INITIALLY", "DEFERRED") || tokens.at("INITIALLY", "IMMEDIATE"))) {
+      return deferralInOtherOrder();
+    }
     boolean deferrable = tokens.accept("DEFERRABLE");
     if (!deferrable && !tokens.accept("NOT", "DEFERRABLE")) {
       return null;
     }
     boolean deferred =
         !tokens.accept("INITIALLY", "IMMEDIATE") && tokens.accept("INITIALLY", "DEFERRED");
+    return new Constraint.Deferral(tokens.since(start), deferrable, deferred);
+  }
+
+  /** Unlike SQLite, PostgreSQL lets INITIALLY come first, or stand alone. */
+  private Constraint.Deferral deferralInOtherOrder() {
+    int start = tokens.start();
+    boolean deferred = tokens.at("INITIALLY", "DEFERRED");
+    tokens.skip(2);
+    boolean deferrable = tokens.accept("DEFERRABLE") || deferred;
+    if (!deferrable) {
+      tokens.accept("NOT", "DEFERRABLE");
+    }
+    tokens.respell(
+        start,
+        deferred ? "DEFERRABLE INITIALLY DEFERRED" : deferrable ? "DEFERRABLE" : "NOT DEFERRABLE");
     return new Constraint.Deferral(tokens.since(start), deferrable, deferred);
   }
 

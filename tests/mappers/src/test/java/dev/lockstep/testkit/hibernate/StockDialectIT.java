@@ -15,6 +15,7 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Inheritance;
 import jakarta.persistence.InheritanceType;
+import jakarta.persistence.Lob;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.Table;
@@ -83,6 +84,14 @@ final class StockDialectIT {
     Instant joined = Instant.parse("2026-07-01T12:00:00.123456Z");
     OffsetDateTime paid = OffsetDateTime.parse("2026-07-01T12:00Z");
     Duration pause = Duration.ofMinutes(90);
+
+    @Lob
+    @Column(columnDefinition = "text")
+    String story = "Once upon a time";
+
+    @Lob
+    @Column(columnDefinition = "bytea")
+    byte[] scan = {1, 2};
 
     @Column(precision = 10, scale = 2)
     BigDecimal credit = new BigDecimal("1.50");
