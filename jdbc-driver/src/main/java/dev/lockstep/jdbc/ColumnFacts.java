@@ -68,11 +68,13 @@ final class ColumnFacts {
 
   /**
    * Returns the value of {@code getColumnName}: the column's alias or its name in the table,
-   * depending on the property {@code columnNames}.
+   * depending on the property {@code columnNames}. pgjdbc always gives the alias.
    */
   String name(int index) {
     boolean alias =
-        connection == null || connection.settings().get(ConnectionProperty.COLUMN_NAMES);
+        connection == null
+            || connection.settings().get(ConnectionProperty.COLUMN_NAMES)
+            || (isPostgresql() && !connection.settings().isSet(ConnectionProperty.COLUMN_NAMES));
     return alias ? columns.get(index).label() : nameInTable(index);
   }
 

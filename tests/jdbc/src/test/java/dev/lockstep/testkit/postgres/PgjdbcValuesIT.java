@@ -154,7 +154,9 @@ final class PgjdbcValuesIT {
             addRows(insert.getGeneratedKeys(), seen);
           }
           addRows(
-              statement.executeQuery("SELECT id, price FROM ticket WHERE id = 1 FOR UPDATE"), seen);
+              statement.executeQuery(
+                  "SELECT id, price AS cost FROM ticket WHERE id = 1 FOR UPDATE"),
+              seen);
           connection.commit();
         });
   }

@@ -56,7 +56,7 @@ record PublishedDifferences(Map<String, Map<String, String>> listed) {
                     zone, right, isWrong ? "; WRONG " + answer.message().replace('\n', ' ') : ""));
       }
     }
-    if (asked.prefix().equals("warns") && answer.message().isEmpty()) {
+    if (asked.prefix().equals("warns") && !asked.isPlain() && answer.message().isEmpty()) {
       lines.add("-- WRONG: no warning");
     }
     if (!lines.isEmpty()) {
@@ -65,13 +65,25 @@ record PublishedDifferences(Map<String, Map<String, String>> listed) {
     return lines;
   }
 
-  /** A label, a type or the form of a value may differ, but never a value itself. */
+  /**
+   * A statement may be refused by name. A label, a type or the form of a value may differ, but
+   * never a value itself.
+   */
   private static boolean mayBeListed(Map<String, String> recorded, String fact, String value) {
     if (fact.equals("outcome") || !recorded.containsKey(fact)) {
-      return false;
+      return value.equals("0AL01");
+    } else if (!fact.startsWith("values")) {
+      return true;
     }
-    return !fact.startsWith("values")
-        || (!recorded.get(fact.replace("values", "type")).matches("text|varchar")
-            && Values.differOnlyInForm(recorded.get(fact), value));
+    return recorded.get(fact.replace("values", "type")).matches("text|varchar")
+        ? withOffsets(recorded.get(fact)).equals(withOffsets(value))
+        : Values.differOnlyInForm(recorded.get(fact), value);
+  }
+
+  private static String withOffsets(String text) {
+    return text.replace("CEST", "+02")
+        .replace("CET", "+01")
+        .replace("PDT", "-07")
+        .replace("PST", "-08");
   }
 }

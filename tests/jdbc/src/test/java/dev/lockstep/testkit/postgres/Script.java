@@ -33,9 +33,10 @@ import java.util.stream.Stream;
  *   <li>{@code refused 0AL01:} Lockstep fails with this SQLSTATE, and PostgreSQL is not asked
  *   <li>{@code warns:} Lockstep also gives a warning
  *   <li>{@code unordered:} the rows are sorted before they are compared
- *   <li>{@code dialect 0AL01:} without {@code dialect=postgresql}, Lockstep fails with this
- *       SQLSTATE
  * </ul>
+ *
+ * <p>After the word {@code plain}, a refusal or warning holds only without {@code
+ * dialect=postgresql}. With the dialect, such a refused statement is skipped.
  */
 record Script(String name, List<String> lines) {
   static final Path FILES = Path.of("src/test/resources/postgres");
@@ -43,20 +44,22 @@ record Script(String name, List<String> lines) {
   private static final String PARAMETER = "? ";
   private static final int TITLE_CHARACTERS_MAX = 72;
   private static final Pattern PREFIX =
-      Pattern.compile("(?:(fails|refused) (\\w{5})|(warns|unordered|dialect \\w{5})):\\s+");
+      Pattern.compile("(?:plain )?(?:(fails|refused) (\\w{5})|(warns|unordered)):\\s+");
 
   /**
    * One statement of a script.
    *
    * @param title names the case in the {@link KnownDifferences}
    * @param end the index of the line after the statement and its parameters
-   * @param prefix the prefix without the SQLSTATE of a failure, or empty
+   * @param prefix the kind of the prefix, such as {@code fails}, or empty
+   * @param isPlain whether the prefix holds only without the dialect
    * @param records the answer in UTC, and those in other zones that differ from it
    */
   record Case(
       String title,
       int end,
       String prefix,
+      boolean isPlain,
       String sql,
       List<BoundValue> parameters,
       Map<Zone, Answer> records) {
@@ -66,9 +69,7 @@ record Script(String name, List<String> lines) {
 
     /** Returns what {@link Reading#OBJECTS} must read in UTC without the dialect. */
     Answer expected() {
-      return prefix.startsWith("dialect ")
-          ? Answer.failure(prefix.substring("dialect ".length()), "")
-          : recordIn(Zone.UTC).asObjects().inOrderOf(this);
+      return recordIn(Zone.UTC).asObjects().inOrderOf(this);
     }
   }
 
@@ -131,6 +132,7 @@ record Script(String name, List<String> lines) {
               occurrence == 1 ? title : title + " #" + occurrence,
               end,
               hasPrefix ? prefix.group(state == null ? 3 : 1) : "",
+              hasPrefix && text.startsWith("plain "),
               sql,
               parameters.stream().map(BoundValue::parse).toList(),
               state == null ? records : Map.of(Zone.UTC, Answer.failure(state, ""))));

@@ -40,7 +40,13 @@ final class ScriptNode implements AutoCloseable {
     try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + options);
         Statement administration = first.createStatement()) {
       try (Connection connection = DriverManager.getConnection(url + options)) {
-        script.cases().forEach(each -> answers.accept(each, Answer.of(connection, each, reading)));
+        script.cases().stream()
+            .filter(
+                each ->
+                    !(reading == Reading.EXACT
+                        && each.isPlain()
+                        && each.prefix().equals("refused")))
+            .forEach(each -> answers.accept(each, Answer.of(connection, each, reading)));
       }
       administration.execute("DROP DATABASE \"" + database + "\"");
     }
