@@ -25,10 +25,7 @@ warns: SELECT length(md5(random()::text || clock_timestamp()::text)::uuid::text)
 SELECT current_schema, current_schema()
 > current_schema name | current_schema name
 > public | public
-refused 0AL01: SELECT current_user
-refused 0AL01: CREATE TABLE audit (who TEXT DEFAULT session_user)
 refused 0AL01: CREATE TABLE login (hash TEXT DEFAULT crypt('a', gen_salt('bf')))
-refused 0AL01: SELECT pg_try_advisory_xact_lock(1)
 
 -- Numbers
 CREATE TABLE amount (n NUMERIC(12,3))

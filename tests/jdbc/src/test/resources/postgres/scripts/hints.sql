@@ -7,7 +7,7 @@ warns: SELECT pg_catalog.set_config('search_path', 'public', false)
 > public
 warns: SET search_path TO "$user", public
 SET LOCAL lock_timeout TO '5s'
-dialect 0AL01: SET TIME ZONE 'Europe/Vienna'
+plain refused 0AL01: SET TIME ZONE 'Europe/Vienna'
 SET TIME ZONE 'UTC'
 RESET lock_timeout
 refused 0AL01: SET search_path = shop

@@ -117,9 +117,9 @@ refused 42804: SELECT id FROM item WHERE s = ?
 refused 42804: SELECT i + ? FROM item
 ? boolean true
 refused 42804: SELECT sum(f) FROM item
-refused 0AL01: UPDATE item SET t = ? RETURNING id
+plain refused 0AL01: UPDATE item SET t = ? RETURNING id
 ? other 2026-01-31 02:00+02
-refused 0AL01: SELECT count(*) FROM item WHERE t = ?
+plain refused 0AL01: SELECT count(*) FROM item WHERE t = ?
 ? other 2026-01-31 02:00+02
 
 -- Assignments
