@@ -229,6 +229,24 @@ final class SessionIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET statement_timeout = 1",
+        "SET TIME ZONE 'GMT'",
+        "RESET lock_timeout",
+        "SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
+      })
+  void withoutTheDialectASettingIsIgnoredWithAWarning(String sql) throws SQLException {
+    try (Statement statement = other.createStatement()) {
+      statement.execute(sql);
+      assertThat((Throwable) statement.getWarnings()).hasMessageContaining("is ignored");
+    }
+    assertThat(
+            run(other, "SELECT current_setting('statement_timeout'), current_setting('timezone')"))
+        .isEqualTo("0=UTC");
+  }
+
   @Test
   void settingsAreBounded() throws SQLException {
     Connection connection = connect("");
@@ -283,6 +301,13 @@ final class SessionIT {
     waiter.setAutoCommit(false);
     assertThatThrownBy(() -> run(waiter, "SELECT n FROM counter WHERE id = 1 FOR UPDATE"))
         .hasMessageContaining("within 20 ms");
+    assertThatThrownBy(() -> run(waiter, "UPDATE counter SET n = 0 WHERE id = 1"))
+        .hasMessageContaining("within 20 ms");
+    assertThat(run(waiter, BOOK)).isEqualTo("1");
+    waiter.commit();
+
+    run(waiter, "RESET lock_timeout; SET statement_timeout = '20ms'");
+    assertThat(outcome(waiter, LOCK)).isEqualTo("57014");
   }
 
   @Test
