@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Settings of a session, such as {@code app.user}, as texts by their names in lower case. The driver
- * keeps them, and sends those that were changed with each request. So no node remembers any, and
- * they survive a failover. Immutable.
+ * Settings of a session, such as {@code app.user}, as texts by their names in lower case. The
+ * driver keeps them, and sends those that were changed with each request. So no node remembers any,
+ * and they survive a failover. Immutable.
  */
 public final class SessionSettings {
 
@@ -108,7 +108,9 @@ public final class SessionSettings {
 
   /** Whether an application may have these settings. */
   public boolean fitsSession() {
-    return fits(1);
+    // A character takes at most three bytes.
+    return fits(1)
+        && values.keySet().stream().allMatch(name -> name.length() <= Limits.NAME_BYTES_MAX / 3);
   }
 
   private boolean fits(int factor) {

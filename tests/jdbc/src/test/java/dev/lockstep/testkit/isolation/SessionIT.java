@@ -253,6 +253,7 @@ final class SessionIT {
 
     assertThat(outcome(connection, "SET app.user = '" + "x".repeat(20_000) + "'"))
         .isEqualTo("54000");
+    assertThat(outcome(connection, "SET app." + "x".repeat(5_000) + " = 1")).isEqualTo("54000");
     assertThat(run(connection, WHO)).isEqualTo("null");
   }
 
