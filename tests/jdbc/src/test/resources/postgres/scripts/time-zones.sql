@@ -496,6 +496,12 @@ Berlin> a timestamptz | b timestamp | c timestamptz
 Berlin> 2026-07-01 12:00:00+02 | 2026-07-01 12:00:00 | 2026-02-01 00:30:00+01
 Los Angeles> a timestamptz | b timestamp | c timestamptz
 Los Angeles> 2026-07-01 12:00:00-07 | 2026-07-01 12:00:00 | 2026-02-01 00:30:00-08
+SELECT id FROM sale WHERE sold = ANY (ARRAY[TIMESTAMPTZ '2026-03-07 10:30+00', '2026-02-01 00:30']) ORDER BY id
+> id int4
+> 4
+Berlin> id int4
+Berlin> 1
+Berlin> 4
 SELECT (ARRAY[sold, noted])[2] AS a FROM sale WHERE id = 1
 > a timestamptz
 > 2026-02-01 00:30:00+00

@@ -124,7 +124,11 @@ final class ArrayOperators {
 
   private static String constructor(ArrayCall array) throws StatementException {
     List<Operand> elements = array.call().arguments();
-    if (elements.stream().allMatch(each -> each.is(Form.NULL) || constantOf(each) != null)) {
+    // A literal among instants is a local time, which only the running statement can convert.
+    boolean needsZone =
+        array.call().zones().apply() && SqlType.of(array.type().element()).hasZone();
+    if (!needsZone
+        && elements.stream().allMatch(each -> each.is(Form.NULL) || constantOf(each) != null)) {
       StringJoiner text = new StringJoiner(",", "{", "}");
       elements.forEach(each -> text.add(ArrayText.quote(constantOf(each))));
       return ArrayValues.converted(
