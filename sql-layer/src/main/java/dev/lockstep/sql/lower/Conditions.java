@@ -10,6 +10,7 @@ import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The conditions that AND joins, and what they say about the columns of a source. */
 record Conditions(List<Bound> all) {
-  /** Bounds the time for a chain of OR, since each of its links is examined as a chain too. */
-  static final int CHAIN_NODES_MAX = 2_500;
-
   private static final Set<String> EQUALITIES = Set.of("=", "==", "IS");
 
   /** A condition {@code column = value}, in either order. */
@@ -114,6 +112,31 @@ record Conditions(List<Bound> all) {
         .filter(name -> name.source() == source)
         .map(name -> SqlNames.lower(name.column().name()))
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the conditions on the source alone that can be tested for any of its rows. */
+  List<Bound> filtersOf(Source source) {
+    return all.stream().filter(each -> isLocal(each, source) && !mayFail(each)).toList();
+  }
+
+  static boolean isLocal(Bound condition, Source source) {
+    List<Reference> names = Conditions.referencesIn(condition);
+    return !names.isEmpty()
+        && !condition.contains(Bound::isSubquery)
+        && names.stream().allMatch(name -> name.source() == source);
+  }
+
+  /** Only comparisons of typed columns and constants are known not to fail. */
+  static boolean mayFail(Bound condition) {
+    return condition.contains(
+        part ->
+            switch (part.form()) {
+              case NULL, NUMBER, STRING, BLOB, PARAMETER, GROUP, CONDITION, COMPARISON -> false;
+              case COLUMN -> part.is(Kind.DYNAMIC);
+              case PREDICATE -> part.name().endsWith("REGEXP") || part.name().endsWith("MATCH");
+              case CAST, POSTFIX_CAST -> !part.operand(0).adapts();
+              default -> true;
+            });
   }
 
   static boolean isColumnOf(Source source, Bound node) {

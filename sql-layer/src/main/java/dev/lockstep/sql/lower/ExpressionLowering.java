@@ -48,6 +48,9 @@ final class ExpressionLowering {
   /** The SQL of the keys of grouping sets. */
   private final Set<String> wholeValues = new HashSet<>();
 
+  /** The ORs inside a longer chain of OR. The rules look only at the whole chain. */
+  private final Set<Bound> links = new HashSet<>();
+
   private long copiedCharacters;
 
   ExpressionLowering(Context context, QueryLowering queries) {
@@ -112,8 +115,16 @@ final class ExpressionLowering {
   }
 
   private Operand call(Bound node, Overload overload) throws StatementException {
+    boolean isLink = links.contains(node);
+    boolean isChoice = Conditions.isChain("OR", node);
+    if (isChoice) {
+      node.operands().stream()
+          .map(Bound::ungrouped)
+          .filter(operand -> Conditions.isChain("OR", operand))
+          .forEach(links::add);
+    }
     OptionalFilter optional = new OptionalFilter(context, this);
-    String filter = optional.lower(node);
+    String filter = isLink ? null : optional.lower(node);
     if (filter != null) {
       return new Operand(node, filter, node.type());
     }
@@ -127,10 +138,25 @@ final class ExpressionLowering {
           return node.form() == Form.LIKE && child.equals(node.operand(0)) ? asKey(value) : value;
         };
     Operand result = new Call(node, overload, context, children).lower();
-    String bound = new KeysetBound(context, this).impliedBy(node);
-    return bound == null
-        ? result
-        : result.with("((%s) AND %s)".formatted(result.sql(), bound), result.type());
+    return isChoice && !isLink ? withImplied(result, Conditions.joinedBy("OR", node)) : result;
+  }
+
+  /** Adds the conditions that a chain of OR implies. They change its value for no row. */
+  private Operand withImplied(Operand choice, List<Bound> alternatives) throws StatementException {
+    List<String> implied = new ArrayList<>(new ImpliedFilters(context, this).of(alternatives));
+    String bound = new KeysetBound(context, this).impliedBy(alternatives);
+    if (bound != null) {
+      implied.add(bound);
+    }
+    String all = "((%s) AND %s)".formatted(choice.sql(), String.join(" AND ", implied));
+    return implied.isEmpty() ? choice : choice.with(all, choice.type());
+  }
+
+  /** Returns the SQL of conditions, joined by AND. */
+  String allOf(List<Bound> conditions) throws StatementException {
+    return allChecked(conditions).stream()
+        .map(Operand::sql)
+        .collect(Collectors.joining(") AND (", "(", ")"));
   }
 
   /** Returns a value that is compared or sorted in the form that an index may serve. */

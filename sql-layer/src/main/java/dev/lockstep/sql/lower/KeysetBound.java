@@ -21,13 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 record KeysetBound(Context context, ExpressionLowering expressions) {
   /** Returns the condition that a chain of OR implies, or null if the rule does not apply. */
-  @Nullable String impliedBy(Bound node) throws StatementException {
-    if (!Conditions.isChain("OR", node)
-        || node.size() > Conditions.CHAIN_NODES_MAX
-        || !context.searches(RewriteRule.KEYSET_BOUND)) {
+  @Nullable String impliedBy(List<Bound> alternatives) throws StatementException {
+    if (!context.searches(RewriteRule.KEYSET_BOUND)) {
       return null;
     }
-    List<Bound> alternatives = Conditions.joinedBy("OR", node);
     Bound first = alternatives.get(0).ungrouped();
     if (!Conditions.isBinary(first)
         || !Set.of("<", ">").contains(first.name())

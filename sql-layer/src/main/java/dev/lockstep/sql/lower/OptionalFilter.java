@@ -56,7 +56,7 @@ record OptionalFilter(Context context, ExpressionLowering expressions) {
   }
 
   private static List<Bound> alternativesOf(Bound node) {
-    if (Conditions.isChain("OR", node) && node.size() <= Conditions.CHAIN_NODES_MAX) {
+    if (Conditions.isChain("OR", node)) {
       return Conditions.joinedBy("OR", node);
     }
     // CASE WHEN switch THEN TRUE ELSE filter END

@@ -23,7 +23,6 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -225,14 +224,15 @@ final class TemporaryIndex {
   private void guardFallible(Bound clause, Source source, Equality link, EditedText text)
       throws StatementException {
     Conditions where = Conditions.of(clause);
-    if (where.all().stream().noneMatch(each -> isLocal(each, source) && mayFail(each))) {
+    if (where.all().stream()
+        .noneMatch(each -> Conditions.isLocal(each, source) && Conditions.mayFail(each))) {
       return;
     }
     String linked = expressions.checked(link.condition()).sql();
     StringJoiner all = new StringJoiner(") AND (", "(", ")");
     for (Bound condition : where.all()) {
       String sql = expressions.checked(condition).sql();
-      boolean isGuarded = isLocal(condition, source) && mayFail(condition);
+      boolean isGuarded = Conditions.isLocal(condition, source) && Conditions.mayFail(condition);
       all.add(isGuarded ? "CASE WHEN %s THEN %s END".formatted(linked, sql) : sql);
     }
     text.replace(clause.place(), all.toString());
@@ -240,12 +240,8 @@ final class TemporaryIndex {
 
   private void copy(BoundSelect select, BoundJoin join, Conditions where, EditedText text)
       throws StatementException {
-    StringJoiner filter = new StringJoiner(") AND (", " WHERE (", ")").setEmptyValue("");
-    for (Bound condition : where.all()) {
-      if (isLocal(condition, join.source()) && !mayFail(condition)) {
-        filter.add(expressions.checked(condition).sql());
-      }
-    }
+    List<Bound> filters = where.filtersOf(join.source());
+    String filter = filters.isEmpty() ? "" : " WHERE " + expressions.allOf(filters);
     Span name = ((QueryTree.Named) join.tree().source()).span();
     String alias = " AS " + Words.name(join.tree().name());
     boolean takesRepeater =
@@ -256,25 +252,5 @@ final class TemporaryIndex {
         (takesRepeater ? REPEATER : "")
             + COPY.formatted(AddedQueries.COPY, text.current(name) + alias + filter)
             + (join.tree().alias() == null ? alias : ""));
-  }
-
-  private static boolean isLocal(Bound condition, Source source) {
-    List<Reference> names = Conditions.referencesIn(condition);
-    return !names.isEmpty()
-        && !condition.contains(Bound::isSubquery)
-        && names.stream().allMatch(name -> name.source() == source);
-  }
-
-  /** Only comparisons of typed columns and constants are known not to fail. */
-  private static boolean mayFail(Bound condition) {
-    return condition.contains(
-        part ->
-            switch (part.form()) {
-              case NULL, NUMBER, STRING, BLOB, PARAMETER, GROUP, CONDITION, COMPARISON -> false;
-              case COLUMN -> part.is(Kind.DYNAMIC);
-              case PREDICATE -> part.name().endsWith("REGEXP") || part.name().endsWith("MATCH");
-              case CAST, POSTFIX_CAST -> !part.operand(0).adapts();
-              default -> true;
-            });
   }
 }

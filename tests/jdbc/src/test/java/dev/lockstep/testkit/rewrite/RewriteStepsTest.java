@@ -112,9 +112,10 @@ final class RewriteStepsTest {
           TEMPORARY_INDEX # SELECT x.id FROM job o, LATERAL (SELECT id FROM job WHERE other = o.id ORDER BY due LIMIT 2) x
           TEMPORARY_INDEX # UPDATE job o SET created = (SELECT count(*) FROM job WHERE other = o.id)
           TEMPORARY_INDEX # DELETE FROM job o WHERE EXISTS (SELECT 1 FROM job WHERE other = o.id)
+          IMPLIED_FILTER # SELECT a.id FROM job a CROSS JOIN job b WHERE (a.other = 2 AND b.other = 4) OR (a.other = 4 AND b.other = 2)
           ROW_NOT_IN # SELECT id FROM job WHERE (id, other) NOT IN (SELECT other, id FROM job)
           """)
-  void subqueryIsNotQuadratic(RewriteRule rule, String sql) throws Exception {
+  void statementIsNotQuadratic(RewriteRule rule, String sql) throws Exception {
     assertThat(growth(Set.of(), sql)).isLessThan(FACTOR * 1.2);
     assertThat(growth(Set.of(rule), sql)).isGreaterThan(FACTOR * 2.5);
   }
