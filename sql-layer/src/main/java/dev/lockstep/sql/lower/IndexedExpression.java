@@ -54,7 +54,10 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
     Bound node = condition.bound();
     List<TableIndex> indexes = indexesFor(node).stream().filter(TableIndex::isPartial).toList();
     IndexTerms own = indexes.isEmpty() ? null : IndexTerms.of(List.of(condition.sql()), null);
-    for (TableIndex index : own == null ? List.<TableIndex>of() : indexes) {
+    if (own == null) {
+      return condition;
+    }
+    for (TableIndex index : indexes) {
       IndexTerms terms = Objects.requireNonNull(index.terms());
       Map<String, String> columns = columnsOf(node);
       String stored = terms.conditionLike(own, new NeutralCasts(List.of(node)), columns);
