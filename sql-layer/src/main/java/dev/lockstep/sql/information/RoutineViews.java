@@ -134,6 +134,7 @@ final class RoutineViews {
         .text("routine_type", routine -> routine.kind().name())
         .text("data_type", ofResult(DescribedType::name))
         .nulls("INTEGER", SIZES)
+        .name("udt", routine -> null)
         .text("type_udt_catalog", ofResult(type -> View.CATALOG))
         .text("type_udt_schema", ofResult(DescribedType::schema))
         .text("type_udt_name", ofResult(DescribedType::internalName))
