@@ -19,9 +19,9 @@ WITH next AS (SELECT id FROM job WHERE NOT taken ORDER BY id LIMIT 2 FOR UPDATE 
   SELECT m.id * ? AS twice, k.cost, upper, half FROM mine m JOIN kind k ON k.name = m.kind ORDER BY m.id
 ? boolean true
 ? integer 2
-> id int4 | cost numeric
-> 3 | 2.50
-> 4 | 2.50
+> twice int4 | cost numeric | upper text | half float4
+> 6 | 1.25 | PRINT | 0.5
+> 8 | 1.25 | PRINT | 0.5
 -- A query that two pieces read runs once, before the write.
 WITH next AS (SELECT id, priority FROM job WHERE NOT taken ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED),
   mine AS (UPDATE job SET taken = TRUE, priority = 0 WHERE id IN (SELECT id FROM next) RETURNING id, priority)
@@ -116,7 +116,7 @@ CREATE TABLE remark (id SERIAL PRIMARY KEY, post INT NOT NULL REFERENCES post ON
 WITH p AS (INSERT INTO post (comments) VALUES (1) RETURNING id),
   r AS (INSERT INTO remark (post, body) SELECT id, 'first' FROM p RETURNING id)
   SELECT p.id + 0 AS post, r.id + 0 AS remark FROM p, r
-> post serial | remark serial
+> post int4 | remark int4
 > 1 | 1
 WITH r AS (INSERT INTO remark (post, body) VALUES (1, 'second') RETURNING post)
   UPDATE post SET comments = comments + 1 WHERE id IN (SELECT post FROM r) RETURNING comments
