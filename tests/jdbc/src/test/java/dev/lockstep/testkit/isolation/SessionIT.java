@@ -229,12 +229,31 @@ final class SessionIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET statement_timeout = 1",
+        "SET TIME ZONE 'GMT'",
+        "RESET lock_timeout",
+        "SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
+      })
+  void withoutTheDialectASettingIsIgnoredWithAWarning(String sql) throws SQLException {
+    try (Statement statement = other.createStatement()) {
+      statement.execute(sql);
+      assertThat((Throwable) statement.getWarnings()).hasMessageContaining("is ignored");
+    }
+    assertThat(
+            run(other, "SELECT current_setting('statement_timeout'), current_setting('timezone')"))
+        .isEqualTo("0=UTC");
+  }
+
   @Test
   void settingsAreBounded() throws SQLException {
     Connection connection = connect("");
 
     assertThat(outcome(connection, "SET app.user = '" + "x".repeat(20_000) + "'"))
         .isEqualTo("54000");
+    assertThat(outcome(connection, "SET app." + "x".repeat(5_000) + " = 1")).isEqualTo("54000");
     assertThat(run(connection, WHO)).isEqualTo("null");
   }
 
