@@ -251,7 +251,7 @@ class AccessStatementsTest {
         "SELECT * FROM lockstep.nodes, items                | items=1",
         "EXPLAIN SELECT * FROM lockstep.nodes, items        | items=1",
         "SELECT * FROM lockstep.statements                  | *32",
-        "GRANT SELECT ON log TO public                      | *32",
+        "GRANT SELECT ON log TO public                      | *16",
         "SAVEPOINT a                                        | ",
         "INSERT INTO log VALUES (nextval('public.\"Seq\"'))  | log=2,seq=128",
         "INSERT INTO log VALUES (NEXT VALUE FOR seq)        | log=2,seq=128",
