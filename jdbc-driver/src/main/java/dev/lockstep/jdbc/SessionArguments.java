@@ -30,8 +30,8 @@ final class SessionArguments {
   }
 
   /**
-   * Returns the values if all are constants or parameters of the right type, or else null. A boolean
-   * is 0 or 1, as in a result.
+   * Returns the values if all are constants or parameters of the right type, or else null. A
+   * boolean is 0 or 1, as in a result.
    */
   static Object[] known(Call call, Object[] parameters) {
     Object[] values = new Object[call.arguments().size()];

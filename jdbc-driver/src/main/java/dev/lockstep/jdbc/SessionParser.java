@@ -186,7 +186,9 @@ final class SessionParser {
       return null;
     }
     return shownAs(
-        call, call.shown(), alias.kind() == Kind.WORD ? SqlText.folded(alias.text()) : alias.text());
+        call,
+        call.shown(),
+        alias.kind() == Kind.WORD ? SqlText.folded(alias.text()) : alias.text());
   }
 
   private static Call shownAs(Call call, Shown shown, String label) {
@@ -197,7 +199,10 @@ final class SessionParser {
     accept("PG_CATALOG", ".");
     DriverSqlToken name = next();
     Function function =
-        Arrays.stream(Function.values()).filter(each -> name.is(each.name())).findAny().orElse(null);
+        Arrays.stream(Function.values())
+            .filter(each -> name.is(each.name()))
+            .findAny()
+            .orElse(null);
     List<String> arguments = function != null && accept("(") ? arguments() : null;
     return arguments != null && function.takes(arguments.size())
         ? new Call(function, arguments, Shown.RESULT, function.name().toLowerCase(Locale.ROOT))

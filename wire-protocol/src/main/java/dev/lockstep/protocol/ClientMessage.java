@@ -279,8 +279,43 @@ public sealed interface ClientMessage extends Message {
     }
 
     /** Creates a request without settings. */
-    public Execute(SessionId session, long sequence, long transaction, TransactionParameters begin, boolean readOnly, Expectation expectation, GeneratedKeys keys, int fetchSize, long maxRows, int timeoutMillis, Consistency consistency, long appliedIndexMin, int maxStalenessMillis, RowsSeen seen, List<StatementCall> calls, boolean fitsAnswer, boolean waitsForRows) {
-      this(session, sequence, transaction, begin, readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, consistency, appliedIndexMin, maxStalenessMillis, seen, calls, fitsAnswer, waitsForRows, SessionSettings.NONE);
+    public Execute(
+        SessionId session,
+        long sequence,
+        long transaction,
+        TransactionParameters begin,
+        boolean readOnly,
+        Expectation expectation,
+        GeneratedKeys keys,
+        int fetchSize,
+        long maxRows,
+        int timeoutMillis,
+        Consistency consistency,
+        long appliedIndexMin,
+        int maxStalenessMillis,
+        RowsSeen seen,
+        List<StatementCall> calls,
+        boolean fitsAnswer,
+        boolean waitsForRows) {
+      this(
+          session,
+          sequence,
+          transaction,
+          begin,
+          readOnly,
+          expectation,
+          keys,
+          fetchSize,
+          maxRows,
+          timeoutMillis,
+          consistency,
+          appliedIndexMin,
+          maxStalenessMillis,
+          seen,
+          calls,
+          fitsAnswer,
+          waitsForRows,
+          SessionSettings.NONE);
     }
 
     /** Creates a request without settings, {@code fitsAnswer} and {@code waitsForRows}. */
@@ -339,7 +374,10 @@ public sealed interface ClientMessage extends Message {
       }
       boolean waits = waitsForRows && out.version() >= Isolation.VERSION;
       boolean hasSettings = settings.areSentBy(out);
-      out.writeByte((readOnly ? READ_ONLY : 0) | (waits ? WAITS_FOR_ROWS : 0) | (hasSettings ? HAS_SETTINGS : 0));
+      out.writeByte(
+          (readOnly ? READ_ONLY : 0)
+              | (waits ? WAITS_FOR_ROWS : 0)
+              | (hasSettings ? HAS_SETTINGS : 0));
       if (hasSettings) {
         settings.encode(out);
       }
@@ -369,7 +407,8 @@ public sealed interface ClientMessage extends Message {
         throw new ProtocolException("unknown flags of a request: " + access);
       }
       boolean readOnly = (access & READ_ONLY) != 0;
-      SessionSettings settings = (access & HAS_SETTINGS) == 0 ? SessionSettings.NONE : SessionSettings.decode(in);
+      SessionSettings settings =
+          (access & HAS_SETTINGS) == 0 ? SessionSettings.NONE : SessionSettings.decode(in);
       Expectation expectation = Expectation.decode(in);
       GeneratedKeys keys = GeneratedKeys.decode(in);
       int fetchSize = in.readNonNegativeInt(Integer.MAX_VALUE, "fetch size");
@@ -397,7 +436,8 @@ public sealed interface ClientMessage extends Message {
           seen,
           calls,
           (flags & FITS_ANSWER) != 0,
-          (access & WAITS_FOR_ROWS) != 0, settings);
+          (access & WAITS_FOR_ROWS) != 0,
+          settings);
     }
   }
 

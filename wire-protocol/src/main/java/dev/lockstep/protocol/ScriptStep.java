@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * One completed request of a transaction (a step), with a hash of its result. After a failover the
  * client sends all steps to another node, which replays them and compares the results. {@code
- * keys}, {@code fetchSize}, {@code maxRows}, {@code calls} and {@code settings} come from the step's {@link
- * ClientMessage.Execute}; {@code seen}, {@code numbers} and {@code lockedRows} come from its {@link
- * Receipt}.
+ * keys}, {@code fetchSize}, {@code maxRows}, {@code calls} and {@code settings} come from the
+ * step's {@link ClientMessage.Execute}; {@code seen}, {@code numbers} and {@code lockedRows} come
+ * from its {@link Receipt}.
  *
  * @param fetched how far the client has read each result that has a cursor
  */
@@ -64,7 +64,15 @@ public record ScriptStep(
   }
 
   /** Creates a step without settings. */
-  public ScriptStep(GeneratedKeys keys, int fetchSize, long maxRows, List<StatementCall> calls, Fingerprint seen, List<NumberRange> numbers, List<LockedRows> lockedRows, List<Fetched> fetched) {
+  public ScriptStep(
+      GeneratedKeys keys,
+      int fetchSize,
+      long maxRows,
+      List<StatementCall> calls,
+      Fingerprint seen,
+      List<NumberRange> numbers,
+      List<LockedRows> lockedRows,
+      List<Fetched> fetched) {
     this(keys, fetchSize, maxRows, calls, seen, numbers, lockedRows, fetched, SessionSettings.NONE);
   }
 
@@ -76,11 +84,13 @@ public record ScriptStep(
       List<StatementCall> calls,
       Fingerprint seen,
       List<Fetched> fetched) {
-    this(keys, fetchSize, maxRows, calls, seen, List.of(), List.of(), fetched, SessionSettings.NONE);
+    this(
+        keys, fetchSize, maxRows, calls, seen, List.of(), List.of(), fetched, SessionSettings.NONE);
   }
 
   ScriptStep withoutLockedRows() {
-    return new ScriptStep(keys, fetchSize, maxRows, calls, seen, numbers, List.of(), fetched, settings);
+    return new ScriptStep(
+        keys, fetchSize, maxRows, calls, seen, numbers, List.of(), fetched, settings);
   }
 
   public void encode(WireWriter out) {
@@ -91,7 +101,8 @@ public record ScriptStep(
     out.writeByte(
         (keys.wanted() ? WANTS_KEYS : 0)
             | (numbers.isEmpty() ? 0 : HAS_NUMBERS)
-            | (lockedRows.isEmpty() ? 0 : HAS_LOCKED_ROWS) | (hasSettings ? HAS_SETTINGS : 0));
+            | (lockedRows.isEmpty() ? 0 : HAS_LOCKED_ROWS)
+            | (hasSettings ? HAS_SETTINGS : 0));
     keys.encodeColumns(out);
     if (!numbers.isEmpty()) {
       NumberRange.encodeAll(out, numbers);
@@ -120,7 +131,8 @@ public record ScriptStep(
     List<NumberRange> numbers = (flags & HAS_NUMBERS) == 0 ? List.of() : NumberRange.decodeAll(in);
     List<LockedRows> lockedRows =
         (flags & HAS_LOCKED_ROWS) == 0 ? List.of() : LockedRows.decodeAll(in);
-    SessionSettings settings = (flags & HAS_SETTINGS) == 0 ? SessionSettings.NONE : SessionSettings.decode(in);
+    SessionSettings settings =
+        (flags & HAS_SETTINGS) == 0 ? SessionSettings.NONE : SessionSettings.decode(in);
     int fetchSize = in.readNonNegativeInt(Integer.MAX_VALUE, "fetch size");
     long maxRows = in.readNonNegativeLong("row limit");
     Fingerprint seen = Fingerprint.decode(in);
@@ -130,6 +142,14 @@ public record ScriptStep(
       fetched.add(Fetched.decode(in));
     }
     return new ScriptStep(
-        keys, fetchSize, maxRows, StatementCall.decodeAll(in), seen, numbers, lockedRows, fetched, settings);
+        keys,
+        fetchSize,
+        maxRows,
+        StatementCall.decodeAll(in),
+        seen,
+        numbers,
+        lockedRows,
+        fetched,
+        settings);
   }
 }

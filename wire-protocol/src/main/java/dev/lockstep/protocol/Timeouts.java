@@ -47,7 +47,8 @@ public final class Timeouts {
     if (millis <= 0) {
       return millis == 0 ? "0" : null;
     }
-    Unit unit = UNITS.stream().filter(each -> millis % each.millis() == 0).findFirst().orElseThrow();
+    Unit unit =
+        UNITS.stream().filter(each -> millis % each.millis() == 0).findFirst().orElseThrow();
     return millis / unit.millis() + unit.name();
   }
 }

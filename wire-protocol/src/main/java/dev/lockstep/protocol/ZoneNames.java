@@ -25,8 +25,7 @@ public final class ZoneNames {
       Map.of("EST", "EST+5", "MST", "MST+7", "HST", "HST+10");
 
   private static final Pattern POSIX =
-      Pattern.compile(
-          "(?:[A-Za-z]*|<[-+:\\w]+>)([-+]?)(\\d{1,2})(?::(\\d{1,2})(?::(\\d{1,2}))?)?");
+      Pattern.compile("(?:[A-Za-z]*|<[-+:\\w]+>)([-+]?)(\\d{1,2})(?::(\\d{1,2})(?::(\\d{1,2}))?)?");
 
   private static final Pattern HOURS = Pattern.compile("[-+]?\\d{1,2}(\\.\\d+)?");
 

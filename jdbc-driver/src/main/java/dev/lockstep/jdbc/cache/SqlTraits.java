@@ -105,7 +105,8 @@ public final class SqlTraits {
               || mentions("advisory_")
               || (sql.indexOf(';') >= 0
                   && hasPair(
-                      sql, (token, next) -> token.is(";") && SESSION_VERBS.contains(next.keyword())));
+                      sql,
+                      (token, next) -> token.is(";") && SESSION_VERBS.contains(next.keyword())));
     }
     return mayChangeSession;
   }

@@ -154,7 +154,10 @@ public final class AdvisoryLocks {
     }
   }
 
-  /** Closes the connection, which would otherwise renew a lock that the application knows nothing of. */
+  /**
+   * Closes the connection, which would otherwise renew a lock that the application knows nothing
+   * of.
+   */
   private void giveUp(SQLException reason) {
     DriverLog.fine("the state of an advisory lock is unknown, so the connection is closed", reason);
     client.close();

@@ -1,14 +1,14 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.protocol.RowReader;
-import java.util.Arrays;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,10 +73,14 @@ public final class Execution {
   }
 
   /** Returns one row, for a query that the driver answered itself. */
-  public static Execution ofRow(ExecutionRequest request, List<Column> columns, Object[] row, String warning) {
+  public static Execution ofRow(
+      ExecutionRequest request, List<Column> columns, Object[] row, String warning) {
     RowSet rows = new RowSet(false, columns, RowBatch.of(List.<Object[]>of(row)), 0);
     return new Execution(
-        request, new Executed(0, false, List.of(StatementResult.ofRows(rows)), warning), null, null);
+        request,
+        new Executed(0, false, List.of(StatementResult.ofRows(rows)), warning),
+        null,
+        null);
   }
 
   /** Returns the values of a query that has given one row. */
@@ -91,7 +95,9 @@ public final class Execution {
 
   /** Returns the number of results that have rows other than generated keys. */
   public long countResultSets() {
-    return results.stream().filter(each -> each.rows() != null && !each.rows().generatedKeys()).count();
+    return results.stream()
+        .filter(each -> each.rows() != null && !each.rows().generatedKeys())
+        .count();
   }
 
   /** Returns the node's warning message, or an empty string if there is none. */

@@ -60,7 +60,9 @@ final class TransactionScript {
               && receipt.numbers().isEmpty()
               && receipt.lockedRows().isEmpty()
               && cursors.isEmpty();
-      return simple ? STEP_HEADER_BYTES_MAX + call.sizeBound() + request.settings().sizeBound() : Long.MAX_VALUE;
+      return simple
+          ? STEP_HEADER_BYTES_MAX + call.sizeBound() + request.settings().sizeBound()
+          : Long.MAX_VALUE;
     }
 
     ScriptStep step() {
@@ -72,7 +74,8 @@ final class TransactionScript {
           receipt.seen(),
           receipt.numbers(),
           receipt.lockedRows(),
-          cursors.isEmpty() ? List.of() : cursors.stream().map(Cursor::fetched).toList(), request.settings());
+          cursors.isEmpty() ? List.of() : cursors.stream().map(Cursor::fetched).toList(),
+          request.settings());
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.server.client;
 
-import java.util.Objects;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Cancel;
 import dev.lockstep.protocol.ClientMessage.ChangeMember;
@@ -58,6 +57,7 @@ import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.error.SqlState;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

@@ -195,7 +195,10 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       return refusal(
           FailureKind.STATEMENT,
           SqlState.INVALID_TIME_ZONE.code(),
-          "the property " + ZoneOffsets.PROPERTY + " is no time zone, or a setting is too large: " + e.getMessage());
+          "the property "
+              + ZoneOffsets.PROPERTY
+              + " is no time zone, or a setting is too large: "
+              + e.getMessage());
     }
     long id = lastConnection.incrementAndGet();
     long cancelKey = random.nextLong();

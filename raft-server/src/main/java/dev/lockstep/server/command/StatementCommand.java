@@ -1,15 +1,15 @@
 package dev.lockstep.server.command;
 
-import dev.lockstep.sql.runtime.function.SettingFunction;
-import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.sql.rows.KeyDigests;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
@@ -280,7 +280,9 @@ public record StatementCommand(
         Kind.VALUES[kind],
         Rows.VALUES[rows],
         maxRows,
-        zone == null && settings.isEmpty() ? SessionContext.NONE : new SessionContext(zone, settings),
+        zone == null && settings.isEmpty()
+            ? SessionContext.NONE
+            : new SessionContext(zone, settings),
         numbers,
         (shape & HAS_SCHEMA_DIGEST) == 0 ? 0 : in.readInt(),
         true);

@@ -1,12 +1,12 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.runtime.value.TypedValues;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ModeEffects;
@@ -23,7 +23,8 @@ final class BoundValues {
    *
    * @param index the statement's position in the request, for error reporting
    */
-  static StatementCall converted(StatementCall call, AnalyzedStatement statement, int index, SessionZone zone)
+  static StatementCall converted(
+      StatementCall call, AnalyzedStatement statement, int index, SessionZone zone)
       throws RefusedException {
     ModeEffects mode = statement.mode();
     if (mode.parameters().isEmpty() && mode.checks().isEmpty() && !call.hasTypedValues()) {
@@ -36,7 +37,8 @@ final class BoundValues {
     }
   }
 
-  private static Object[] converted(Object[] row, ModeEffects mode, SessionZone zone, int statement, int rowNumber)
+  private static Object[] converted(
+      Object[] row, ModeEffects mode, SessionZone zone, int statement, int rowNumber)
       throws RefusedException {
     try {
       return TypedValues.convertRow(row, mode.checks(), mode.parameters(), zone);

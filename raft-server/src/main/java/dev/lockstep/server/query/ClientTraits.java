@@ -1,30 +1,27 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.sql.runtime.value.SessionZone;
-import dev.lockstep.protocol.ZoneNames;
-import java.util.Map;
-import dev.lockstep.server.command.SessionContext;
-import dev.lockstep.sql.runtime.function.SettingFunction;
-import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.SqlModes;
-import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.ZoneNames;
 import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.runtime.connection.SqliteReader;
-import java.sql.SQLException;
+import dev.lockstep.sql.runtime.function.SettingFunction;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import java.util.List;
+import java.util.Map;
 
 /**
- * What a client's greeting means for its statements: its dialect, the first state of its
- * session, and which errors it retries. Thread-safe.
+ * What a client's greeting means for its statements: its dialect, the first state of its session,
+ * and which errors it retries. Thread-safe.
  */
 public final class ClientTraits {
 
@@ -49,7 +46,8 @@ public final class ClientTraits {
   private final boolean resends;
 
   /**
-   * @throws dev.lockstep.protocol.ProtocolException if the client's time zone or settings are malformed
+   * @throws dev.lockstep.protocol.ProtocolException if the client's time zone or settings are
+   *     malformed
    */
   public ClientTraits(ServedDatabase database, Hello hello, Caller caller) {
     String text = hello.properties().get(ZoneOffsets.PROPERTY);

@@ -1,9 +1,9 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ReadOnlyCall;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.request.RefusedException;
@@ -120,7 +120,13 @@ public final class QueryRunner {
         () -> {
           ScriptContext script = new ScriptContext(tick.clockMillis(), tick.seed(), values);
           script.setStatementsRun(tick.statement());
-          StatementCommand query = new StatementCommand(call, StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, execute.maxRows(), traits.session(execute.settings()));
+          StatementCommand query =
+              new StatementCommand(
+                  call,
+                  StatementCommand.Kind.QUERY,
+                  StatementCommand.Rows.RESULT,
+                  execute.maxRows(),
+                  traits.session(execute.settings()));
           return ReadOnlyCall.run(reader, query, script);
         });
   }

@@ -60,8 +60,7 @@ public final class SystemQuery {
   public ServerMessage.Executed run(Plan plan, long maxRows, ActiveTransaction transaction)
       throws RefusedException, SQLException, TransactionLostException {
     if (plan.joinsSystemTables()) {
-      return transaction.onSnapshot(
-          reader -> runOnSnapshot(reader, plan, maxRows, transaction));
+      return transaction.onSnapshot(reader -> runOnSnapshot(reader, plan, maxRows, transaction));
     }
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
       start(reader);

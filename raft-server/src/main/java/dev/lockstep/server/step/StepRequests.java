@@ -280,6 +280,9 @@ public final class StepRequests {
         resume.appliedIndexMin(),
         resume.maxStalenessMillis(),
         RowsSeen.NONE,
-        step.calls(), false, false, step.settings());
+        step.calls(),
+        false,
+        false,
+        step.settings());
   }
 }

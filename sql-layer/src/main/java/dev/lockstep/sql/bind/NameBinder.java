@@ -1,6 +1,5 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Source;
@@ -10,6 +9,7 @@ import dev.lockstep.sql.function.Application;
 import dev.lockstep.sql.function.DomainCasts;
 import dev.lockstep.sql.function.MissingFunctions;
 import dev.lockstep.sql.legacy.LateralRows;
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Template;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the meaning of a name in an expression. */
@@ -33,7 +32,17 @@ final class NameBinder {
 
   /** The functions without parentheses. SQLite does not reserve the words, so a column wins. */
   private static final Map<String, String> BARE_FUNCTIONS =
-      Map.of("localtime", "CURRENT_TIME", "current_schema", "(current_schema())", "current_user", USER, "session_user", USER, "current_role", USER);
+      Map.of(
+          "localtime",
+          "CURRENT_TIME",
+          "current_schema",
+          "(current_schema())",
+          "current_user",
+          USER,
+          "session_user",
+          USER,
+          "current_role",
+          USER);
 
   private final ExpressionBinder expressions;
   private final NameErrors errors;
@@ -59,8 +68,7 @@ final class NameBinder {
     String name = SqlNames.lower(node.name());
     Site site = expressions.site();
     // A stored definition would keep the name when it is restored into another database.
-    boolean isKnown =
-        site.destination() == Site.Destination.STATEMENT;
+    boolean isKnown = site.destination() == Site.Destination.STATEMENT;
     Optional<String> database = isKnown ? site.catalog().databaseName() : Optional.empty();
     if (database.isEmpty()) {
       MissingFunctions.refuse(name);

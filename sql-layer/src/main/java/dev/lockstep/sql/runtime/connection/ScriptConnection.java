@@ -1,10 +1,10 @@
 package dev.lockstep.sql.runtime.connection;
 
-import java.util.Map;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.function.LongToIntFunction;
 
 /**

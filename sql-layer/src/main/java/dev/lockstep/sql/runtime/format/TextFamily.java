@@ -46,9 +46,13 @@ public final class TextFamily {
           .strict(
               "lockstep_to_timestamp",
               2,
-              a -> toTimestamp(text(a[0]), text(a[1]), new SessionZone(null))).since(5)
+              a -> toTimestamp(text(a[0]), text(a[1]), new SessionZone(null)))
+          .since(5)
           .strict("lockstep_hashtext", 1, a -> (int) TextHash.of(text(a[0]), 0))
-          .strict("lockstep_hashtextextended", 2, a -> TextHash.of(text(a[0]), Decimals.of(a[1]).longValue()));
+          .strict(
+              "lockstep_hashtextextended",
+              2,
+              a -> TextHash.of(text(a[0]), Decimals.of(a[1]).longValue()));
 
   /** Bounds the product of a text's length and the length of what is searched in it. */
   private static final long COMPARISONS_MAX = 1L << 32;
