@@ -148,7 +148,11 @@ test("the history omits passwords", async () => {
 });
 
 test("Statements shows totals and slow requests, with plans and without literals", async () => {
-  await runSql(page, `${NUMBERS} SELECT sum(i) FROM (SELECT i FROM n LIMIT 500000), "${MARKUP}"`);
+  // Without the column item, SQLite would read only the unique index.
+  await runSql(
+    page,
+    `${NUMBERS} SELECT sum(i), count(item) FROM (SELECT i FROM n LIMIT 500000), "${MARKUP}"`,
+  );
   await see(page, "125000250000");
   await visit(page, "Statements");
   await page.getByLabel("Filter statements").fill("sum(i)");
