@@ -1,6 +1,7 @@
 package dev.lockstep.flyway;
 
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Connection;
@@ -29,7 +30,7 @@ final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> 
 
   @Override
   protected String getCurrentSchemaNameOrSearchPath() throws SQLException {
-    return getJdbcConnection().getSchema();
+    return Objects.requireNonNullElse(getJdbcConnection().getSchema(), LockstepSchema.MAIN);
   }
 
   @Override

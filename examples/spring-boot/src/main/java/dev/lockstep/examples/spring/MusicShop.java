@@ -4,7 +4,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 
-/** An ordinary Spring Boot application. Only the URL in its settings is specific to Lockstep. */
+/** An ordinary Spring Boot application. Only its data source settings are specific to Lockstep. */
 @SpringBootApplication
 @EnableResilientMethods
 public class MusicShop {
