@@ -109,7 +109,11 @@ final class Database implements AutoCloseable {
         statement.columns().stream()
             .map(column -> (column.label() + " " + column.declaredType()).strip())
             .toList());
-    note("columns", types.columns());
+    note(
+        "columns",
+        types.columns().stream()
+            .map(column -> List.of(column.type(), column.nullability(), column.rowid()))
+            .toList());
     note("parameters", types.parameters());
     note("conversions", statement.mode().parameters());
     note("checks", statement.mode().checks());

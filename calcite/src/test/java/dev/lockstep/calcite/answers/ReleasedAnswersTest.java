@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Even the spelling of emitted SQL matters: an expression index serves only queries that are
  * translated alike, and a new leader translates an open transaction again.
  *
- * <p>For an intended difference, copy the new answer to a file in {@code differences}, below a
- * comment that gives the reason.
+ * <p>For an intended difference, copy the new answer from {@code target/answer-differences.txt} to
+ * a file in {@code differences}, below a comment that gives the reason.
  */
 final class ReleasedAnswersTest {
   @Test
@@ -36,6 +36,13 @@ final class ReleasedAnswersTest {
     }
 
     Map<String, String> actual = Answers.of(directory);
+
+    Files.write(
+        Path.of("target/answer-differences.txt"),
+        actual.values().stream()
+            .filter(answer -> !answer.equals(expected.get(statementOf(answer))))
+            .map(answer -> answer + "\n")
+            .toList());
 
     assertThat(actual.keySet()).hasSameElementsAs(expected.keySet());
     assertSoftly(
