@@ -194,8 +194,8 @@ final class Database implements AutoCloseable {
   private void note(String name, Object value) {
     String text = String.valueOf(value);
     if (!(value instanceof String)) {
-      // The release has no custom types.
-      text = text.replace(", custom=null", "");
+      // The release has no custom types, and no labels of another dialect.
+      text = text.replace(", custom=null", "").replace(", label=null", "");
       // The names of records and of their components are no part of the behaviour.
       text = text.replaceAll("[A-Z]\\w+\\[\\w+=", "[").replaceAll(", [a-z]\\w+=(?=.*])", ", ");
     }
