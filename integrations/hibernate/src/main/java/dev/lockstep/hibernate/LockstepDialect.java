@@ -10,7 +10,6 @@ import java.util.Calendar;
 import java.util.Date;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.function.Consumer;
@@ -61,6 +60,7 @@ public class LockstepDialect extends BaseDialect {
   // If Hibernate starts without a connection, the mode is unknown and both are false.
   private final boolean standardMode;
   private final boolean sqliteMode;
+  private final boolean actsAsPostgresql;
 
   /** The zone in which the driver stores a {@link java.sql.Timestamp}. */
   private final ZoneId connectionZone;
@@ -71,6 +71,7 @@ public class LockstepDialect extends BaseDialect {
   public LockstepDialect() {
     standardMode = false;
     sqliteMode = false;
+    actsAsPostgresql = false;
     connectionZone = ZoneOffset.UTC;
     HibernateVersion.check(false);
   }
@@ -78,18 +79,25 @@ public class LockstepDialect extends BaseDialect {
   /** Creates the dialect from the driver's database metadata. */
   public LockstepDialect(DialectResolutionInfo info) {
     super(info);
-    if (LockstepDialectResolver.actsAsPostgresql(info)) {
-      // This dialect converts between zones itself, and the session would convert once more.
-      // After an exception, Hibernate would create the dialect without the metadata.
-      throw new ServiceConfigurationError(
-          "LockstepDialect does not work with dialect=postgresql; remove the setting"
-              + " hibernate.dialect, so that Hibernate uses its PostgreSQLDialect");
-    }
+    actsAsPostgresql = LockstepDialectResolver.actsAsPostgresql(info);
     String mode = clientInfo(info, "sqlMode", "unknown");
     standardMode = mode.equals("standard");
     sqliteMode = mode.equals("sqlite");
     connectionZone = ZoneId.of(clientInfo(info, "timeZone", "UTC"));
     HibernateVersion.check(standardMode);
+  }
+
+  /**
+   * Refuses a connection with {@code dialect=postgresql}. This dialect converts between zones
+   * itself, and the session would convert once more. The constructor cannot refuse it, because
+   * Hibernate would then use the other constructor.
+   */
+  void checkConnection() {
+    if (actsAsPostgresql) {
+      throw new IllegalStateException(
+          "LockstepDialect does not work with dialect=postgresql; remove the setting"
+              + " hibernate.dialect, so that Hibernate uses its PostgreSQLDialect");
+    }
   }
 
   boolean hasSeenDatabase() {

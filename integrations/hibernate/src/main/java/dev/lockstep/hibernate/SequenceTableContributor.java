@@ -28,7 +28,8 @@ public final class SequenceTableContributor implements AdditionalMappingContribu
       ResourceStreamLocator resources,
       MetadataBuildingContext context) {
     Dialect dialect = mappings.getDatabase().getDialect();
-    if (dialect instanceof LockstepDialect) {
+    if (dialect instanceof LockstepDialect own) {
+      own.checkConnection();
       // Defer the work to Hibernate's second mapping pass, so that it also covers entities added by
       // other mapping contributors.
       mappings.addSecondPass(
