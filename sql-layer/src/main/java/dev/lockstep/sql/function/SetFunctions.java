@@ -33,6 +33,12 @@ public final class SetFunctions {
               Stream.of(
                   new SetFunction("generate_series", List.of("generate_series"), SERIES),
                   subscripts("$1", 1),
+                  // A function of information_schema, with which tools list the keys of an index.
+                  SetFunction.each(
+                      "_pg_expandarray",
+                      "lockstep_unnest($1)",
+                      SetFunction.column("x", "lockstep_element(lockstep_set, value)"),
+                      SetFunction.column("n", "CAST(key + 1 AS INTEGER)")),
                   SetFunction.each(
                       "regexp_matches",
                       "lockstep_regexp_all_matches($*)",
@@ -56,8 +62,8 @@ public final class SetFunctions {
         "generate_subscripts",
         List.of("generate_subscripts"),
         ("SELECT CAST(lockstep_number - 1 + %s AS INTEGER) AS c1, CAST(lockstep_number AS BIGINT)"
-             + " AS ordinal FROM generate_series(1, array_length(%s, $2)) AS lockstep_numbers"
-             + " (lockstep_number)")
+                + " AS ordinal FROM generate_series(1, array_length(%s, $2)) AS lockstep_numbers"
+                + " (lockstep_number)")
             .formatted(first, array));
   }
 

@@ -38,6 +38,9 @@ final class ClassViews {
         .bool("relispartition", relation -> false)
         .oid("reltype", each -> each.kind().matches("[rv]") ? each.oid() : Oids.NONE)
         .oid("relam", each -> each.kind().equals("i") ? KeyViews.METHOD : Oids.NONE)
+        // These are the estimates of a relation that has never been analyzed.
+        .number("reltuples", relation -> -1)
+        .number("relpages", relation -> 0)
         .bool("relrowsecurity", relation -> false);
   }
 

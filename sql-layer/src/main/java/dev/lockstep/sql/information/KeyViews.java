@@ -105,6 +105,7 @@ final class KeyViews {
         .oid("indrelid", index -> Oids.of(index.table()))
         .bool("indisunique", DescribedIndex::unique)
         .bool("indisprimary", DescribedIndex::primary)
+        .bool("indisclustered", index -> false)
         .bool("indisvalid", index -> true)
         .number("indnatts", index -> index.keys().size())
         .number("indnkeyatts", index -> index.keys().size())

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class Vectors {
   private static final Set<String> COLUMNS = Set.of("indkey", "indoption");
   private static final Set<String> WITHOUT_SUBSCRIPTS =
-      Set.of("unnest", "array_length", "cardinality", "array_to_string");
+      Set.of("unnest", "_pg_expandarray", "array_length", "cardinality", "array_to_string");
   private static final String ARRAY = "CAST(string_to_array(%s, ' ') AS SMALLINT[])";
 
   /** Replaces {@code generate_subscripts} for a vector. */
