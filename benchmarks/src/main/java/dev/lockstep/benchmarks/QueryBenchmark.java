@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     showDefaultValues = true,
     description = "Compares one node with PostgreSQL. Exits with 1 if a result differs or fails.")
 public final class QueryBenchmark implements Callable<Integer> {
-  @Parameters(paramLabel = "SUITE", description = "shop or tpch.")
+  @Parameters(paramLabel = "SUITE", description = "shop, libraries or tpch.")
   private List<Suite> suites = List.of(Suite.values());
 
   @Option(

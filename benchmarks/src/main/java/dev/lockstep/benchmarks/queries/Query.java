@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -18,7 +19,8 @@ import java.util.regex.Pattern;
  */
 public record Query(String name, String sql, List<String> parameters) {
   private static final Pattern WRITE =
-      Pattern.compile("^(INSERT|UPDATE|DELETE|MERGE)\\b|\\bFOR UPDATE\\b");
+      Pattern.compile(
+          "^(INSERT|UPDATE|DELETE|MERGE)\\b|\\bFOR UPDATE\\b", Pattern.CASE_INSENSITIVE);
 
   /** Reads lines of the form {@code name | SQL | parameter ; parameter}. */
   public static List<Query> parseAll(String text) {
@@ -43,7 +45,7 @@ public record Query(String name, String sql, List<String> parameters) {
 
   /** Whether the order of the rows is part of the result. */
   boolean isOrdered() {
-    int order = sql.lastIndexOf("ORDER BY");
+    int order = sql.toUpperCase(Locale.ROOT).lastIndexOf("ORDER BY");
     String rest = sql.substring(Math.max(order, 0));
     return order >= 0 && count(rest, '(') == count(rest, ')');
   }

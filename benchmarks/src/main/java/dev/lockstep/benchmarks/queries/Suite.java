@@ -14,6 +14,9 @@ import java.util.List;
 /** Tables, and the statements that are timed on them. */
 public enum Suite {
   SHOP,
+
+  /** The shop's tables, with statements as libraries and reports write them. */
+  LIBRARIES,
   TPCH;
 
   /** Creates and fills the tables, unless an earlier run has done that. */
@@ -26,7 +29,7 @@ public enum Suite {
         }
       }
       switch (this) {
-        case SHOP -> Shop.load(connection, scale);
+        case SHOP, LIBRARIES -> Shop.load(connection, scale);
         case TPCH -> Tpch.load(connection, scale);
       }
       statement.execute("VACUUM ANALYZE");
@@ -37,6 +40,7 @@ public enum Suite {
   public List<Query> queries() {
     return switch (this) {
       case SHOP -> Query.parseAll(resource("queries/shop.txt"));
+      case LIBRARIES -> Query.parseAll(resource("queries/libraries.txt"));
       case TPCH -> Tpch.queries();
     };
   }

@@ -38,8 +38,13 @@ public final class PlanNames {
   @Nullable CatalogTable tableOf(PlanStep.Access access) throws SQLException {
     List<String> names =
         access.index() == null
-            ? readsOf(access).stream().map(read -> SqlNames.lower(read.table())).distinct().toList()
+            ? List.of()
             : texts("SELECT tbl_name FROM sqlite_schema WHERE name = ?", access.index());
+    // An index that is being tried exists only in the copy of the schema.
+    if (names.isEmpty()) {
+      names =
+          readsOf(access).stream().map(read -> SqlNames.lower(read.table())).distinct().toList();
+    }
     if (names.size() > 1) {
       return null;
     }

@@ -24,6 +24,8 @@ public final class PlanWords {
       List.of(
           new Wording("SCAN .*", "Values"),
           new Wording("USE TEMP B-TREE FOR .* OF (ORDER BY)", "Incremental Sort for $1"),
+          new Wording(
+              "USE TEMP B-TREE FOR .*\\((ORDER BY|DISTINCT)\\)", "Sort for $1 in an aggregate"),
           new Wording("USE TEMP B-TREE FOR (.*)", "Sort for $1"),
           new Wording("CORRELATED .*SUBQUERY.*", "Subquery, run for each row"),
           new Wording("(?:SCALAR|LIST) SUBQUERY.*", "Subquery, run once"),
@@ -47,7 +49,10 @@ public final class PlanWords {
   private static final Pattern GENERATED =
       Pattern.compile("\\((?:subquery|join)-\\d+\\)|\\blockstep_\\w+|\\$\\w+");
 
-  private static final Pattern COMPARED = Pattern.compile("([=<>]+)(\\?|\\(\\?)");
+  /** SQLite writes {@code >} also for {@code >=}. The latter is true of the rows in both cases. */
+  private static final Pattern COMPARED = Pattern.compile("(?:([<>])|=)(\\?|\\(\\?)");
+
+  private static final String EXPRESSION = "(expression)";
   private static final String INDENT = "  ";
 
   private final PlanNames names;
@@ -84,20 +89,30 @@ public final class PlanWords {
 
   private void addAccess(String indent, PlanStep.Access access) throws SQLException {
     CatalogTable table = names.tableOf(access);
-    String alias = withoutGeneratedNames(access.name());
+    String alias =
+        access.name().equals("json_each") ? "a list" : withoutGeneratedNames(access.name());
     boolean showsAlias =
         table != null && alias.equals(access.name()) && !SqlNames.same(alias, table.name());
     String name = table == null ? alias : table.name() + (showsAlias ? " " + alias : "");
     lines.add(indent + method(access, table) + " on " + name);
-    if (access.terms() != null) {
-      lines.add(indent + INDENT + "Index Cond: " + terms(access.terms(), table));
+    String terms = access.terms() == null ? null : terms(access.terms(), table);
+    if (terms != null) {
+      lines.add(indent + INDENT + "Index Cond: " + terms);
     }
     List<TableRead> reads = names.readsOf(access);
-    if (access.readsAllRows() && reads.size() == 1) {
-      for (Filter filter : reads.get(0).filters()) {
+    for (Filter filter : reads.size() == 1 ? reads.get(0).filters() : List.<Filter>of()) {
+      if (terms == null || access.readsAllRows() || !maySearchFor(terms, filter)) {
         lines.add(indent + INDENT + "Filter: " + oneLine(filter.text()));
       }
     }
+  }
+
+  /** Whether the search of an index may stand for a condition, judging by its columns. */
+  private static boolean maySearchFor(String terms, Filter filter) {
+    List<String> words = List.of(SqlNames.lower(terms).split("[ ,()]+", -1));
+    return terms.contains(EXPRESSION)
+        || (!filter.columns().isEmpty()
+            && filter.columns().stream().map(SqlNames::lower).allMatch(words::contains));
   }
 
   private String method(PlanStep.Access access, @Nullable CatalogTable table) throws SQLException {
@@ -107,6 +122,9 @@ public final class PlanWords {
       return "Temporary Index";
     } else if (access.method() == PlanStep.Method.SCAN && access.index() == null) {
       return table == null ? "Scan" : "Seq Scan";
+    } else if (access.index() == null && access.terms() == null) {
+      // SQLite calls this a search even if it reads all rows.
+      return "Scan for min or max";
     }
     return (access.isCovering() ? "Index Only Scan" : "Index Scan")
         + (table == null ? "" : " using " + names.ofIndex(table, access.index()));
@@ -122,8 +140,9 @@ public final class PlanWords {
                 .findFirst()
                 .orElse("rowid");
     return COMPARED
-        .matcher(terms.replace("<expr>", "(expression)"))
-        .replaceAll(" $1 $2")
+        .matcher(terms.replace("<expr>", EXPRESSION))
+        .replaceAll(" $1= $2")
+        .replaceAll("\\bANY\\((.*?)\\)", "each $1")
         .replaceAll("\\browid\\b", Matcher.quoteReplacement(key));
   }
 

@@ -57,13 +57,18 @@ final class TableConditions {
     List<Filter> filters =
         conjuncts.stream()
             .filter(this::readsOnlyTable)
-            .map(
-                each ->
-                    new Filter(
-                        each.place().in(sql), columnsIn(each).stream().map(Bound::name).toList()))
+            .map(each -> new Filter(each.place().in(sql), columnsOutsideSubqueries(each)))
             .toList();
     List<String> sortKeys = sortKeys();
     return new TableRead(table, alias, filters, indexes(sortKeys), !sortKeys.isEmpty());
+  }
+
+  /** A subquery searches its own tables for the columns of the outer row. */
+  private List<String> columnsOutsideSubqueries(Bound condition) {
+    return columnsIn(condition).stream()
+        .filter(column -> condition.contains(column::equals))
+        .map(Bound::name)
+        .toList();
   }
 
   /** Proposes the equalities with the order, then with a range, and then each key alone. */
@@ -101,7 +106,7 @@ final class TableConditions {
   private Stream<Key> keysOf(Bound test) {
     boolean compares =
         test.form() == Form.COMPARISON || test.form() == Form.LIKE || test.name().equals("ISNULL");
-    if (!compares || !isWritten(test)) {
+    if (!compares || !isWritten(test) || hasNoRange(test)) {
       return Stream.empty();
     }
     List<Bound> own = test.operands().stream().filter(side -> !columnsIn(side).isEmpty()).toList();
@@ -109,6 +114,14 @@ final class TableConditions {
         ? Stream.of(
             new Key(keyText(own.get(0)), EQUALITIES.contains(test.name()), !readsOnlyTable(test)))
         : Stream.empty();
+  }
+
+  /** Whether the matches of a test lie all over an index. */
+  private static boolean hasNoRange(Bound test) {
+    return test.name().matches("<>|!=|NOT .*")
+        || (test.form() == Form.LIKE
+            && test.operand(1).literal() instanceof String pattern
+            && pattern.startsWith("%"));
   }
 
   private List<String> sortKeys() {

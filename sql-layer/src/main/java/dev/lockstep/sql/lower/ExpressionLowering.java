@@ -331,7 +331,11 @@ final class ExpressionLowering {
       return result.with(
           "CASE WHEN NOT (%s) THEN 0 ELSE 1 END".formatted(result.sql()), node.type());
     }
-    return new IndexedExpression(context, this).asCondition(result);
+    Operand condition = new IndexedExpression(context, this).asCondition(result);
+    return width == 1
+        ? new DateRange(context, this)
+            .around(condition, rows.stream().map(row -> row.values().get(0)).toList())
+        : condition;
   }
 
   /**

@@ -7,6 +7,7 @@ public enum RewriteRule {
   OPTIONAL_FILTER("searches for a filter that its parameter has not switched off"),
   PREFIX_RANGE("searches for the prefix of a computed pattern"),
   KEYSET_BOUND("starts a page where the one before has ended"),
+  DATE_RANGE("limits a column to the days around the day, month or year that is compared"),
   IMPLIED_FILTER("filters each table by what an OR over several tables implies"),
   INDEXED_EXPRESSION("spells an expression as an index stores it"),
   SORTED_PREFIX("finds the first rows in an index that sorts NULL or a key otherwise"),

@@ -34,6 +34,6 @@ public record PlanRequest(
       List<String> indexes,
       boolean isSortedAndLimited) {}
 
-  /** A condition as the user wrote it, with the columns that it reads. */
+  /** A condition as the user wrote it, with the columns that it reads outside subqueries. */
   public record Filter(String text, List<String> columns) {}
 }

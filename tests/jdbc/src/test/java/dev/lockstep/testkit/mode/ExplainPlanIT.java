@@ -98,6 +98,36 @@ final class ExplainPlanIT {
   }
 
   @Test
+  void noHintRepeatsAnIndexOrBlamesASubquery() throws SQLException {
+    for (String clauses :
+        List.of(
+            "WHERE c.name LIKE '%1' ORDER BY c.email LIMIT 5",
+            "WHERE NOT EXISTS (SELECT 1 FROM country WHERE code = c.email)")) {
+      assertThat(sql.run("EXPLAIN SELECT * FROM customer c " + clauses))
+          .noneMatch(line -> line.startsWith("Hint"));
+    }
+  }
+
+  @Test
+  void searchShowsItsBoundsAndTheConditionsThatRemain() throws SQLException {
+    assertThat(sql.run("EXPLAIN SELECT * FROM orders WHERE id BETWEEN 1 AND 5 AND status = 'a'"))
+        .containsExactly(
+            "Index Scan using orders_pkey on orders",
+            "  Index Cond: id >= ? AND id <= ?",
+            "  Filter: status = 'a'");
+  }
+
+  @Test
+  void stepsNameNothingThatTheStatementDoesNotUse() throws SQLException {
+    assertThat(sql.run("EXPLAIN SELECT max(due) FROM orders"))
+        .containsExactly("Scan for min or max on orders");
+    assertThat(sql.run("EXPLAIN SELECT jsonb_agg(code ORDER BY name) FROM country"))
+        .contains("Sort for ORDER BY in an aggregate");
+    assertThat(sql.run("EXPLAIN SELECT * FROM orders WHERE id = ANY (?)", "{1,2}"))
+        .contains("  Function Scan on a list");
+  }
+
+  @Test
   void smallTablesAndWholeReadsGetNoHint() throws SQLException {
     assertThat(sql.run("EXPLAIN SELECT * FROM country WHERE code = 'de'"))
         .containsExactly("Seq Scan on country", "  Filter: code = 'de'");

@@ -20,6 +20,9 @@ import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +52,13 @@ final class Database implements AutoCloseable {
     writer.beginStatement(0, 0, 0);
     SqlMode.markStandard(writer.connection());
     writer.control("BEGIN");
+  }
+
+  void setZone(ZoneId zone) throws SQLException {
+    writer.setZone(
+        zone.equals(ZoneOffset.UTC)
+            ? null
+            : second -> zone.getRules().getOffset(Instant.ofEpochSecond(second)).getTotalSeconds());
   }
 
   /** Runs a statement, and keeps its changes. */

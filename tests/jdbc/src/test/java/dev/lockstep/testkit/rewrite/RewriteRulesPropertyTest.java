@@ -6,7 +6,11 @@ import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.testkit.rewrite.Cases.Case;
 import dev.lockstep.testkit.rewrite.Database.Outcome;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class RewriteRulesPropertyTest {
   private static final Set<RewriteRule> ALL = EnumSet.allOf(RewriteRule.class);
+  private static final List<ZoneId> ZONES =
+      List.of(ZoneOffset.UTC, ZoneOffset.MAX, ZoneOffset.MIN, ZoneId.of("Europe/Berlin"));
 
   @Test
   void rulesChangeNoResult(@TempDir Path directory) throws Exception {
@@ -27,11 +33,14 @@ final class RewriteRulesPropertyTest {
       for (Case step : cases.setup()) {
         database.run(step.sql(), step.row());
       }
+      Random random = new Random(seed);
       for (Case asked : cases.statements(Integer.getInteger("lockstep.rewrite.rounds", 10))) {
+        ZoneId zone = ZONES.get(random.nextInt(ZONES.size()));
+        database.setZone(zone);
         try {
           applied.addAll(compare(database, asked));
         } catch (Exception | AssertionError e) {
-          throw new AssertionError("seed " + seed + ": " + asked, e);
+          throw new AssertionError("seed " + seed + ", in " + zone + ": " + asked, e);
         }
       }
     }
