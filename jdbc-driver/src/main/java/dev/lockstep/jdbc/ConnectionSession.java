@@ -39,6 +39,9 @@ final class ConnectionSession {
   private final List<Mark> savepoints = new ArrayList<>();
   private volatile SettingScopes settings = SettingScopes.NONE;
 
+  /** What the URL's {@code options} have set. A reset returns to these values. */
+  private SettingScopes defaults = SettingScopes.NONE;
+
   /** The settings before the transaction's first change; null if it has made none. */
   private SettingScopes beforeTransaction;
 
@@ -74,7 +77,17 @@ final class ConnectionSession {
     first.forEach((name, value) -> properties.put(SessionSettings.PROPERTY_PREFIX + name, value));
   }
 
-  /** Returns the settings that differ from those of a new connection. */
+  /** Makes the present settings those of a new connection. */
+  void keepAsDefaults() {
+    defaults = settings;
+  }
+
+  /** Returns the value to which a reset returns, or null if the node knows it. */
+  String defaultOf(String name) {
+    return defaults.current().get(name);
+  }
+
+  /** Returns the settings that differ from those of the greeting. */
   SessionSettings changed() {
     followConflict();
     return settings.current();
@@ -111,7 +124,7 @@ final class ConnectionSession {
   }
 
   void resetAll(boolean inTransaction) {
-    change(settings.withAllReset(), inTransaction);
+    change(settings.rolledBackTo(defaults), inTransaction);
   }
 
   private void change(SettingScopes next, boolean inTransaction) {
@@ -178,7 +191,7 @@ final class ConnectionSession {
 
   /** Returns to the state of a new connection. Call between transactions. */
   void discard() throws SQLException {
-    settings = SettingScopes.NONE;
+    settings = defaults;
     locks.unlockAll();
   }
 }

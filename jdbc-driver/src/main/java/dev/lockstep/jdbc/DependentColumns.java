@@ -82,6 +82,9 @@ final class DependentColumns {
     int rank = NUMBERS.indexOf(type.startsWith("DECIMAL") ? "NUMERIC" : type);
     if (type.equals(ANY)) {
       return bound;
+    } else if (type.equals("DATE")) {
+      // The only such result is a date minus the parameter.
+      return bound.equals("DATE") ? "INTEGER" : NUMBERS.contains(bound) ? type : ANY;
     } else if (rank < 0 || NUMBERS.indexOf(bound) <= rank) {
       return type;
     }

@@ -135,7 +135,6 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
     clientInfo.reset();
     schema.reset();
-    runOpeningStatements();
     warnings = null;
   }
 
@@ -145,6 +144,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
         statement.execute(sql);
       }
     }
+    session.keepAsDefaults();
   }
 
   /** Returns the zone that SET TIME ZONE changes, or null without the dialect of PostgreSQL. */
@@ -196,6 +196,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       return control(control, request);
     }
     explicit.checkNotLost();
+    client.advisoryLocks().confirm(request.timeoutMillis());
     Execution ofSession = sessionRunner.execute(request);
     if (ofSession != null) {
       return ofSession;

@@ -212,7 +212,7 @@ final class SessionRunner {
     } else if (name.startsWith("lockstep.")) {
       throw DriverSqlState.INVALID_ARGUMENT.exception("the setting " + name + " cannot be changed");
     }
-    String shown = value == null ? null : canonical(name, value);
+    String shown = value == null ? session.defaultOf(name) : canonical(name, value);
     session.set(name, shown, isLocal, connection.isTransactional());
     return shown;
   }

@@ -39,8 +39,4 @@ record SettingScopes(SessionSettings ofSession, SessionSettings current) {
     }
     return result;
   }
-
-  SettingScopes withAllReset() {
-    return rolledBackTo(NONE);
-  }
 }

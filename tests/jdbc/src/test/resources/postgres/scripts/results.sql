@@ -74,3 +74,8 @@ SELECT id FROM tag LIMIT ? OFFSET ?
 ? null
 > id serial
 > 1
+SELECT DATE '2026-02-01' - ? AS earlier, DATE '2026-02-01' - ? AS days
+? integer 1
+? date 2026-01-01
+> earlier date | days int4
+> 2026-01-31 | 31

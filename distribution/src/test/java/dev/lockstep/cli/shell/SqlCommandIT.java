@@ -182,6 +182,29 @@ final class SqlCommandIT {
   }
 
   @Test
+  void rowsGoOutAndInAgainInASessionWithATimeZone() throws Exception {
+    String script =
+        """
+        SET TIME ZONE 'Asia/Tokyo';
+        CREATE TABLE a (at TIMESTAMPTZ, noted TIMESTAMP, ats TIMESTAMPTZ[], b BOOLEAN, j JSONB,
+          raw BYTEA, d DATE, t TIME, n NUMERIC(6, 2), u UUID);
+        CREATE TABLE b (LIKE a);
+        INSERT INTO a VALUES ('2026-02-01 00:30:00.25', '2026-02-01 00:30', '{"2026-02-01 00:30"}',
+          TRUE, '{"k": 1}', '\\x00ff', '2026-02-01', '10:00', 1.5, gen_random_uuid());
+        \\export %1$s SELECT * FROM a
+        \\import %1$s b
+        SELECT 'equal: ' || count(*) AS n FROM a NATURAL JOIN b;
+        """
+            .formatted(directory.resolve("zoned.csv"));
+    try (LocalCluster node = LocalCluster.start(directory.resolve("zoned"), 1)) {
+      Run run = run("sql", node.jdbcUrl() + "?dialect=postgresql", "-c", script);
+
+      assertThat(run.err()).isEmpty();
+      assertThat(run.out()).contains("equal: 1");
+    }
+  }
+
+  @Test
   void wrongFilesAreToldWithTheirLine() throws IOException {
     sql("-c", "CREATE TABLE strict (id INTEGER PRIMARY KEY, name TEXT NOT NULL)");
 

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.StatementCall;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,7 +28,11 @@ public final class AdvisoryLocks {
 
   private static final String PREFIX = "advisory:";
   private static final int LONGEST_WAIT_MILLIS = 3_600_000;
-  private static final int RELEASED_AT_ONCE_MAX = 100;
+  private static final int AT_ONCE_MAX = 100;
+
+  /** Gives 1 if the session has the lock, and changes nothing. */
+  private static final String IS_HELD =
+      "CASE WHEN lockstep_unlock(?) = 1 THEN lockstep_lock(?, 0) ELSE 0 END";
 
   private final ClusterClient client;
 
@@ -36,6 +41,9 @@ public final class AdvisoryLocks {
 
   /** The locks that end with the transaction, oldest first. */
   private final List<String> ofTransaction = new ArrayList<>();
+
+  /** When the cluster last showed that it has the session's locks. */
+  private long confirmedNanos;
 
   AdvisoryLocks(ClusterClient client) {
     this.client = client;
@@ -62,11 +70,32 @@ public final class AdvisoryLocks {
       return false;
     }
     if (!endsWithTransaction) {
+      confirmedNanos = ofSession.isEmpty() ? System.nanoTime() : confirmedNanos;
       ofSession.merge(key, 1, Integer::sum);
     } else if (!ofTransaction.contains(key)) {
       ofTransaction.add(key);
     }
     return true;
+  }
+
+  /**
+   * Closes the connection if a lock of the session has expired and gone to another. In PostgreSQL a
+   * live connection is the proof of its locks, and applications elect their leaders by that. Asks
+   * the cluster at most twice in a lease.
+   *
+   * @param timeoutMillis the statement's timeout, or 0
+   */
+  public void confirm(int timeoutMillis) throws SQLException {
+    long now = System.nanoTime();
+    if (ofSession.isEmpty() || now - confirmedNanos < LockLeases.shared().halfLeaseNanos()) {
+      return;
+    }
+    if (!areDone(IS_HELD, 2, List.copyOf(ofSession.keySet()), timeoutMillis)) {
+      client.close();
+      throw DriverSqlState.CONNECTION_FAILED.exception(
+          "an advisory lock of this session has expired, so the connection is closed");
+    }
+    confirmedNanos = now;
   }
 
   private boolean holds(String key) {
@@ -131,19 +160,12 @@ public final class AdvisoryLocks {
     }
   }
 
-  /** Releases those of the locks that have no hold left. Returns false if the first had expired. */
+  /** Releases those of the locks that have no hold left. Returns false if one had expired. */
   private boolean release(Collection<String> keys) throws SQLException {
-    List<String> names = keys.stream().filter(key -> !holds(key)).map(PREFIX::concat).toList();
+    List<String> free = keys.stream().filter(key -> !holds(key)).toList();
     boolean wasInterrupted = Thread.interrupted();
     try {
-      boolean wasHeld = true;
-      for (int start = 0; start < names.size(); start += RELEASED_AT_ONCE_MAX) {
-        List<String> part =
-            names.subList(start, Math.min(names.size(), start + RELEASED_AT_ONCE_MAX));
-        String calls = String.join(", ", Collections.nCopies(part.size(), "lockstep_unlock(?)"));
-        wasHeld &= isDone("SELECT " + calls, 0, part.toArray());
-      }
-      return wasHeld;
+      return areDone("lockstep_unlock(?)", 1, free, 0);
     } catch (SQLException e) {
       giveUp(e);
       throw e;
@@ -163,11 +185,28 @@ public final class AdvisoryLocks {
     client.close();
   }
 
+  /** Evaluates an expression for each lock, whose name is the value of all its parameters. */
+  private boolean areDone(String expression, int parameters, List<String> keys, int timeoutMillis)
+      throws SQLException {
+    boolean all = true;
+    for (int start = 0; start < keys.size(); start += AT_ONCE_MAX) {
+      List<String> part = keys.subList(start, Math.min(keys.size(), start + AT_ONCE_MAX));
+      Object[] names =
+          part.stream()
+              .flatMap(key -> Collections.nCopies(parameters, PREFIX + key).stream())
+              .toArray();
+      String columns = String.join(", ", Collections.nCopies(part.size(), expression));
+      all &= isDone("SELECT " + columns, timeoutMillis, names);
+    }
+    return all;
+  }
+
   private boolean isDone(String sql, int timeoutMillis, Object... parameters) throws SQLException {
     StatementCall call = new StatementCall(sql, List.<Object[]>of(parameters));
     ExecutionRequest request =
         new ExecutionRequest(
             false, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, timeoutMillis, List.of(call));
-    return Long.valueOf(1).equals(client.executeAtNode(request, false).firstRow()[0]);
+    return Arrays.stream(client.executeAtNode(request, false).firstRow())
+        .allMatch(Long.valueOf(1)::equals);
   }
 }

@@ -502,6 +502,9 @@ public final class ClusterClient implements AutoCloseable {
     try {
       locked = lock.tryLock(limitMillis, TimeUnit.MILLISECONDS);
       // A connection that is busy with another thread's long request counts as alive.
+      if (locked && !closed.get()) {
+        advisoryLocks.confirm(limitMillis);
+      }
       return !closed.get()
           && (!locked || LivenessCheck.answersUntil(links, options.readTarget(), deadline));
     } catch (InterruptedException e) {

@@ -55,6 +55,11 @@ final class LockLeases {
     return former;
   }
 
+  /** Returns half a lease: a lock that was confirmed this long ago is still safe for as long. */
+  long halfLeaseNanos() {
+    return 2 * periodNanos;
+  }
+
   /** Starts renewing the connection's session. */
   void hold(ClusterClient client) {
     lock.lock();

@@ -83,14 +83,17 @@ record ForeignKey(
     return new Violation.Key(definition, ordinal, byParent);
   }
 
-  /** Returns the condition that a row, which goes by the child's name, refers to no parent. */
+  /**
+   * Returns the condition that a row, which goes by the child's name, refers to no parent. As in
+   * SQLite's own check, the child's affinity is dropped, so that the parent's index always serves.
+   */
   String isOrphan() {
     String row = Words.name(child());
     StringJoiner condition = new StringJoiner(" AND ");
     columns.forEach(column -> condition.add(row + "." + Words.name(column) + " NOT NULL"));
     return condition
         + " AND NOT EXISTS (SELECT 1 FROM main.%s AS lockstep_parent WHERE %s)"
-            .formatted(Words.name(parent), joins(row));
+            .formatted(Words.name(parent), joins("+" + row));
   }
 
   /** Returns the query for the rowids of the children of the parent with a given rowid. */

@@ -108,18 +108,20 @@ public final class AccessStatements {
     return sql + " WHERE iif(" + matches + ", 1, lockstep_error(" + literal(error) + "))";
   }
 
-  static AnalyzedStatement analyze(Connection connection, StatementShape shape)
+  static AnalyzedStatement analyze(Connection connection, Catalog catalog, StatementShape shape)
       throws StatementException, SQLException {
     return analyze(
-        new SqlParser(shape.sql(), Dialect.EXTENDED).parseStatement(), connection, shape);
+        new SqlParser(shape.sql(), Dialect.EXTENDED).parseStatement(), connection, catalog, shape);
   }
 
   private static AnalyzedStatement analyze(
-      StatementTree tree, Connection connection, StatementShape shape)
+      StatementTree tree, Connection connection, Catalog catalog, StatementShape shape)
       throws StatementException, SQLException {
     if (tree instanceof AccessCommand.InPart part) {
-      AnalyzedStatement change = analyze(part.command(), connection, shape);
-      return change.withMode(change.mode().withWarnings(part.warnings()), List.of());
+      return warning(analyze(part.command(), connection, catalog, shape), part.warnings());
+    } else if (tree instanceof AccessCommand.InSchemas named) {
+      List<String> warnings = checkSchemas(named.schemas(), catalog);
+      return warning(analyze(named.command(), connection, catalog, shape), warnings);
     } else if (tree instanceof AccessCommand.SequenceRights rights) {
       return new SequenceGrants(connection).of(rights);
     } else if (tree instanceof AccessCommand.DefaultRights rights) {
@@ -140,6 +142,32 @@ public final class AccessStatements {
       return tableRights(rights, connection);
     }
     return setting((AccessCommand.Setting) tree);
+  }
+
+  private static AnalyzedStatement warning(AnalyzedStatement change, List<String> warnings) {
+    return warnings.isEmpty()
+        ? change
+        : change.withMode(change.mode().withWarnings(warnings), List.of());
+  }
+
+  /**
+   * Rights that were meant for another schema would open this one's tables. PostgreSQL's dialect
+   * refuses that. Other clients have always been able to name any schema, and get a warning.
+   */
+  private static List<String> checkSchemas(List<String> schemas, Catalog catalog)
+      throws StatementException {
+    for (String schema : schemas) {
+      if (catalog.isThisSchema(schema)) {
+        continue;
+      } else if (catalog.dialect().isPostgresql()) {
+        throw Refusal.of(
+            SqlState.INVALID_SCHEMA_NAME,
+            "rights are kept only for the schema %s, and not for %s"
+                .formatted(catalog.schemaName(), schema));
+      }
+      return List.of("the name " + schema + " is ignored: this applies to the only schema");
+    }
+    return List.of();
   }
 
   /** The leader carries the command out, because it must ask the nodes. The SQL only fails. */

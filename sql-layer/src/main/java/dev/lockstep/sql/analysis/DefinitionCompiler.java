@@ -193,7 +193,7 @@ final class DefinitionCompiler {
                 sql, table, query.sql(), query.mode().resultTypes(), query.mode().description());
     return List.of(
         compiler.compile(StatementShape.of(parts.get(0))).withPlain(whole.plain()),
-        AnalyzedStatement.ofDefinition(parts.get(1)));
+        AnalyzedStatement.ofDefinition(parts.get(1), whole.usesSettings()));
   }
 
   private AnalyzedStatement compileLowered(String lowered, String written)

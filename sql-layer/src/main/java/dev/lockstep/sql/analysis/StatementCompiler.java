@@ -106,7 +106,7 @@ public final class StatementCompiler {
     } else if (ExplainLockstep.isMeantBy(shape)) {
       return List.of(new ExplainLockstep(connection, this, sqlite.virtualTables()).analyze(shape));
     } else if (AccessStatements.isMeantBy(shape)) {
-      return guarded(mode.withSwitch(AccessStatements.analyze(connection, shape)));
+      return guarded(mode.withSwitch(AccessStatements.analyze(connection, mode.catalog(), shape)));
     } else if (FeedStatement.isMeantBy(sql)) {
       TextRules.check(shape);
       FeedStatement.parse(sql);

@@ -88,7 +88,10 @@ final class PostgresTypes {
         .filter(term -> term.form() == Form.PARAMETER)
         .forEach(term -> parameters.add(Integer.valueOf(term.name())));
     terms.removeIf(term -> term.form() == Form.PARAMETER || term.is(Kind.NULL));
-    if (parameters.isEmpty() || !terms.stream().allMatch(term -> term.type().isNumber())) {
+    if (parameters.size() == 1 && terms.size() == 1 && terms.get(0).is(Kind.DATE)) {
+      // In due - ?, the parameter may be a date or a number of days.
+      return ValueType.declared("DATE?" + parameters.iterator().next());
+    } else if (parameters.isEmpty() || !terms.stream().allMatch(term -> term.type().isNumber())) {
       return ofFixed(column);
     }
     String narrowest =

@@ -205,7 +205,16 @@ public record AnalyzedStatement(
    * translated ALTER TABLE. Does not compile the SQL.
    */
   public static AnalyzedStatement ofDefinition(String sql) {
-    return new StatementBuilder(sql, StatementKind.DDL).writes(true).dates(DateUse.SESSION).build();
+    return ofDefinition(sql, false);
+  }
+
+  /** Like {@link #ofDefinition(String)}, for a step that may read settings through a view. */
+  public static AnalyzedStatement ofDefinition(String sql, boolean usesSettings) {
+    return new StatementBuilder(sql, StatementKind.DDL)
+        .writes(true)
+        .dates(DateUse.SESSION)
+        .usesSettings(usesSettings)
+        .build();
   }
 
   /**

@@ -16,6 +16,7 @@ public sealed interface AccessCommand extends StatementTree
         AccessCommand.SequenceRights,
         AccessCommand.DefaultRights,
         AccessCommand.InPart,
+        AccessCommand.InSchemas,
         AccessCommand.Setting,
         DatabaseCommand {
   /** CREATE USER or CREATE ROLE. */
@@ -76,6 +77,9 @@ public sealed interface AccessCommand extends StatementTree
 
   /** A command that gives fewer rights than its text asks for. */
   record InPart(AccessCommand command, List<String> warnings) implements AccessCommand {}
+
+  /** A command that names schemas, and would give or take rights in the only one. */
+  record InSchemas(AccessCommand command, List<String> schemas) implements AccessCommand {}
 
   /** ALTER DATABASE SET. */
   record Setting(String name, String value) implements AccessCommand {}

@@ -40,6 +40,9 @@ final class AccessParser {
   /** What the statement asks for in vain. None of it would restrict a user. */
   private final List<String> warnings = new ArrayList<>();
 
+  /** The schemas in which the statement gives or takes rights. */
+  private final List<String> schemas = new ArrayList<>();
+
   /** The statement's first words, with which its errors begin. */
   private final String title;
 
@@ -75,6 +78,7 @@ final class AccessParser {
           }
         };
     require(tokens.atEnd(), "nothing more");
+    command = schemas.isEmpty() ? command : new AccessCommand.InSchemas(command, schemas);
     return warnings.isEmpty() ? command : new AccessCommand.InPart(command, warnings);
   }
 
@@ -194,8 +198,9 @@ final class AccessParser {
           : new AccessCommand.Membership(grants, list(() -> name("a role")), grantees(grants));
     }
     List<String> privileges = privileges();
-    if (acceptKind("DATABASE") || acceptKind("SCHEMA")) {
-      return databaseRights(grants, only(ON_DATABASES, privileges));
+    boolean onSchema = acceptKind("SCHEMA");
+    if (onSchema || acceptKind("DATABASE")) {
+      return databaseRights(grants, onSchema, only(ON_DATABASES, privileges));
     } else if (acceptAll("SEQUENCES")) {
       return new AccessCommand.SequenceRights(
           grants, only(ON_SEQUENCES, privileges), List.of(), grantees(grants));
@@ -220,23 +225,22 @@ final class AccessParser {
   private boolean acceptAll(String kind) throws StatementException {
     boolean isAll = tokens.accept("ALL", kind);
     if (isAll) {
-      skipSchema();
+      acceptSchema();
     }
     return isAll;
   }
 
-  /** The names of databases and schemas are ignored, because a connection has one of each. */
-  private void skipSchema() throws StatementException {
+  private void acceptSchema() throws StatementException {
     if (tokens.accept("IN")) {
       expect("SCHEMA");
-      name("a schema");
+      schemas.add(name("a schema"));
     }
   }
 
   /** ALL does not grant CREATE, which unlike PostgreSQL's includes every table's rows. */
-  private AccessCommand databaseRights(boolean grants, List<String> privileges)
+  private AccessCommand databaseRights(boolean grants, boolean onSchema, List<String> privileges)
       throws StatementException {
-    name("a database");
+    String object = name(onSchema ? "a schema" : "a database");
     List<String> grantees = grantees(grants);
     boolean isAll = privileges.isEmpty();
     refuseUnless(
@@ -253,12 +257,15 @@ final class AccessParser {
                   + " you mean that, GRANT CREATE"
               : "only CREATE is revoked: every user may connect and use the schema");
     }
-    return new AccessCommand.CreateRight(
-        grants, privileges.contains("CREATE") || (isAll && !grants), grantees);
+    boolean hasCreate = privileges.contains("CREATE") || (isAll && !grants);
+    if (onSchema && hasCreate) {
+      schemas.add(object);
+    }
+    return new AccessCommand.CreateRight(grants, hasCreate, grantees);
   }
 
   private AccessCommand defaultRights() throws StatementException {
-    skipSchema();
+    acceptSchema();
     refuseUnless(
         tokens.accept("GRANT"),
         "ALTER DEFAULT PRIVILEGES takes neither FOR ROLE nor REVOKE; use GRANT or REVOKE … ON ALL"
@@ -309,7 +316,11 @@ final class AccessParser {
 
   private ObjectName table() throws StatementException {
     require(atName(), "a table");
-    return tokens.objectName(tokens::next);
+    ObjectName table = tokens.objectName(tokens::next);
+    if (table.schema() != null) {
+      schemas.add(table.schema());
+    }
+    return table;
   }
 
   private List<String> grantees(boolean grants) throws StatementException {

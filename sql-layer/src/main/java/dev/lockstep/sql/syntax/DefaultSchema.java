@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
 import dev.lockstep.sql.text.ClientTokens;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementShape;
 import dev.lockstep.sql.text.Words;
 import java.util.HashSet;
 import java.util.Set;
@@ -125,13 +126,26 @@ public final class DefaultSchema {
       }
     }
     try {
-      new LocalNames().statement(ParsedStatement.of(parsable.toString(), Dialect.EXTENDED).tree());
+      new LocalNames().collect(parsable.toString());
     } catch (StatementException | StackOverflowError reportedByTheCompiler) {
       qualifiers.clear();
     }
   }
 
   private final class LocalNames extends TreeWalker<RuntimeException> {
+    void collect(String sql) throws StatementException {
+      if (!WritingWith.isMeantBy(StatementShape.of(sql))) {
+        statement(ParsedStatement.of(sql, Dialect.EXTENDED).tree());
+        return;
+      }
+      WritingWith with = WritingWith.parse(sql);
+      for (WritingWith.Table table : with.tables()) {
+        commonTables.add(SqlNames.lower(table.name()));
+        statement(table.body().tree());
+      }
+      statement(with.main().tree());
+    }
+
     @Override
     protected void commonTable(CommonTable table) {
       commonTables.add(SqlNames.lower(table.name()));

@@ -22,9 +22,12 @@ public record WritingWith(boolean isRecursive, List<Table> tables, Piece main) {
    * A query or a change of rows.
    *
    * @param hasWith whether it begins with a WITH clause of its own
-   * @param sources the lower-case names in its FROM clauses, at any depth
+   * @param sources the lower-case names in its FROM clauses, at any depth, that could mean a common
+   *     table
+   * @param relations the same, and the names that have a schema
    */
-  public record Piece(Span span, StatementTree tree, boolean hasWith, Set<String> sources) {
+  public record Piece(
+      Span span, StatementTree tree, boolean hasWith, Set<String> sources, Set<String> relations) {
     public boolean writes() {
       return !(tree instanceof StatementTree.Read);
     }
@@ -96,7 +99,7 @@ public record WritingWith(boolean isRecursive, List<Table> tables, Piece main) {
     StatementTree tree = new ChangeParser(tokens, queries).queryOrChange();
     Sources sources = new Sources();
     sources.statement(tree);
-    return new Piece(tokens.since(start), tree, hasWith, sources.names);
+    return new Piece(tokens.since(start), tree, hasWith, sources.names, sources.relations);
   }
 
   /** Returns the SELECTs with a FROM clause that the main statement combines, as by UNION. */
@@ -107,7 +110,7 @@ public record WritingWith(boolean isRecursive, List<Table> tables, Piece main) {
         Sources sources = new Sources();
         sources.select(select);
         if (!select.from().isEmpty()) {
-          pieces.add(new Piece(select.span(), read, false, sources.names));
+          pieces.add(new Piece(select.span(), read, false, sources.names, sources.relations));
         }
       }
     }
@@ -116,11 +119,15 @@ public record WritingWith(boolean isRecursive, List<Table> tables, Piece main) {
 
   private static final class Sources extends TreeWalker<RuntimeException> {
     final Set<String> names = new HashSet<>();
+    final Set<String> relations = new HashSet<>();
 
     @Override
     protected void join(QueryTree.Join join) {
-      if (join.source() instanceof QueryTree.Named named && named.schema() == null) {
-        names.add(SqlNames.lower(named.name()));
+      if (join.source() instanceof QueryTree.Named named) {
+        relations.add(SqlNames.lower(named.name()));
+        if (named.schema() == null) {
+          names.add(SqlNames.lower(named.name()));
+        }
       }
       super.join(join);
     }

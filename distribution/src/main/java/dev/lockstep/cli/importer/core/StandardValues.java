@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.core;
 
+import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Decimals;
@@ -76,6 +77,15 @@ public final class StandardValues {
   public Object convert(Object value, String column) {
     ColumnType type = types.get(column);
     return type == null ? value : convert(value, type, table + "." + column, report);
+  }
+
+  /** Whether a column holds timestamps, or arrays of them. */
+  public boolean holdsTimestamps(String column) {
+    ColumnType type = types.get(column);
+    if (type != null && type.custom() instanceof ArrayType array) {
+      type = array.element();
+    }
+    return type != null && type.kind() == ColumnType.Kind.TIMESTAMP;
   }
 
   /**

@@ -44,7 +44,11 @@ final class CsvParameters {
     for (int i = 0; i < values.size(); i++) {
       Object value =
           values.get(i) instanceof String text ? typed(text, kinds.get(i)) : values.get(i);
-      parameters.add(conversion.convert(value, columns.get(i)));
+      Object stored = conversion.convert(value, columns.get(i));
+      // A stored time has lost its offset, so a session with a zone would take it for a local one.
+      boolean staysAsWritten =
+          stored != null && target.hasSessionZone() && conversion.holdsTimestamps(columns.get(i));
+      parameters.add(staysAsWritten ? values.get(i) : stored);
     }
     return parameters;
   }

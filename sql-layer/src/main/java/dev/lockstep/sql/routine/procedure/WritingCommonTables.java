@@ -244,10 +244,10 @@ public final class WritingCommonTables {
   private Unit.Translated translate(String name, Piece piece, String sql)
       throws StatementException, SQLException, Conflict {
     Unit.Translated translated = program.main.translate(sql);
-    Set<String> sources = new HashSet<>(piece.sources());
+    Set<String> sources = new HashSet<>(piece.relations());
     usedBy(piece).stream()
         .filter(table -> !computed.contains(table))
-        .forEach(table -> sources.addAll(table.body().sources()));
+        .forEach(table -> sources.addAll(table.body().relations()));
     String conflict = order.add(name, piece.tree(), sources, translated.statement());
     if (conflict != null) {
       throw new Conflict(conflict);

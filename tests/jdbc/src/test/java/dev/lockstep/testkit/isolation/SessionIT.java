@@ -105,6 +105,34 @@ final class SessionIT {
   // ---- settings
 
   @ParameterizedTest
+  @ValueSource(strings = {"RESET ALL", "DISCARD ALL", "RESET timezone; RESET app.user"})
+  void resetReturnsToTheOptionsOfTheUrl(String reset) throws SQLException {
+    Connection connection =
+        connect(
+            POSTGRESQL
+                + "&options=-c+TimeZone=Asia/Tokyo+-c+app.user=ann"
+                + "+-c+default_transaction_read_only=on");
+    run(connection, "SET TIME ZONE 2");
+    run(connection, "SET app.user = 'bob'");
+    run(connection, reset);
+
+    assertThat(run(connection, MIDNIGHT)).isEqualTo("9");
+    assertThat(run(connection, WHO)).isEqualTo("ann");
+    assertThat(outcome(connection, BOOK)).isEqualTo("25006");
+  }
+
+  @Test
+  void newTableIsFilledFromAViewThatReadsASetting() throws SQLException {
+    Connection connection = begin(POSTGRESQL);
+    run(connection, "SET app.user = 'ann'");
+    run(connection, "CREATE VIEW me AS " + WHO + " AS who");
+    run(connection, "CREATE TABLE kept AS SELECT * FROM me");
+
+    assertThat(run(connection, "SELECT who FROM kept")).isEqualTo("ann");
+    connection.rollback();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"", POSTGRESQL})
   void transactionKeepsOrUndoesItsSettings(String properties) throws SQLException {
     Connection connection = begin(properties);

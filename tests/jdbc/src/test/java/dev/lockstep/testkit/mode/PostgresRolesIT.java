@@ -147,7 +147,8 @@ final class PostgresRolesIT {
         postgres.run("COMMIT");
       }
       assertThat(app.run("SELECT * FROM teams")).containsExactly("1");
-      assertThat(warningOf(plain, "ALTER TABLE teams RENAME TO squads")).contains("grants on teams");
+      assertThat(warningOf(plain, "ALTER TABLE teams RENAME TO squads"))
+          .contains("grants on teams");
       app.assertRefused("42501", "SELECT * FROM squads");
       assertThat(warningOf(plain, "ALTER TABLE squads RENAME TO crews")).isEmpty();
     }
@@ -174,5 +175,22 @@ final class PostgresRolesIT {
     assertThat(warningOf(admin, create.formatted(""))).isEmpty();
     assertThat(warningOf(admin, create.formatted("SECURITY INVOKER"))).contains("all rights");
     assertThat(warningOf(admin, "ALTER FUNCTION t SECURITY INVOKER")).contains("all rights");
+  }
+
+  @Test
+  void rightsInAnotherSchemaOpenNoTableOfThisOne() throws SQLException {
+    try (TypedSession monitor = newUser("monitor");
+        TypedSession ported = login("admin&dialect=postgresql")) {
+      ported.assertRefused("3F000", "GRANT SELECT ON ALL TABLES IN SCHEMA pg_catalog TO monitor");
+      ported.assertRefused("3F000", "GRANT CREATE ON SCHEMA scratch TO monitor");
+      ported.assertRefused("3F000", "GRANT SELECT ON archive.item TO monitor");
+      ported.run("GRANT USAGE ON SCHEMA information_schema TO monitor");
+      monitor.assertRefused("42501", "SELECT * FROM item");
+      assertThat(warningOf(admin, "GRANT INSERT ON ALL TABLES IN SCHEMA shop TO monitor"))
+          .contains("shop is ignored");
+      assertThat(warningOf(ported, "GRANT SELECT ON ALL TABLES IN SCHEMA public TO monitor"))
+          .isEmpty();
+      monitor.run("SELECT * FROM item");
+    }
   }
 }

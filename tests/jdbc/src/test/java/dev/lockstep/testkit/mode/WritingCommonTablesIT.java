@@ -39,7 +39,8 @@ final class WritingCommonTablesIT {
 
   private static TypedSession withJobs() throws SQLException {
     TypedSession session = open();
-    session.run("CREATE TABLE job (kind TEXT, id INT, claims INT NOT NULL, PRIMARY KEY (kind, id))");
+    session.run(
+        "CREATE TABLE job (kind TEXT, id INT, claims INT NOT NULL, PRIMARY KEY (kind, id))");
     session.run("INSERT INTO job SELECT 'a', i, 0 FROM generate_series(1, " + JOBS + ") AS i");
     return session;
   }
@@ -140,6 +141,23 @@ final class WritingCommonTablesIT {
       }
       session.run("COMMIT");
       assertThat(session.run("SELECT * FROM done ORDER BY 1")).containsExactly("1 7", "2 8");
+    }
+  }
+
+  @Test
+  void nameWithASchemaIsATableAndNoCommonTable() throws SQLException {
+    try (TypedSession session = withJobs()) {
+      session.run("CREATE TABLE seen (id INT)");
+      String gone = "WITH job AS (DELETE FROM public.job WHERE id = 1 RETURNING id) ";
+      session.assertRefused("0AL01", gone + "SELECT count(*) FROM public.job");
+      session.assertRefused("0AL01", gone + "INSERT INTO seen SELECT id FROM public.job");
+      session.assertRefused("0AL01", gone + "INSERT INTO seen SELECT id FROM main.job");
+      assertThat(session.run(gone + "SELECT id FROM job")).containsExactly("1");
+      assertThat(
+              session.run(
+                  "WITH job AS (INSERT INTO seen VALUES (7) RETURNING id)"
+                      + " SELECT max(id) FROM public.job"))
+          .containsExactly(String.valueOf(JOBS));
     }
   }
 }
