@@ -674,6 +674,7 @@ final class TreePrinter {
         AccessCommand.Membership.class,
         n -> grant(n.grants(), n.grantees(), names("%s", n.roles())));
     add(AccessCommand.CreateRight.class, n -> grant(n.grants(), n.grantees(), "CREATE"));
+    add(AccessCommand.InSchemas.class, n -> join(n.command()));
     add(
         AccessCommand.TableRights.class,
         n ->
