@@ -1,7 +1,6 @@
 package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RowRules;
@@ -79,7 +78,8 @@ record JsonPath(Call call, String document, String path, String word) {
 
   /** Returns null unless the node reads a text from a column, with constant and plain keys. */
   private static @Nullable JsonPath of(Call call, Bound text) throws StatementException {
-    if (!call.context().allows(RewriteRule.JSON_PATH)) {
+    // A shorter chain may be the key of a grouping set, which Calcite must find again.
+    if (!call.context().allows(RewriteRule.JSON_PATH) || call.context().hasAnalyticalForm()) {
       return null;
     }
     String path = "";
@@ -96,9 +96,7 @@ record JsonPath(Call call, String document, String path, String word) {
       }
       node = node.operand(0).ungrouped();
     }
-    return word != null
-            && node.meaning() instanceof Reference
-            && node.type().matches(JsonTypes.JSONB)
+    return word != null && RowRules.isColumn(node) && node.type().matches(JsonTypes.JSONB)
         ? new JsonPath(call, call.lower(node).sql(), Coercion.literal("$" + path), word)
         : null;
   }

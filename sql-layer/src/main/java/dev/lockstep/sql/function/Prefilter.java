@@ -20,9 +20,12 @@ import java.util.regex.Pattern;
  * method returns the call, whose SQL is otherwise {@code usual}.
  */
 final class Prefilter {
-  /** The plain characters with which a pattern starts. A quantifier takes the last one away. */
+  /**
+   * The plain characters with which a pattern starts. A quantifier takes the last one away, also
+   * from behind a comment.
+   */
   private static final Pattern LITERAL_START =
-      Pattern.compile("(?:\\^|\\.\\*)?+((?:[\\w @,:/=-](?![*?{]))++)[^|]*+");
+      Pattern.compile("(?:\\^|\\.\\*)?+((?:[\\w @,:/=-](?![*?{]|\\(\\?#))++)[^|]*+");
 
   private Prefilter() {}
 

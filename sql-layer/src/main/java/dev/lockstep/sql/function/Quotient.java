@@ -32,6 +32,7 @@ record Quotient(Calculation dividend, Calculation divisor) implements Operand.Ot
         || divisor.units() == null
         || !usual.repeatable()
         || call.node().contains(part -> part.meaning().isAggregate())
+        || RowRules.readsComputed(call.node())
         || !RowRules.apply(
             call.context(), RewriteRule.INTEGER_ARITHMETIC, call.node(), "lockstep_number")) {
       return Arithmetic.write(call, usual);

@@ -88,9 +88,11 @@ final class QueryLowering {
     }
     boolean isWrapped = compound.isWrapped();
     ResultOrder order = new ResultOrder(this, query, selects.get(0).results(), isWrapped);
+    context.setComputesResults(query.first().tree().hasGroupingSets());
     for (BoundQuery.SortKey key : query.orderBy()) {
       text.replace(key.node().place(), order.lower(key));
     }
+    context.setComputesResults(false);
     Limit limit = limit(query.tree().limit(), query.limits(), text);
     new SortedPrefix(context, query).apply(limit, text);
     if (handsOnDigits) {

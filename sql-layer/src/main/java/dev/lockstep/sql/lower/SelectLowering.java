@@ -44,6 +44,8 @@ final class SelectLowering {
     FromLowering from = new FromLowering(queries, text);
     from.sources(select.from().joins());
     boolean hasSets = select.tree().hasGroupingSets();
+    // Calcite finds the keys of grouping sets by their SQL, so all uses take that of a result.
+    queries.context().setComputesResults(hasSets);
     for (Bound item : hasSets ? select.groupBy() : List.<Bound>of()) {
       text.replace(item.place(), new GroupingKeys(queries.expressions()).sets(item));
     }
@@ -54,10 +56,12 @@ final class SelectLowering {
       if (hasSets && select.groupBy().contains(clause)) {
         continue;
       }
+      queries.context().setComputesResults(hasSets && !clause.equals(select.where()));
       Operand value = queries.expressions().checked(clause);
       text.replace(
           clause.place(), (select.groupBy().contains(clause) ? keyOf(value) : value).sql());
     }
+    queries.context().setComputesResults(false);
   }
 
   ResultList results() {

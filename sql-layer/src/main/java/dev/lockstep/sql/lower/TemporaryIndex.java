@@ -42,14 +42,21 @@ import org.jspecify.annotations.Nullable;
 final class TemporaryIndex {
   /** OFFSET keeps SQLite from merging the derived table into its query. */
   private static final String COPY =
-      "(WITH %1$s AS (SELECT * FROM %2$s) SELECT * FROM %1$s LIMIT -1 OFFSET 0)";
+      "(WITH %1$s AS (SELECT %2$s* FROM %3$s) SELECT * FROM %1$s LIMIT -1 OFFSET 0)";
 
   /**
    * One row, which SQLite takes for 25. It builds an index only if it expects several searches, and
    * overlooks the outer rows in the results of GROUP BY and in some updates.
    */
   private static final String REPEATER =
-      "(SELECT 0 AS " + AddedQueries.ONE_ROW + " FROM json_each('[0]')) CROSS JOIN ";
+      "(SELECT 0 AS %1$s FROM json_each('[0]')) AS %1$s CROSS JOIN "
+          .formatted(AddedQueries.ONE_ROW);
+
+  /**
+   * The rowid, as the first column of the copy. The index sorts equal keys by the columns that the
+   * query reads. With this one, {@code json_agg} and LIMIT get the rows in the order of the table.
+   */
+  private static final String PLACE = "lockstep_place";
 
   private static final Set<String> INEQUALITIES = Set.of("<", "<=", ">", ">=", "<>", "!=");
 
@@ -233,7 +240,8 @@ final class TemporaryIndex {
     for (Bound condition : where.all()) {
       String sql = expressions.checked(condition).sql();
       boolean isGuarded = Conditions.isLocal(condition, source) && Conditions.mayFail(condition);
-      all.add(isGuarded ? "CASE WHEN %s THEN %s END".formatted(linked, sql) : sql);
+      // Only after WHEN does SQLite skip the second operand of an OR that is decided.
+      all.add(isGuarded ? "CASE WHEN %s AND (%s) THEN 1 END".formatted(linked, sql) : sql);
     }
     text.replace(clause.place(), all.toString());
   }
@@ -244,13 +252,21 @@ final class TemporaryIndex {
     String filter = filters.isEmpty() ? "" : " WHERE " + expressions.allOf(filters);
     Span name = ((QueryTree.Named) join.tree().source()).span();
     String alias = " AS " + Words.name(join.tree().name());
-    boolean takesRepeater =
-        join.equals(select.from().joins().get(0))
-            && select.results().items().stream().noneMatch(Results.Item::isStar);
+    boolean hasStar = select.results().items().stream().anyMatch(Results.Item::isStar);
+    boolean takesRepeater = !hasStar && join.equals(select.from().joins().get(0));
+    String table = Objects.requireNonNull(Conditions.tableOf(join, context));
+    String place = "";
+    if (!hasStar && context.indexes().hasRowid(table)) {
+      place = "_rowid_ AS " + PLACE + ", ";
+      Span clause = Objects.requireNonNull(select.where()).place();
+      String qualifier = Words.name(join.tree().name());
+      text.replace(
+          clause, "(%s) AND %s.%s NOTNULL".formatted(text.current(clause), qualifier, PLACE));
+    }
     text.replace(
         name,
         (takesRepeater ? REPEATER : "")
-            + COPY.formatted(AddedQueries.COPY, text.current(name) + alias + filter)
+            + COPY.formatted(AddedQueries.COPY, place, text.current(name) + alias + filter)
             + (join.tree().alias() == null ? alias : ""));
   }
 }

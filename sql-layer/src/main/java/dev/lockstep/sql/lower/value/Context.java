@@ -122,7 +122,7 @@ public final class Context {
     isCheck = value;
   }
 
-  /** Whether a select list or a SET clause is being lowered. No index serves those. */
+  /** Whether a select list, SET or a use of grouping sets is lowered. No index serves those. */
   public boolean computesResults() {
     return computesResults;
   }

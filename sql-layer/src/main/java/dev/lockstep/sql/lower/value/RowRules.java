@@ -8,6 +8,7 @@ import dev.lockstep.sql.catalog.TableIndex;
 import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.List;
 
 /**
  * Decides where the rules apply that save a call of Java for each row. They give an expression
@@ -30,7 +31,24 @@ public final class RowRules {
 
   /** Whether a value is a column, and so is cheap to read twice. */
   public static boolean isColumn(Operand value) {
-    return value.node() != null && value.bound().ungrouped().meaning() instanceof Reference;
+    return value.node() != null && isColumn(value.bound());
+  }
+
+  /**
+   * A column that a subquery or view computes does not count. SQLite would copy its expression into
+   * each use, and so a chain of such queries would grow exponentially.
+   */
+  public static boolean isColumn(Bound node) {
+    if (!(node.ungrouped().meaning() instanceof Reference name)) {
+      return false;
+    }
+    List<Bound> values = name.column().lineage().values();
+    return values.isEmpty() || isColumn(values.get(0));
+  }
+
+  /** Whether an expression reads a column that a subquery or view computes. */
+  public static boolean readsComputed(Bound expression) {
+    return expression.contains(part -> part.meaning() instanceof Reference && !isColumn(part));
   }
 
   /** Whether SQLite computes a value once for all rows, however often its SQL is repeated. */

@@ -152,6 +152,23 @@ final class RewriteStepsTest {
   }
 
   @Test
+  void temporaryIndexKeepsTheGuardOfAnOr() throws Exception {
+    String sql =
+        "SELECT count(*) FROM job o WHERE NOT EXISTS"
+            + " (SELECT 1 FROM job WHERE other = o.id AND (id = 1 OR 1 / (id - 1) < 9))";
+
+    assertThat(small.attempt(Set.of(), sql).rows()).containsExactly(Integer.toString(SMALL / 2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lower(name) AS name", "round(price / 1.19, 2) AS price"})
+  void chainOfSubqueriesDoesNotGrowExponentially(String step) throws Exception {
+    String sql = ("SELECT " + step + " FROM (").repeat(8) + "SELECT * FROM job" + ") t".repeat(8);
+
+    assertThat(small.attempt(Set.of(), sql).rows()).hasSize(SMALL);
+  }
+
+  @Test
   void variantsAreBounded() throws Exception {
     String sql = "SELECT id FROM job WHERE true" + " AND (? IS NULL OR owner = ?)".repeat(12);
 
