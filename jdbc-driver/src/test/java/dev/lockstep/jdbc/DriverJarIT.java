@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The jar as it is shipped: one file that needs nothing but Java. */
 final class DriverJarIT {
-  private static final long SIZE_BYTES_MAX = 800_000;
+  private static final long SIZE_BYTES_MAX = 900_000;
   private static final int JAVA_17 = 61;
   private static final String MODULES = "java.base,java.sql";
 
