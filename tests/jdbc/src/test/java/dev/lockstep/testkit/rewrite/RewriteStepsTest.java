@@ -37,11 +37,13 @@ final class RewriteStepsTest {
         """
         CREATE TABLE job (id BIGINT PRIMARY KEY, owner INT, state VARCHAR(9), priority INT,
           created INT, name VARCHAR(40), price NUMERIC(8,2), due DATE, other INT NOT NULL,
+          seen TIMESTAMPTZ,
           mail TEXT GENERATED ALWAYS AS (name) STORED);
         CREATE INDEX ON job (lower(mail));
         CREATE INDEX ON job (owner, created);
         CREATE INDEX ON job (state, priority, created);
         CREATE INDEX ON job (name);
+        CREATE INDEX ON job (seen);
         CREATE INDEX ON job (lower((name)::text));
         CREATE INDEX ON job ((price * priority));
         CREATE INDEX ON job ((due + 7));
@@ -50,7 +52,7 @@ final class RewriteStepsTest {
     database.run(
         """
         INSERT INTO job SELECT i, i / 2, CASE i % 2 WHEN 0 THEN 'new' ELSE 'done' END, 1 + i % 3, i,
-          'Job ' || i || '.', i, DATE '2026-01-01' + i, 2 * i
+          'Job ' || i || '.', i, DATE '2026-01-01' + i, 2 * i, DATE '2026-01-01' + i
         FROM generate_series(1, CAST(? AS INT)) AS s (i)\
         """,
         (long) rows);
@@ -80,6 +82,9 @@ final class RewriteStepsTest {
           PREFIX_RANGE # WHERE lower(name) LIKE lower(concat(?, '%')) # JOB 7.
           PREFIX_RANGE # WHERE mail ILIKE ? # JOB 7.%
           KEYSET_BOUND # WHERE owner < ? OR (owner = ? AND created < ?) ORDER BY owner DESC, created DESC LIMIT 5 # 7,7,14
+          DATE_RANGE # WHERE (seen AT TIME ZONE 'Asia/Tokyo')::date = ? # 2026-01-20
+          DATE_RANGE # WHERE date_trunc('month', seen) = ? # 2026-02-01
+          DATE_RANGE # WHERE extract(year FROM seen) < ? # 2025
           INDEXED_EXPRESSION # WHERE lower(name) = ? # job 7.
           INDEXED_EXPRESSION # WHERE name::text = ? # Job 7.
           INDEXED_EXPRESSION # WHERE id::bigint = ? # 7
