@@ -47,6 +47,34 @@ final class RewriteRulesPropertyTest {
     assertThat(applied).as("each rule needs statements in rewrite-rules.txt").isEqualTo(ALL);
   }
 
+  /** Generated rows seldom lie at the edge of the period that is asked for. */
+  @Test
+  void dateRangeHoldsAllRowsOfAPeriod(@TempDir Path directory) throws Exception {
+    try (Database database = new Database(directory.resolve("data.db"))) {
+      database.run("CREATE TABLE event (tz TIMESTAMPTZ)");
+      database.run(
+          "INSERT INTO event SELECT TIMESTAMPTZ '2023-12-28 00:00:00+00' + n * interval '5 hours'"
+              + " FROM generate_series(0, 1800) AS n");
+      for (ZoneId zone : ZONES) {
+        database.setZone(zone);
+        for (String condition :
+            List.of(
+                "tz::date = '2024-03-31'",
+                "date_trunc('day', tz AT TIME ZONE 'Etc/Greenwich') = '2024-03-31'",
+                "(tz AT TIME ZONE 'Pacific/Kiritimati')::date = DATE '2024-03-31'::timestamptz",
+                "(tz AT TIME ZONE 'Pacific/Pago_Pago')::date = DATE '2024-03-31'::timestamptz",
+                "date_trunc('week', tz) = '2024-04-01'",
+                "date_trunc('month', tz) = '2024-03-01'",
+                "date_trunc('quarter', tz) = '2024-07-01'",
+                "extract(year FROM tz) = 2024")) {
+          Case asked = new Case("SELECT tz FROM event WHERE " + condition, List.of());
+
+          assertThat(compare(database, asked)).as(condition).contains(RewriteRule.DATE_RANGE);
+        }
+      }
+    }
+  }
+
   private static Set<RewriteRule> compare(Database database, Case asked) throws Exception {
     Outcome with = database.attempt(Set.of(), asked.sql(), asked.row());
     Outcome without = database.attempt(ALL, asked.sql(), asked.row());
