@@ -31,7 +31,7 @@ final class LimitsIT {
 
   @BeforeAll
   static void start() throws Exception {
-    WorkLimits work = new WorkLimits(1_000, WRITE_BYTES_MAX, 1 << 20, 1 << 20, 500, true);
+    WorkLimits work = new WorkLimits(3_000, WRITE_BYTES_MAX, 1 << 20, 1 << 20, 500, true);
     node =
         LockstepNode.start(
             TestNodes.single(data)

@@ -94,7 +94,7 @@ final class OtherFunctions {
           scalar("total_changes()", "The rows that the session changed", "total_changes()")
               .with(Volatility.STABLE)
               .with(takes().returns(SqlType.COUNT)),
-          scalar("version()", "`PostgreSQL 15.0`, and Lockstep's version", "left(version(), 15)")
+          scalar("version()", "`PostgreSQL 15.0`, and Lockstep's version", "left(version(), 13)")
               .with(Volatility.STABLE)
               .unreserved()
               .nodesOnly()
