@@ -243,10 +243,32 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       warn(
           new SQLWarning(
               "there is no transaction to commit", DriverSqlState.NO_TRANSACTION.code()));
+    } else if (isPostgresql()) {
+      controlAsPostgres(control);
     } else {
       control(control);
     }
     return Execution.ofNothing(request);
+  }
+
+  /** In PostgreSQL, a BEGIN, COMMIT or ROLLBACK that has nothing to do is no error. */
+  private void controlAsPostgres(TransactionControl control) throws SQLException {
+    if (control == TransactionControl.BEGIN && (explicit.isOpen() || client.isInTransaction())) {
+      warn(
+          new SQLWarning(
+              "there is already a transaction in progress",
+              DriverSqlState.WRONG_TRANSACTION_STATE.code()));
+    } else if (control == TransactionControl.BEGIN || explicit.isOpen()) {
+      control(control);
+    } else if (autoCommit) {
+      warn(
+          new SQLWarning(
+              "there is no transaction in progress", DriverSqlState.NO_TRANSACTION.code()));
+    } else if (control == TransactionControl.COMMIT) {
+      commit();
+    } else {
+      rollback();
+    }
   }
 
   /** Returns whether the connection reports a database product name other than SQLite. */

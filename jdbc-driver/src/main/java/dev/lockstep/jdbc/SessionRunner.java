@@ -80,6 +80,11 @@ final class SessionRunner {
               "a batch cannot change a setting or an advisory lock; execute that statement alone");
         }
         return executeScript(request, pieces);
+      } else if (!isBatch
+          && pieces.size() > 1
+          && connection.isPostgresql()
+          && SessionScript.controlsTransactions(pieces, connection.isTransactional())) {
+        return executeScript(request, pieces);
       }
     }
     return null;
@@ -106,23 +111,35 @@ final class SessionRunner {
         || (connection.isPostgresql() && OF_THE_DIALECT.contains(name));
   }
 
-  /** Runs the pieces in order. They are one transaction, unless they begin and end their own. */
+  /**
+   * Runs the pieces in order. As in PostgreSQL, those outside a transaction form an implicit one,
+   * which a COMMIT or ROLLBACK ends and a BEGIN takes over.
+   */
   private Execution executeScript(ExecutionRequest request, List<Piece> pieces)
       throws SQLException {
     List<StatementCall> calls = shareOut(request, pieces.stream().map(Piece::sql).toList());
-    boolean isImplicit =
-        !connection.isTransactional() && pieces.stream().noneMatch(Piece::isControl);
-    if (isImplicit) {
-      connection.control(TransactionControl.BEGIN);
-    }
     List<Execution> executions = new ArrayList<>();
+    boolean isImplicit = false;
+    boolean hasBegun = false;
     try {
-      for (StatementCall call : calls) {
-        executions.add(connection.execute(request.with(Expectation.ANY, call)));
+      for (int i = 0; i < calls.size(); i++) {
+        TransactionControl control = pieces.get(i).control();
+        if (control == null && !connection.isTransactional()) {
+          connection.control(TransactionControl.BEGIN);
+          isImplicit = true;
+        }
+        boolean takesOver = isImplicit && control == TransactionControl.BEGIN;
+        isImplicit &= control == null;
+        hasBegun &= control == null || control == TransactionControl.BEGIN;
+        executions.add(
+            takesOver
+                ? Execution.ofNothing(request)
+                : connection.execute(request.with(Expectation.ANY, calls.get(i))));
+        hasBegun |= control == null || control == TransactionControl.BEGIN;
       }
       checkResults(request, Execution.concat(executions).countResultSets());
     } catch (SQLException e) {
-      undo(e, isImplicit, !executions.isEmpty());
+      undo(e, isImplicit, hasBegun);
       throw e;
     }
     if (isImplicit) {

@@ -13,8 +13,9 @@ final class SessionScript {
    * A statement for the driver, or consecutive statements for a node.
    *
    * @param statement null unless the piece is a session statement
+   * @param control null unless the piece begins or ends a transaction
    */
-  record Piece(String sql, SessionStatement statement, boolean isControl) {}
+  record Piece(String sql, SessionStatement statement, TransactionControl control) {}
 
   private SessionScript() {}
 
@@ -23,6 +24,7 @@ final class SessionScript {
     List<DriverSqlToken> tokens = DriverSqlToken.of(sql);
     int othersStart = -1;
     int first = 0;
+    boolean isInBody = false;
     for (int end = 0; end <= tokens.size(); end++) {
       if (end < tokens.size() && !tokens.get(end).is(";")) {
         continue;
@@ -31,13 +33,17 @@ final class SessionScript {
         int start = tokens.get(first).start();
         String text = sql.substring(start, tokens.get(end - 1).end());
         SessionStatement statement = SessionParser.parse(sql, tokens.subList(first, end));
-        // END may also close the body of a trigger.
-        boolean isControl = !tokens.get(first).is("END") && TransactionControl.of(text) != null;
-        if (statement != null || isControl) {
+        TransactionControl control = TransactionControl.of(text);
+        if (isInBody && tokens.get(first).is("END")) {
+          control = null;
+          isInBody = false;
+        }
+        isInBody |= opensBody(tokens.subList(first, end));
+        if (statement != null || control != null) {
           if (othersStart >= 0) {
-            pieces.add(new Piece(sql.substring(othersStart, start), null, false));
+            pieces.add(new Piece(sql.substring(othersStart, start), null, null));
           }
-          pieces.add(new Piece(text, statement, isControl));
+          pieces.add(new Piece(text, statement, control));
           othersStart = -1;
         } else if (othersStart < 0) {
           othersStart = start;
@@ -46,9 +52,25 @@ final class SessionScript {
       first = end + 1;
     }
     if (othersStart >= 0) {
-      pieces.add(new Piece(sql.substring(othersStart), null, false));
+      pieces.add(new Piece(sql.substring(othersStart), null, null));
     }
     return pieces;
+  }
+
+  /** Whether the next END closes the body of a trigger or routine, and not a transaction. */
+  private static boolean opensBody(List<DriverSqlToken> statement) {
+    return statement.stream().skip(1).anyMatch(token -> token.is("BEGIN"));
+  }
+
+  /** Whether the pieces begin or end a transaction, other than one around all of them. */
+  static boolean controlsTransactions(List<Piece> pieces, boolean isTransactional) {
+    long controls = pieces.stream().filter(piece -> piece.control() != null).count();
+    boolean isOneTransaction =
+        !isTransactional
+            && controls == 2
+            && pieces.get(0).control() == TransactionControl.BEGIN
+            && pieces.get(pieces.size() - 1).control() == TransactionControl.COMMIT;
+    return controls > 0 && !isOneTransaction;
   }
 
   /**

@@ -22,7 +22,8 @@ public final class SqlTraits {
       Set.of(
           "MILLISECOND", "MILLISECONDS", "SECOND", "SECONDS", "MINUTE", "MINUTES", "HOUR", "HOURS");
 
-  private static final Set<String> SESSION_VERBS = Set.of("SET", "RESET", "DISCARD");
+  private static final Set<String> SESSION_VERBS =
+      Set.of("SET", "RESET", "DISCARD", "BEGIN", "COMMIT", "END", "ROLLBACK");
   private static final Set<String> SAVEPOINT_VERBS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
 
   /** The number of tokens in an amount such as {@code 1.5e-3}. */
@@ -96,7 +97,7 @@ public final class SqlTraits {
     return namesForeignKeys;
   }
 
-  /** Returns whether the SQL may change a setting, or take or release an advisory lock. */
+  /** Returns whether the SQL may change a setting or an advisory lock, or control transactions. */
   public boolean mayChangeSession() {
     if (mayChangeSession == null) {
       mayChangeSession =

@@ -9,7 +9,7 @@ import org.flywaydb.core.api.logging.LogFactory;
 
 /** Names the supported versions of Flyway, before another one fails with a linkage error. */
 final class FlywayVersion {
-  private static final int OLDEST = 10;
+  private static final int OLDEST = 9;
   private static final int NEWEST = 13;
 
   /** Unlike the classes that read it, this resource has the same place in all versions. */

@@ -39,6 +39,9 @@ final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
   @Override
   public void ensureSupported(Configuration configuration) {}
 
+  /** The same method, as Flyway 9 declares it. */
+  public void ensureSupported() {}
+
   /**
    * Returns the DDL for the schema history table. The column types match Flyway's SQLite support,
    * so a database first migrated as a plain SQLite file can continue on Lockstep. IF NOT EXISTS is

@@ -105,6 +105,12 @@ final class LockstepParser extends SQLiteParser {
     return String.join(" ", keywords).matches("CREATE (TEMP\\w* |OR REPLACE )?TRIGGER\\b.*");
   }
 
+  /** Decides in Flyway 9, which lacks this form of {@link #createStatement}. */
+  @Override
+  protected Boolean detectCanExecuteInTransaction(String statement, List<Token> keywords) {
+    return !statement.equals("VACUUM");
+  }
+
   @Override
   protected ParsedSqlStatement createStatement(
       PeekingReader reader,

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -61,7 +62,12 @@ final class DumpRoutines {
     }
     String sql = DefaultSchema.withoutPrefixes(context.withPlainOperators(statement.toString()));
     try {
-      return take(RoutineCommandParser.parse(sql), sql);
+      RoutineCommand command = RoutineCommandParser.parse(sql);
+      Optional<String> refusal =
+          command instanceof RoutineCommand.Create create
+              ? create.routine().dynamicSqlRefusal()
+              : Optional.empty();
+      return refusal.isPresent() ? refuse(statement.copy(), refusal.get()) : take(command, sql);
     } catch (StatementException e) {
       return statement.isAt("CREATE") && refuse(statement.copy(), e.error().message());
     }

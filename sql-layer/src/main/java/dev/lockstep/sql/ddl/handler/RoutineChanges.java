@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Carries out the statements on functions and procedures. */
 final class RoutineChanges {
@@ -52,6 +53,7 @@ final class RoutineChanges {
     }
     RoutineCommand command = RoutineCommandParser.parse(sql);
     if (command instanceof RoutineCommand.Create create) {
+      checkDynamicSql(create.routine());
       create(create.routine(), create.orReplace());
       warnOfInvoker(create.routine(), sql);
     } else if (command instanceof RoutineCommand.Drop drop) {
@@ -75,7 +77,19 @@ final class RoutineChanges {
     return true;
   }
 
-  /** Takes a view from a dump, in which the objects that it uses may come later. */
+  /**
+   * Migrations for PostgreSQL often define such routines for tools, and never reach the EXECUTE.
+   */
+  private void checkDynamicSql(Routine routine) throws StatementException, SQLException {
+    Optional<String> refusal = routine.dynamicSqlRefusal();
+    if (refusal.isEmpty()) {
+      return;
+    } else if (!store.catalog().dialect().isPostgresql()) {
+      throw Refusal.unsupported(refusal.get());
+    }
+    patch.warn("a call will fail if it reaches this statement: " + refusal.get());
+  }
+
   private void warnOfInvoker(Routine routine, String sql) {
     Words words = Words.of(sql);
     if (routine.isTriggerFunction()
@@ -84,6 +98,7 @@ final class RoutineChanges {
     }
   }
 
+  /** Takes a view from a dump, in which the objects that it uses may come later. */
   private void restore(RoutineView view) throws StatementException, SQLException {
     boolean fits =
         view.isTrigger()

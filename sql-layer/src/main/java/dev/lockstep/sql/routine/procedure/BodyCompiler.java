@@ -104,6 +104,9 @@ final class BodyCompiler {
       block(block, new Scope(scope, block.label()));
     } else if (any instanceof PlStatement.Assign assign) {
       assignments.assign(assign, scope);
+    } else if (any instanceof PlStatement.Sql sql && sql.keyword().equals("EXECUTE")) {
+      // No handler catches this SQLSTATE.
+      code.raise(Refusal.UNSUPPORTED, Routine.NO_DYNAMIC_SQL);
     } else if (any instanceof PlStatement.Sql sql) {
       assignments.execute(sql, scope);
     } else if (any instanceof PlStatement.Perform perform) {

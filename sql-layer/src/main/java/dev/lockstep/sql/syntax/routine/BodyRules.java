@@ -11,8 +11,12 @@ record BodyRules(Routine.Kind kind, RoutineType returns, boolean returnsSet, boo
   }
 
   static StatementException dynamicSql() {
-    return Refusal.unsupported(
-        "EXECUTE is not supported; write the statement itself, with variables for its values");
+    return Refusal.unsupported(Routine.NO_DYNAMIC_SQL);
+  }
+
+  /** Whether EXECUTE may stand as a statement. In a trigger function, it would block a table. */
+  boolean admitsExecute() {
+    return returns.kind() != RoutineType.Kind.TRIGGER;
   }
 
   /** Checks the first word of an SQL statement. */

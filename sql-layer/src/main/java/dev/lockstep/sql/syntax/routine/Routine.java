@@ -3,6 +3,7 @@ package dev.lockstep.sql.syntax.routine;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A function, a procedure or a DO block.
@@ -31,6 +32,10 @@ public record Routine(
     VariableConflict variableConflict,
     String source,
     PlStatement.Block body) {
+
+  /** The error of an EXECUTE outside a DO block. */
+  public static final String NO_DYNAMIC_SQL =
+      "EXECUTE is not supported; write the statement itself, with variables for its values";
 
   public enum Kind {
     FUNCTION,
@@ -94,6 +99,14 @@ public record Routine(
         variableConflict,
         source,
         other);
+  }
+
+  /** Words the refusal of the body's first EXECUTE, if it has one. */
+  public Optional<String> dynamicSqlRefusal() {
+    return body.flattened().stream()
+        .filter(each -> each instanceof PlStatement.Sql plain && plain.keyword().equals("EXECUTE"))
+        .findFirst()
+        .map(execute -> "%s (in %s, line %d)".formatted(NO_DYNAMIC_SQL, name, execute.line()));
   }
 
   public List<Parameter> inputs() {

@@ -155,7 +155,9 @@ final class SimpleStatementParser {
   }
 
   private PlStatement sql(int line) throws StatementException {
-    rules.checkSql(tokens);
+    if (!tokens.at("EXECUTE") || !rules.admitsExecute()) {
+      rules.checkSql(tokens);
+    }
     String keyword = tokens.peek(0);
     int start = tokens.position();
     tokens.until("INTO");

@@ -85,7 +85,6 @@ final class RoutineParserTest {
 
   @ParameterizedTest
   @CsvSource({
-    "EXECUTE q, EXECUTE",
     "FOR r IN EXECUTE q LOOP END LOOP, EXECUTE",
     "COMMIT, COMMIT",
     "OPEN c, cursors",
