@@ -6,7 +6,11 @@ import dev.lockstep.sql.rewrite.RewriteRule;
 import dev.lockstep.testkit.rewrite.Cases.Case;
 import dev.lockstep.testkit.rewrite.Database.Outcome;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class RewriteRulesPropertyTest {
   private static final Set<RewriteRule> ALL = EnumSet.allOf(RewriteRule.class);
+  private static final List<ZoneId> ZONES =
+      List.of(ZoneOffset.UTC, ZoneOffset.MAX, ZoneOffset.MIN, ZoneId.of("Europe/Berlin"));
 
   @Test
   void rulesChangeNoResult(@TempDir Path directory) throws Exception {
@@ -27,15 +33,46 @@ final class RewriteRulesPropertyTest {
       for (Case step : cases.setup()) {
         database.run(step.sql(), step.row());
       }
+      Random random = new Random(seed);
       for (Case asked : cases.statements(Integer.getInteger("lockstep.rewrite.rounds", 10))) {
+        ZoneId zone = ZONES.get(random.nextInt(ZONES.size()));
+        database.setZone(zone);
         try {
           applied.addAll(compare(database, asked));
         } catch (Exception | AssertionError e) {
-          throw new AssertionError("seed " + seed + ": " + asked, e);
+          throw new AssertionError("seed " + seed + ", in " + zone + ": " + asked, e);
         }
       }
     }
     assertThat(applied).as("each rule needs statements in rewrite-rules.txt").isEqualTo(ALL);
+  }
+
+  /** Generated rows seldom lie at the edge of the period that is asked for. */
+  @Test
+  void dateRangeHoldsAllRowsOfAPeriod(@TempDir Path directory) throws Exception {
+    try (Database database = new Database(directory.resolve("data.db"))) {
+      database.run("CREATE TABLE event (tz TIMESTAMPTZ)");
+      database.run(
+          "INSERT INTO event SELECT TIMESTAMPTZ '2023-12-28 00:00:00+00' + n * interval '5 hours'"
+              + " FROM generate_series(0, 1800) AS n");
+      for (ZoneId zone : ZONES) {
+        database.setZone(zone);
+        for (String condition :
+            List.of(
+                "tz::date = '2024-03-31'",
+                "date_trunc('day', tz AT TIME ZONE 'Etc/Greenwich') = '2024-03-31'",
+                "(tz AT TIME ZONE 'Pacific/Kiritimati')::date = DATE '2024-03-31'::timestamptz",
+                "(tz AT TIME ZONE 'Pacific/Pago_Pago')::date = DATE '2024-03-31'::timestamptz",
+                "date_trunc('week', tz) = '2024-04-01'",
+                "date_trunc('month', tz) = '2024-03-01'",
+                "date_trunc('quarter', tz) = '2024-07-01'",
+                "extract(year FROM tz) = 2024")) {
+          Case asked = new Case("SELECT tz FROM event WHERE " + condition, List.of());
+
+          assertThat(compare(database, asked)).as(condition).contains(RewriteRule.DATE_RANGE);
+        }
+      }
+    }
   }
 
   private static Set<RewriteRule> compare(Database database, Case asked) throws Exception {
