@@ -186,12 +186,12 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   /** Runs a statement's request in the current transaction, or in autocommit mode. */
   Execution execute(ExecutionRequest request) throws SQLException {
     checkOpen();
-    Execution ofIsolation = isolation.execute(request);
+    TransactionControl control =
+        request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
+    Execution ofIsolation = isRepeatedBegin(control) ? null : isolation.execute(request);
     if (ofIsolation != null) {
       return ofIsolation;
     }
-    TransactionControl control =
-        request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
     if (control != null) {
       return control(control, request);
     }
@@ -251,9 +251,15 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     return Execution.ofNothing(request);
   }
 
+  private boolean isRepeatedBegin(TransactionControl control) {
+    return control == TransactionControl.BEGIN
+        && isPostgresql()
+        && (explicit.isOpen() || client.isInTransaction());
+  }
+
   /** In PostgreSQL, a BEGIN, COMMIT or ROLLBACK that has nothing to do is no error. */
   private void controlAsPostgres(TransactionControl control) throws SQLException {
-    if (control == TransactionControl.BEGIN && (explicit.isOpen() || client.isInTransaction())) {
+    if (isRepeatedBegin(control)) {
       warn(
           new SQLWarning(
               "there is already a transaction in progress",

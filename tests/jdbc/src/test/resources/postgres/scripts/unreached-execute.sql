@@ -3,8 +3,9 @@ CREATE TABLE account (id int)
 warns: CREATE FUNCTION copy_all() RETURNS void LANGUAGE plpgsql AS $$ DECLARE each record; other record; BEGIN
   INSERT INTO account SELECT id + 1 FROM account;
   FOR each IN SELECT id FROM account LOOP
-    BEGIN EXECUTE 'SELECT $1 AS id' INTO other USING each.id; EXCEPTION WHEN OTHERS THEN NULL; END;
-    IF other IS NOT NULL THEN RAISE NOTICE '%', other.id; END IF;
+    BEGIN EXECUTE 'SELECT $1 AS id' INTO other USING each.id;
+      IF other IS NOT NULL THEN RAISE NOTICE '%', other.id; END IF;
+    EXCEPTION WHEN OTHERS THEN NULL; END;
   END LOOP; END $$
 DO $$ BEGIN PERFORM copy_all(); END $$
 INSERT INTO account VALUES (1)

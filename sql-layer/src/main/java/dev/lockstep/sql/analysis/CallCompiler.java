@@ -49,7 +49,7 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     } else if (WritingWith.isMeantBy(shape)) {
       return List.of(WritingCommonTables.translate(shape.sql(), compiler.mode().catalog(), this));
     } else if (routines.isEmpty() || !namesRoutine(shape, routines)) {
-      return compiler.analyzeSql(shape);
+      return withoutRoutines(shape);
     }
     String sql = RoutineCall.withPositionalArguments(shape.sql(), routines);
     ParsedStatement query = shape.kind() == StatementKind.QUERY ? tryParse(sql) : null;
@@ -61,6 +61,23 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     } catch (StatementException notFoldable) {
       if (query == null || !calls().hasOnlyValues(query)) {
         throw notFoldable.tracedBack(sql, shape.sql());
+      }
+      return List.of(calls().call(shape.sql()));
+    }
+  }
+
+  private List<AnalyzedStatement> withoutRoutines(StatementShape shape)
+      throws StatementException, SQLException {
+    try {
+      return compiler.analyzeSql(shape);
+    } catch (StatementException e) {
+      boolean mayBeProgram =
+          compiler.dialect().isPostgresql()
+              && shape.kind() == StatementKind.QUERY
+              && e.error().sqlState().equals(Refusal.UNSUPPORTED);
+      ParsedStatement query = mayBeProgram ? tryParse(shape.sql()) : null;
+      if (query == null || !calls().computesWithNextValue(query)) {
+        throw e;
       }
       return List.of(calls().call(shape.sql()));
     }

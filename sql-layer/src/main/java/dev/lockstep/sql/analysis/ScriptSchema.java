@@ -195,6 +195,11 @@ final class ScriptSchema implements Workspace, AutoCloseable {
         .calledBy(definition);
   }
 
+  @Override
+  public ClientDialect dialect() {
+    return present.dialect();
+  }
+
   /** Refuses a routine that has just been added, if no call could run it. */
   void checkBody(Routine routine) throws StatementException, SQLException {
     new CallCompiler(new StatementCompiler(schema(), present.dialect())).check(routine);

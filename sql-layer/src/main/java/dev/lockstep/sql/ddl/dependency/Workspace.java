@@ -45,6 +45,9 @@ public interface Workspace {
   /** Returns the specific names of the functions that a view's or trigger's text calls now. */
   List<String> functionsIn(String definition) throws StatementException, SQLException;
 
+  /** Returns the dialect of the client whose statement is carried out. */
+  ClientDialect dialect();
+
   /** Appends statements to those that will run. */
   void add(List<AnalyzedStatement> statements);
 

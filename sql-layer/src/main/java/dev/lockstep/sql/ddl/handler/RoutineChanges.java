@@ -80,11 +80,11 @@ final class RoutineChanges {
   /**
    * Migrations for PostgreSQL often define such routines for tools, and never reach the EXECUTE.
    */
-  private void checkDynamicSql(Routine routine) throws StatementException, SQLException {
+  private void checkDynamicSql(Routine routine) throws StatementException {
     Optional<String> refusal = routine.dynamicSqlRefusal();
     if (refusal.isEmpty()) {
       return;
-    } else if (!store.catalog().dialect().isPostgresql()) {
+    } else if (!workspace.dialect().isPostgresql()) {
       throw Refusal.unsupported(refusal.get());
     }
     patch.warn("a call will fail if it reaches this statement: " + refusal.get());

@@ -95,6 +95,11 @@ final class BodyCompiler {
       throws StatementException, SQLException {
     for (PlStatement statement : statements) {
       code.line = statement.line();
+      if (statement instanceof PlStatement.Sql sql && sql.keyword().equals("EXECUTE")) {
+        // No handler catches this. What follows is never reached, and may need the EXECUTE's row.
+        code.raise(Refusal.UNSUPPORTED, Routine.NO_DYNAMIC_SQL);
+        return;
+      }
       code.attempt(() -> statement(statement, scope));
     }
   }
@@ -104,9 +109,6 @@ final class BodyCompiler {
       block(block, new Scope(scope, block.label()));
     } else if (any instanceof PlStatement.Assign assign) {
       assignments.assign(assign, scope);
-    } else if (any instanceof PlStatement.Sql sql && sql.keyword().equals("EXECUTE")) {
-      // No handler catches this SQLSTATE.
-      code.raise(Refusal.UNSUPPORTED, Routine.NO_DYNAMIC_SQL);
     } else if (any instanceof PlStatement.Sql sql) {
       assignments.execute(sql, scope);
     } else if (any instanceof PlStatement.Perform perform) {

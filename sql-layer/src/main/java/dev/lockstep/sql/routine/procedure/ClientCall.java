@@ -6,6 +6,7 @@ import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.PostgresLabels;
@@ -32,6 +33,18 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
         && CallHoisting.evaluatedOnce(query.tree()).stream()
             .anyMatch(
                 value -> value.contains(node -> FunctionSource.isCall(node, catalog.routines())));
+  }
+
+  /**
+   * Whether a query without FROM computes with a sequence's next value, as only a program can. It
+   * must have no parameter, on which the type of a result could depend.
+   */
+  public boolean computesWithNextValue(ParsedStatement query) {
+    List<Expression> values = CallHoisting.evaluatedOnce(query.tree());
+    return query.tree() instanceof StatementTree.Read
+        && values.stream().anyMatch(value -> value.contains(node -> node.isCallOf("nextval")))
+        && values.stream()
+            .noneMatch(value -> value.contains(node -> node.form() == Form.PARAMETER));
   }
 
   /** Translates a DO block. */
