@@ -154,7 +154,7 @@ DELETE FROM note RETURNING what
 > 2
 -- No handler hides what Lockstep lacks.
 refused 42P01: DO $$ BEGIN PERFORM 1 FROM pg_roles; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
-refused 0AL01: DO $$ BEGIN PERFORM reltuples FROM pg_class; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
+refused 0AL01: DO $$ BEGIN PERFORM relfrozenxid FROM pg_class; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
 refused 0AL01: DO $$ BEGIN CREATE INDEX ON note (to_tsvector(what)); EXCEPTION WHEN OTHERS THEN NULL; END $$
 refused 0AL01: DO $$ BEGIN EXECUTE 'SELECT $1' USING 1; END $$
 -- Inside a script, and around the definition of a trigger.
