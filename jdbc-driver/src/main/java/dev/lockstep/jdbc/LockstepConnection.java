@@ -186,12 +186,12 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   /** Runs a statement's request in the current transaction, or in autocommit mode. */
   Execution execute(ExecutionRequest request) throws SQLException {
     checkOpen();
-    Execution ofIsolation = isolation.execute(request);
+    TransactionControl control =
+        request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
+    Execution ofIsolation = isRepeatedBegin(control) ? null : isolation.execute(request);
     if (ofIsolation != null) {
       return ofIsolation;
     }
-    TransactionControl control =
-        request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
     if (control != null) {
       return control(control, request);
     }
@@ -243,10 +243,38 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       warn(
           new SQLWarning(
               "there is no transaction to commit", DriverSqlState.NO_TRANSACTION.code()));
+    } else if (isPostgresql()) {
+      controlAsPostgres(control);
     } else {
       control(control);
     }
     return Execution.ofNothing(request);
+  }
+
+  private boolean isRepeatedBegin(TransactionControl control) {
+    return control == TransactionControl.BEGIN
+        && isPostgresql()
+        && (explicit.isOpen() || client.isInTransaction());
+  }
+
+  /** In PostgreSQL, a BEGIN, COMMIT or ROLLBACK that has nothing to do is no error. */
+  private void controlAsPostgres(TransactionControl control) throws SQLException {
+    if (isRepeatedBegin(control)) {
+      warn(
+          new SQLWarning(
+              "there is already a transaction in progress",
+              DriverSqlState.WRONG_TRANSACTION_STATE.code()));
+    } else if (control == TransactionControl.BEGIN || explicit.isOpen()) {
+      control(control);
+    } else if (autoCommit) {
+      warn(
+          new SQLWarning(
+              "there is no transaction in progress", DriverSqlState.NO_TRANSACTION.code()));
+    } else if (control == TransactionControl.COMMIT) {
+      commit();
+    } else {
+      rollback();
+    }
   }
 
   /** Returns whether the connection reports a database product name other than SQLite. */

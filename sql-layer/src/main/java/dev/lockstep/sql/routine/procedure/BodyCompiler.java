@@ -95,6 +95,11 @@ final class BodyCompiler {
       throws StatementException, SQLException {
     for (PlStatement statement : statements) {
       code.line = statement.line();
+      if (statement instanceof PlStatement.Sql sql && sql.keyword().equals("EXECUTE")) {
+        // No handler catches this. What follows is never reached, and may need the EXECUTE's row.
+        code.raise(Refusal.UNSUPPORTED, Routine.NO_DYNAMIC_SQL);
+        return;
+      }
       code.attempt(() -> statement(statement, scope));
     }
   }
