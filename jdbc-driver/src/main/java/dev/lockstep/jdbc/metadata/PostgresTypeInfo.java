@@ -16,7 +16,7 @@ final class PostgresTypeInfo {
   private static final List<String> LISTED =
       List.of(
           ("bool int8 bigserial bytea bpchar numeric int4 serial int2 smallserial float4 float8"
-               + " text varchar date time timestamp timestamptz json interval uuid jsonb")
+                  + " text varchar date time timestamp timestamptz json interval uuid jsonb")
               .split(" "));
 
   private static final Set<Kind> NUMBERS =

@@ -68,7 +68,7 @@ final class RowCounts {
               ? "quote(iif(%1$s = upper(%1$s) AND %1$s = lower(%1$s), lower(%1$s), %1$s))"
               // An integer and a fraction of the same value must give the same text.
               : "quote(iif(typeof(%1$s) = 'real' AND %1$s = CAST(%1$s AS INTEGER), CAST(%1$s AS"
-                    + " INTEGER), %1$s))";
+                  + " INTEGER), %1$s))";
       key.add(pattern.formatted(value.sql()));
     }
     return call.keep(List.of(Operand.of("(" + key + ")", SqlType.DYNAMIC)));

@@ -1,23 +1,24 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import java.util.ArrayList;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import java.util.Collections;
-import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.trigger.Firing;
+import dev.lockstep.sql.routine.trigger.UsedTables;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ProgramFacts;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import dev.lockstep.sql.statement.ProgramFacts;
-import java.sql.SQLException;
 import java.util.Set;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.catalog.TableModel;
 import java.util.TreeSet;
-import dev.lockstep.sql.routine.trigger.UsedTables;
+
 /**
  * Proves that the pieces of one statement may run one after the other. In PostgreSQL they all see
  * the tables as they were before the statement, and foreign keys and AFTER triggers act at its end.
@@ -92,8 +93,8 @@ final class WriteOrder {
     }
     for (String table : new TreeSet<>(next.changed())) {
       if (first.triggers.read().contains(table) || mayMendKey(first, next, table)) {
-        return ("%s changes the table %s, which the foreign keys or triggers of %s use; send them as"
-                + " two statements")
+        return ("%s changes the table %s, which the foreign keys or triggers of %s use; send them"
+                + " as two statements")
             .formatted(next.name, table, first.name);
       }
     }
