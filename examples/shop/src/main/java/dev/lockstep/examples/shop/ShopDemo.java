@@ -41,6 +41,8 @@ import picocli.CommandLine.Option;
     })
 public final class ShopDemo implements Callable<Integer> {
   private static final int TWO_KILLS_SECONDS_MIN = 15;
+
+  private static final long POLL_MILLIS = 20;
   private static final long SEED = 20_260_101;
 
   @Option(names = "--exit", description = "End after the proof instead of waiting for Ctrl-C.")
@@ -198,10 +200,21 @@ public final class ShopDemo implements Callable<Integer> {
     try (customers) {
       customers.start(threads, SEED);
       story.step("%d customers place orders for %d s", threads, seconds);
-      outages = killLeaders(cluster, customers, begin);
+      awaitFirstOrder(customers);
+      outages = killLeaders(cluster, customers, System.nanoTime());
     }
     double duration = (System.nanoTime() - begin) / 1e9;
     return prove(cluster, customers, transactions, outages, duration);
+  }
+
+  /** A pause lies between two orders, and cold nodes need a while for the first. */
+  private void awaitFirstOrder(Customers customers) throws InterruptedException {
+    Patience patience =
+        new Patience("the first order", Patience.LIMIT, System::nanoTime, this::tell);
+    while (customers.receiptCount() == 0 && customers.failures().isEmpty()) {
+      patience.look("none is acknowledged");
+      Thread.sleep(POLL_MILLIS);
+    }
   }
 
   /** Kills and restarts the leader at evenly spaced times during the run. */

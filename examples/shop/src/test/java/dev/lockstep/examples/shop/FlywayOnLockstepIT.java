@@ -96,7 +96,7 @@ final class FlywayOnLockstepIT {
   /** It takes Lockstep's own tables for the user's, as it does with sqlite_stat1. */
   @Test
   void flywaysOwnSqliteTypeMigratesFromABaseline() throws SQLException {
-    DataSource withoutPlugIn = hideUrl(pool);
+    DataSource withoutPlugIn = hideDriver(pool);
     assertThatThrownBy(() -> flyway(withoutPlugIn).migrate())
         .isInstanceOf(FlywayException.class)
         .hasMessageContaining("non-empty schema");
@@ -136,8 +136,8 @@ final class FlywayOnLockstepIT {
     return strings;
   }
 
-  /** Our plug-in knows its connections by their URL; it leaves these to Flyway. */
-  private static DataSource hideUrl(DataSource dataSource) {
+  /** Our plug-in knows its connections by their driver's name; it leaves these to Flyway. */
+  private static DataSource hideDriver(DataSource dataSource) {
     return override(
         DataSource.class,
         dataSource,
@@ -151,8 +151,8 @@ final class FlywayOnLockstepIT {
                     override(
                         DatabaseMetaData.class,
                         (DatabaseMetaData) metaData,
-                        "getURL",
-                        url -> "jdbc:hidden:")));
+                        "getDriverName",
+                        name -> "hidden")));
   }
 
   private interface Change {
