@@ -141,7 +141,7 @@ class ImportedValuesIT {
         -- PostgreSQL database dump
         CREATE TYPE level AS ENUM ('low', 'high');
         CREATE FUNCTION abs(text) RETURNS text AS $$ SELECT 'x' $$ LANGUAGE sql;
-        CREATE TABLE t (l %s, i interval, s text);
+        CREATE TABLE t (l %s, i %s, s text);
         CREATE TABLE city (name text);
         CREATE TABLE capital (state text) INHERITS (city);
         CREATE VIEW kept AS SELECT l AS grade, i FROM t;
@@ -153,8 +153,10 @@ class ImportedValuesIT {
         CREATE VIEW f AS WITH t AS (SELECT 1 AS s) SELECT s FROM public.t;
         CREATE VIEW g AS SELECT xmin FROM t;
         """;
-    // The standard mode has enums, but no addresses.
-    assertThat(succeeded(load("a.sql", dump.formatted(isStandardMode() ? "inet" : "level"))))
+    // The standard mode has enums and intervals, but no addresses.
+    String typed =
+        isStandardMode() ? dump.formatted("inet", "inet") : dump.formatted("level", "interval");
+    assertThat(succeeded(load("a.sql", typed)))
         .contains("view a: it computes with grade", "view b: it computes with i")
         .contains("view c: it would miss the rows of capital", "view d: it calls abs")
         .contains(
