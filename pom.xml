@@ -942,7 +942,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- What Maven Central wants beside the jars; docs/RELEASING.md. -->
+    <!-- What Maven Central wants beside the jars; docs/internals/RELEASING.md. -->
     <profile>
       <id>release</id>
       <build>

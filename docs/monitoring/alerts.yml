@@ -1,4 +1,4 @@
-# Alerts for the nodes of a Lockstep cluster. docs/MONITORING.md says what each metric means.
+# Alerts for the nodes of a Lockstep cluster. docs/operations/MONITORING.md says what each metric means.
 # Each node reports the problems of the whole cluster, so the rules merge their samples.
 # After "or on" follow a node's own metrics. They work without that list, which version 0.3.0 lacks.
 groups:
@@ -65,7 +65,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ or $labels.node $labels.instance }} does not serve the database."
-          action: "lockstep status says why; docs/OPERATIONS.md what to do."
+          action: "lockstep status says why; docs/operations/OPERATIONS.md what to do."
       - alert: LockstepRebuilding
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="copy-repairing"})
@@ -90,7 +90,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ or $labels.node $labels.instance }} has set aside a copy that may hold acknowledged writes which the others lack."
-          action: "Compare that copy with the cluster, as docs/OPERATIONS.md says."
+          action: "Compare that copy with the cluster, as docs/operations/OPERATIONS.md says."
       - alert: LockstepDiskFull
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="disk-full"})
@@ -147,14 +147,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses work with {{ $labels.sqlstate }}: it is at a limit."
-          action: "docs/LIMITS.md has the limit of each SQLSTATE."
+          action: "docs/reference/LIMITS.md has the limit of each SQLSTATE."
       - alert: LockstepManyConflicts
         expr: sum by (instance) (rate(lockstep_conflicts_total[10m])) > 0.1 * sum by (instance) (rate(lockstep_transactions_certified_total[10m])) + 0.1
         for: 10m
         labels: {severity: info}
         annotations:
           summary: "One transaction in ten ends with 40001."
-          action: "Keep transactions short; docs/TRANSACTIONS.md says how to avoid conflicts."
+          action: "Keep transactions short; docs/guides/TRANSACTIONS.md says how to avoid conflicts."
       - alert: LockstepClocksDiffer
         expr: |
           max by (cluster) (lockstep_problem{kind="clocks-differ"})
@@ -194,7 +194,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.node }} expires within 14 days."
-          action: "Renew it, as docs/INSTALL.md says."
+          action: "Renew it, as docs/operations/INSTALL.md says."
       - alert: LockstepProblem
         # All other kinds, each with its own severity.
         expr: |

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Lockstep's driver for DBeaver; docs/DBEAVER.md says where this file goes. -->
+<!-- Lockstep's driver for DBeaver; docs/start/DBEAVER.md says where this file goes. -->
 <drivers>
   <provider id="sqlite">
     <driver id="lockstep" name="Lockstep" description="Lockstep, a replicated SQL store" categories="sql"

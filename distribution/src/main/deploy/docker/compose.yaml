@@ -1,4 +1,4 @@
-# Three nodes with TLS and an archive, on one machine. docs/CONTAINERS.md shows how to prepare the directory "cluster"
+# Three nodes with TLS and an archive, on one machine. docs/operations/CONTAINERS.md shows how to prepare the directory "cluster"
 # beside this file, and how to found the cluster.
 #
 # Applications that you add as services connect to

@@ -1,4 +1,4 @@
-# Three nodes with TLS and an archive. docs/CONTAINERS.md shows how to create the two secrets that they need,
+# Three nodes with TLS and an archive. docs/operations/CONTAINERS.md shows how to create the two secrets that they need,
 # "lockstep" and "lockstep-archive", and how to found the cluster.
 #
 # Applications in the same namespace connect to

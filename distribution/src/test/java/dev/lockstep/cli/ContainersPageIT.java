@@ -123,7 +123,7 @@ final class ContainersPageIT {
 
   /** Returns the blocks of a section. Only the driver's timeouts differ from the page. */
   private static List<String> blocksOf(String heading) throws IOException {
-    String page = Files.readString(Path.of("../docs/CONTAINERS.md"));
+    String page = Files.readString(Path.of("../docs/operations/CONTAINERS.md"));
     int start = page.indexOf("\n## " + heading);
     String section =
         page.substring(start, page.indexOf("\n## ", start + 1))

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes the tables of {@code docs/FUNCTIONS.md} from the function table. */
+/** Writes the tables of {@code docs/reference/FUNCTIONS.md} from the function table. */
 final class FunctionReference {
   private FunctionReference() {}
 

@@ -71,7 +71,7 @@ final class InstallPageIT {
   }
 
   private static String page() throws IOException {
-    return Files.readString(Path.of("../docs/INSTALL.md"))
+    return Files.readString(Path.of("../docs/operations/INSTALL.md"))
         .replace("?sqlMode", "?" + TIMEOUTS + "&sqlMode")
         .replace("sql db1:7400", "sql 'db1:7400?" + TIMEOUTS + "'");
   }

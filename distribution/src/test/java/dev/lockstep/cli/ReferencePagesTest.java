@@ -16,7 +16,7 @@ final class ReferencePagesTest {
 
   @Test
   void commandsAreThoseOfTheProgram() throws IOException {
-    new GeneratedPage("COMMANDS.md")
+    new GeneratedPage("reference/COMMANDS.md")
         .assertCurrent(part -> CommandReference.commands(Main.commandLine()));
   }
 
@@ -24,13 +24,14 @@ final class ReferencePagesTest {
   void settingsAreThoseOfANode() throws IOException {
     CommandLine start = Main.commandLine().getSubcommands().get("start");
 
-    new GeneratedPage("CONFIGURATION.md").assertCurrent(part -> CommandReference.settings(start));
+    new GeneratedPage("reference/CONFIGURATION.md")
+        .assertCurrent(part -> CommandReference.settings(start));
   }
 
   @Test
   void functionsAreThoseOfTheTable(@TempDir Path directory) throws Exception {
     try (FunctionResults results = new FunctionResults(directory)) {
-      new GeneratedPage("FUNCTIONS.md")
+      new GeneratedPage("reference/FUNCTIONS.md")
           .assertCurrent(
               part ->
                   part.equals("table")
@@ -41,7 +42,7 @@ final class ReferencePagesTest {
 
   @Test
   void everySqlStateHasAMeaningAndARemedy() throws IOException {
-    GeneratedPage page = new GeneratedPage("ERRORS.md");
+    GeneratedPage page = new GeneratedPage("reference/ERRORS.md");
     String written = page.text();
 
     page.assertCurrent(

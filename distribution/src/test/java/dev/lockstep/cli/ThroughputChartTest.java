@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The README's chart shows the figures of BENCHMARKS.md. {@code -Drenew=true} redraws it. */
 final class ThroughputChartTest {
-  private static final Path PAGE = Path.of("../docs/BENCHMARKS.md");
+  private static final Path PAGE = Path.of("../docs/reference/BENCHMARKS.md");
   private static final Path CHART = Path.of("../docs/images/throughput.svg");
 
   private static final int BARS_LEFT = 200;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 final class TutorialIT {
-  private static final Path PAGE = Path.of("../docs/TUTORIAL.md");
+  private static final Path PAGE = Path.of("../docs/start/TUTORIAL.md");
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   /** A block of commands, and the block of output directly below it, if any. */

@@ -121,7 +121,7 @@ class EmbeddedNodeIT {
     assertThat(sum(url())).isEqualTo(7 + 10_007);
   }
 
-  /** The procedure of docs/EMBEDDED.md. */
+  /** The procedure of docs/guides/EMBEDDED.md. */
   @Test
   void embeddedNodeBecomesOneOfThree() throws Exception {
     execute(url(), "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");

@@ -17,7 +17,7 @@ final class DocumentationTest {
   @Test
   void docsListEveryPropertyWithItsDefaultInTheOrderOfTheTable() throws IOException {
     List<String> documented =
-        Files.readAllLines(Path.of("../docs/JDBC.md")).stream()
+        Files.readAllLines(Path.of("../docs/reference/JDBC.md")).stream()
             .dropWhile(line -> !line.equals("## Properties"))
             .skip(1)
             .takeWhile(line -> !line.startsWith("## "))
@@ -68,7 +68,7 @@ final class DocumentationTest {
   }
 
   private static List<String> tableRows(String header) throws IOException {
-    return Files.readAllLines(Path.of("../docs/JDBC.md")).stream()
+    return Files.readAllLines(Path.of("../docs/reference/JDBC.md")).stream()
         .dropWhile(line -> !line.startsWith(header))
         .takeWhile(line -> line.startsWith("|"))
         .filter(line -> line.startsWith("| `"))

@@ -7,10 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tables of {@code docs/design/DETERMINISM.md}, and the functions of SQLite that need nothing.
+ * The tables of {@code docs/internals/DETERMINISM.md}, and the functions of SQLite that need
+ * nothing.
  */
 public final class DeterminismTables {
-  private static final Path PAGE = Path.of("..", "docs", "design", "DETERMINISM.md");
+  private static final Path PAGE = Path.of("..", "docs", "internals", "DETERMINISM.md");
   private static final Path OTHERS = Path.of("src/test/resources/deterministic-functions.md");
 
   private DeterminismTables() {}

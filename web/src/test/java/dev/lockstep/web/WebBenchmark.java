@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares {@code lockstep web} with JDBC on three node processes, and prints the figures. The
- * build does not run it; docs/HTTP.md has the command.
+ * build does not run it; docs/guides/HTTP.md has the command.
  */
 final class WebBenchmark {
   private static final Duration ROUND = Duration.ofSeconds(Long.getLong("seconds", 3));

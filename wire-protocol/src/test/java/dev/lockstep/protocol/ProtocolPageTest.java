@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/PROTOCOL.md} has all messages, with their codes. */
+/** {@code docs/internals/PROTOCOL.md} has all messages, with their codes. */
 final class ProtocolPageTest {
   private static final Pattern MESSAGE =
       Pattern.compile("(?:[|,:]\\s|and\\s)(\\d+)\\s`([A-Z][a-z]\\w+)`");
@@ -20,7 +20,7 @@ final class ProtocolPageTest {
   @Test
   void messagesHaveTheirCodes() throws Exception {
     Map<Integer, String> written = new TreeMap<>();
-    Matcher rows = MESSAGE.matcher(Files.readString(Path.of("../docs/PROTOCOL.md")));
+    Matcher rows = MESSAGE.matcher(Files.readString(Path.of("../docs/internals/PROTOCOL.md")));
     while (rows.find()) {
       written.put(Integer.valueOf(rows.group(1)), rows.group(2).toLowerCase(Locale.ROOT));
     }

@@ -201,7 +201,7 @@ final class StatementTypesTest {
     List<String> unknown = new ArrayList<>();
     int known = 0;
     String page =
-        Files.readString(Path.of("../docs/design/DETERMINISM.md"))
+        Files.readString(Path.of("../docs/internals/DETERMINISM.md"))
             + Files.readString(
                 Path.of("../sql-layer/src/test/resources/deterministic-functions.md"));
     Matcher function = Pattern.compile("`([^`/ ]+)/[0-9][0-9+,]*`").matcher(page);

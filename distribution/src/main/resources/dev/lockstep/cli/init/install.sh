@@ -20,7 +20,7 @@ fail() {
 
 check_machine() {
   [ -w "$root/etc" ] || fail "run this as root"
-  command -v systemctl >/dev/null || fail "this machine has no systemd; docs/INSTALL.md says what to do"
+  command -v systemctl >/dev/null || fail "this machine has no systemd; docs/operations/INSTALL.md says what to do"
   if [ -e "$etc/node.key" ] || [ -e "$etc/lockstep.properties" ]; then
     cmp -s "$here/node.key" "$etc/node.key" || fail "$etc belongs to another node; nothing was changed"
   elif [ -d "$root/var/lib/lockstep" ] && find "$root/var/lib/lockstep/" -mindepth 1 -maxdepth 1 ! -name '.*' ! -name lost+found | grep -q .; then

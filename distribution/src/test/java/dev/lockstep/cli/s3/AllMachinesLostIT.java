@@ -166,7 +166,8 @@ final class AllMachinesLostIT {
   /** Returns the runbook's command that begins with this word. */
   private static String runbook(String word) {
     try {
-      String page = Files.readString(Path.of("../docs/BACKUP.md")).replaceAll("\\\\\n\\s*", "");
+      String page =
+          Files.readString(Path.of("../docs/operations/BACKUP.md")).replaceAll("\\\\\n\\s*", "");
       int start = page.indexOf("  lockstep " + word, page.indexOf("## All machines are lost"));
       return page.substring(page.indexOf(word, start), page.indexOf('\n', start));
     } catch (IOException e) {

@@ -14,6 +14,6 @@ final class ShellPageTest {
       table.append(GeneratedPage.row("`" + usage + "`", name.description));
     }
 
-    new GeneratedPage("SHELL.md").assertCurrent(part -> table.toString());
+    new GeneratedPage("start/SHELL.md").assertCurrent(part -> table.toString());
   }
 }

@@ -21,9 +21,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What {@code docs/MONITORING.md}, the dashboard and the alerts name is what a node shows. */
+/**
+ * What {@code docs/operations/MONITORING.md}, the dashboard and the alerts name is what a node
+ * shows.
+ */
 final class MetricsDocumentationTest {
-  private static final Path PAGE = Path.of("../../docs/MONITORING.md");
+  private static final Path PAGE = Path.of("../../docs/operations/MONITORING.md");
   private static final Path FILES = Path.of("../../docs/monitoring");
   private static final Pattern ROW =
       Pattern.compile("^\\| `(lockstep_\\w+)` \\| (gauge|counter|histogram)", Pattern.MULTILINE);

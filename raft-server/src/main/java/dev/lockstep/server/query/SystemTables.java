@@ -31,7 +31,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Supplies the rows of the system tables described in {@code docs/SQL.md}. Thread-safe. */
+/**
+ * Supplies the rows of the system tables described in {@code docs/reference/SQL.md}. Thread-safe.
+ */
 public final class SystemTables implements SystemContent {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);

@@ -18,7 +18,7 @@ final class SqliteUpgradeTest {
       3. Run OldDataIT, which replays a log and an archive of earlier releases.
       4. Entries of format 2 are limited by SQLite's count of operations, which differs between
          versions. Say in the changelog that a cluster must reach format 3 before this upgrade.
-      5. Classify new functions, modules and PRAGMAs in docs/design/DETERMINISM.md.
+      5. Classify new functions, modules and PRAGMAs in docs/internals/DETERMINISM.md.
       """;
 
   @Test

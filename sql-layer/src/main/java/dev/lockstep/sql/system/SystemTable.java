@@ -2,7 +2,7 @@ package dev.lockstep.sql.system;
 
 import dev.lockstep.sql.text.SqlNames;
 
-/** A table of the schema {@code lockstep}; {@code docs/SQL.md} says what is in it. */
+/** A table of the schema {@code lockstep}; {@code docs/reference/SQL.md} says what is in it. */
 public enum SystemTable {
   NODES(
       "node_id TEXT, host TEXT, port INTEGER, answers BOOLEAN, reachable BOOLEAN, role TEXT,"

@@ -16,7 +16,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * The table of PRAGMAs in {@code docs/design/DETERMINISM.md} against SQLite's list and the rules.
+ * The table of PRAGMAs in {@code docs/internals/DETERMINISM.md} against SQLite's list and the
+ * rules.
  */
 final class PragmaRulesTest {
   @Test

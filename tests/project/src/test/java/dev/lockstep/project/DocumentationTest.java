@@ -26,10 +26,10 @@ final class DocumentationTest {
       List.of(
           "README.md",
           "CONTRIBUTING.md",
-          "docs/BENCHMARKS.md",
-          "docs/FRAMEWORKS.md",
-          "docs/INSTALL.md",
-          "docs/RELEASING.md",
+          "docs/reference/BENCHMARKS.md",
+          "docs/guides/FRAMEWORKS.md",
+          "docs/operations/INSTALL.md",
+          "docs/internals/RELEASING.md",
           "examples/README.md",
           "examples/shop/README.md",
           "examples/plain-jdbc/README.md",
@@ -103,7 +103,8 @@ final class DocumentationTest {
         "org.springframework.boot:spring-boot-starter-parent",
         properties(Files.readString(ROOT.resolve("integrations/spring-boot/pom.xml")))
             .get("spring-boot.version"));
-    for (String document : List.of("docs/FLYWAY.md", "docs/SPRING-BOOT.md", "docs/EMBEDDED.md")) {
+    for (String document :
+        List.of("docs/guides/FLYWAY.md", "docs/guides/SPRING-BOOT.md", "docs/guides/EMBEDDED.md")) {
       Matcher artifacts = ARTIFACT.matcher(Files.readString(ROOT.resolve(document)));
       assertThat(artifacts.find()).as(document).isTrue();
       do {
@@ -116,7 +117,7 @@ final class DocumentationTest {
   @Test
   void artifactsAreThoseOfTheBom() throws IOException {
     String bom = Files.readString(ROOT.resolve("bom/pom.xml"));
-    String page = Files.readString(ROOT.resolve("docs/INSTALL.md"));
+    String page = Files.readString(ROOT.resolve("docs/operations/INSTALL.md"));
     List<String> named =
         page.lines()
             .filter(line -> line.startsWith("|"))
@@ -133,12 +134,12 @@ final class DocumentationTest {
     for (String document :
         List.of(
             "README.md",
-            "docs/INSTALL.md",
-            "docs/FRAMEWORKS.md",
-            "docs/DBEAVER.md",
-            "docs/JDBC.md",
+            "docs/operations/INSTALL.md",
+            "docs/guides/FRAMEWORKS.md",
+            "docs/start/DBEAVER.md",
+            "docs/reference/JDBC.md",
             "docs/tools/dbeaver/drivers.xml",
-            "docs/CONTAINERS.md",
+            "docs/operations/CONTAINERS.md",
             "distribution/src/main/deploy/docker/Dockerfile",
             "distribution/src/main/deploy/docker/compose.yaml",
             "distribution/src/main/deploy/kubernetes/lockstep.yaml")) {
@@ -201,7 +202,7 @@ final class DocumentationTest {
 
   @Test
   void driverClassIsTheOneThatTheManualNames() throws IOException {
-    assertThat(Files.readString(ROOT.resolve("docs/JDBC.md")))
+    assertThat(Files.readString(ROOT.resolve("docs/reference/JDBC.md")))
         .contains("`dev.lockstep.jdbc.Driver`");
     assertThat(source("dev.lockstep.jdbc.Driver")).exists();
   }

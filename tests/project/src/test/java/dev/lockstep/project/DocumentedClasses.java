@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 /** Finds the classes that the manual or an example names, and those that their members lead to. */
 final class DocumentedClasses {
   /** These pages explain how Lockstep works inside, so their class names are no promise. */
-  private static final List<String> INTERNAL_PAGES =
-      List.of("docs/design", "docs/ARCHITECTURE.md", "docs/PROTOCOL.md");
+  private static final List<String> INTERNAL_PAGES = List.of("docs/internals");
 
   /** A signature that mentions one of the node's own classes does not make its members API. */
   private static final Pattern INTERNAL_CLASS =

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The table of docs/FRAMEWORKS.md says what the reports of this build's tests say: the version that
- * was on their class path, and that they passed. A test that did not run in this build says
- * nothing. {@code -Drenew=true} writes the table anew, from the reports of a whole build.
+ * The table of docs/guides/FRAMEWORKS.md says what the reports of this build's tests say: the
+ * version that was on their class path, and that they passed. A test that did not run in this build
+ * says nothing. {@code -Drenew=true} writes the table anew, from the reports of a whole build.
  */
 @Tag("slow")
 final class CompatibilityIT {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
-  private static final Path DOCUMENT = ROOT.resolve("docs/FRAMEWORKS.md");
+  private static final Path DOCUMENT = ROOT.resolve("docs/guides/FRAMEWORKS.md");
   private static final String HEAD = "| libraries | test |\n|---|---|\n";
 
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+) \\| `(\\w+IT)` \\|$");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ManualApplicationIT {
   @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
-  private static final Path PAGE = Path.of("../../docs/SPRING-BOOT.md");
+  private static final Path PAGE = Path.of("../../docs/guides/SPRING-BOOT.md");
   private static final String DOCUMENTED_URL = "jdbc:lockstep://127.0.0.1:7400/shop";
   private static final String OUTPUT = "Balances: [99.90, 0.10]";
 

@@ -43,7 +43,7 @@ final class CertificateCheck {
           SUBJECT,
           e.getMessage(),
           "a node cannot start with these files, and a running one keeps the old ones until they"
-              + " expire; docs/INSTALL.md shows how to renew them");
+              + " expire; docs/operations/INSTALL.md shows how to renew them");
     }
   }
 

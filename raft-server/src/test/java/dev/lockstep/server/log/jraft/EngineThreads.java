@@ -10,7 +10,7 @@ final class EngineThreads {
   private static final String NAMES =
       "(?i)(jraft|lockstep|rpc|raft|append-|readonly|read-index|default|shop).*";
 
-  /** The pools that SOFAJRaft never ends. See docs/design/CONSENSUS.md. */
+  /** The pools that SOFAJRaft never ends. See docs/internals/CONSENSUS.md. */
   private static final String SHARED =
       "(JRaft-(Group|Group-Default|Internal-Closure|Rpc-Closure|Closure)-Executor"
           + "|Append-Entries-Thread).*";

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Records row changes in the change feeds, by means of triggers on the database's write connection;
- * see {@code docs/design/FEEDS.md}. SQLite rolls back both the recorded changes and the triggers
+ * see {@code docs/internals/FEEDS.md}. SQLite rolls back both the recorded changes and the triggers
  * with the transaction, so after a rollback the caller only needs to call {@link #forgetSchema}.
  * Confined to the writer's thread.
  */

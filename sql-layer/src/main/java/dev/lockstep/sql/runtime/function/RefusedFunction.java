@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Functions that are refused, either in all statements or only in writes. A test checks that {@code
- * docs/design/DETERMINISM.md} lists each one.
+ * docs/internals/DETERMINISM.md} lists each one.
  */
 public enum RefusedFunction {
   LOAD_EXTENSION("load_extension", Scope.OUTSIDE, Replies.OUTSIDE, 1, 2),

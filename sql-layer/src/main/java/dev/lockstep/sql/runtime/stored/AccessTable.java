@@ -4,7 +4,7 @@ package dev.lockstep.sql.runtime.stored;
 public final class AccessTable {
   /**
    * The internal table that stores users, their privileges and their roles; see {@code
-   * docs/SECURITY.md}.
+   * docs/operations/SECURITY.md}.
    */
   public static final String TABLE = "sqlite_lockstep_access";
 

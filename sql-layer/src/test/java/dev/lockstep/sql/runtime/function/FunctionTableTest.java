@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The table of functions in {@code docs/design/DETERMINISM.md} against what the bundled SQLite has
- * and what the code does. A new SQLite that has another function, or one less, fails here.
+ * The table of functions in {@code docs/internals/DETERMINISM.md} against what the bundled SQLite
+ * has and what the code does. A new SQLite that has another function, or one less, fails here.
  */
 final class FunctionTableTest {
   private static final String LIST =

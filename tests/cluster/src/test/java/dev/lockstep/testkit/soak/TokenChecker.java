@@ -30,7 +30,10 @@ final class TokenChecker implements Recovery.Witness {
     AT_MOST_ONCE,
     NEVER;
 
-    /** Returns the promise that docs/ERRORS.md makes, or null if no fault explains the state. */
+    /**
+     * Returns the promise that docs/reference/ERRORS.md makes, or null if no fault explains the
+     * state.
+     */
     static Promise of(String state) {
       return switch (state) {
         case SUCCESS, "54L01" -> EXACTLY_ONCE;

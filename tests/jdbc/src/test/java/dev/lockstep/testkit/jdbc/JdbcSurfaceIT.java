@@ -165,7 +165,7 @@ final class JdbcSurfaceIT {
 
   private static TreeSet<String> documented() throws Exception {
     TreeSet<String> methods = new TreeSet<>();
-    for (String line : Files.readAllLines(Path.of("../../docs/JDBC.md"))) {
+    for (String line : Files.readAllLines(Path.of("../../docs/reference/JDBC.md"))) {
       if (line.startsWith("| `") && line.contains(".")) {
         String[] cells = line.split("\\|", -1);
         if (cells.length == 4) {

@@ -90,7 +90,7 @@ final class FlywayIntegrityIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void rebuildScriptOfTheManualKeepsTheChildren(boolean inTransaction) throws Exception {
-    String manual = Files.readString(Path.of("../../docs/SQL.md"));
+    String manual = Files.readString(Path.of("../../docs/reference/SQL.md"));
     int start = manual.indexOf(OFF + "BEGIN;");
     String script = manual.substring(start, manual.indexOf("```", start));
 

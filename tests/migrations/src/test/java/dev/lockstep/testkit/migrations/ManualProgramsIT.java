@@ -66,11 +66,12 @@ final class ManualProgramsIT {
   }
 
   private void compileFirstProgram(UnaryOperator<String> change) throws IOException {
-    String program = block("../../docs/FLYWAY.md", "java");
+    String program = block("../../docs/guides/FLYWAY.md", "java");
     assertThat(program).contains(DOCUMENTED_URL);
     compile("Shop", change.apply(program.replace(DOCUMENTED_URL, LOCKSTEP.jdbcUrl())));
     Path migrations = Files.createDirectories(directory.resolve("db/migration"));
-    Files.writeString(migrations.resolve("V1__product.sql"), block("../../docs/FLYWAY.md", "sql"));
+    Files.writeString(
+        migrations.resolve("V1__product.sql"), block("../../docs/guides/FLYWAY.md", "sql"));
   }
 
   @Test
@@ -98,7 +99,9 @@ final class ManualProgramsIT {
   @Test
   void loopThatRunsTransactionsAgainCompiles() throws Exception {
     String imports = "import java.sql.*; import javax.sql.DataSource;";
-    compile("Loop", imports + "class Loop {" + block("../../docs/TRANSACTIONS.md", "java") + "}");
+    compile(
+        "Loop",
+        imports + "class Loop {" + block("../../docs/guides/TRANSACTIONS.md", "java") + "}");
   }
 
   /** The first block of code of a page in a language. */
