@@ -102,6 +102,11 @@ public final class IndexTerms {
         : term.operands().stream().flatMap(IndexTerms::columnsIn);
   }
 
+  /** Whether the first key is like that of {@code other}. */
+  public boolean beginsLike(IndexTerms other) {
+    return shape(first(), cast -> false).equals(shape(other.first(), cast -> false));
+  }
+
   /** Returns the column if the first key is one, apart from ignored casts. Otherwise null. */
   public @Nullable String column(Predicate<Expression> isIgnored) {
     Expression value = first();

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * ?}. It puts a range of the column itself in front. An index can serve that range, and the rows
  * outside it need no conversion to local time.
  *
- * <p>The range is wide enough for all time zones, and the comparison decides within it.
+ * <p>The range is wide enough for all time zones, and the comparison decides within it. It is left
+ * out if an index begins with the period itself, because SQLite might prefer the wider range.
  */
 record DateRange(Context context, ExpressionLowering expressions) {
   /** Exceeds the offset of the session and that of a named zone together. */
@@ -58,6 +59,8 @@ record DateRange(Context context, ExpressionLowering expressions) {
     if (period == null
         || !limits.stream().allMatch(limit -> isLimitOf(subject, limit))
         || !(period.column().type().hasZone() || StoredColumn.isIndexedIn(period.column(), context))
+        || new IndexedExpression(context, expressions)
+            .isFirstKey(subject, sides.get(isMirrored ? 1 : 0).sql())
         || !context.applies(RewriteRule.DATE_RANGE)) {
       return comparison;
     }

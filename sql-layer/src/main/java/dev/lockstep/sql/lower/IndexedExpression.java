@@ -49,6 +49,19 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
     return context.applies(RewriteRule.INDEXED_EXPRESSION) ? value.with(key, value.type()) : value;
   }
 
+  /** Whether an index of all rows begins with an expression, which is lowered to {@code sql}. */
+  boolean isFirstKey(Bound node, String sql) {
+    List<TableIndex> indexes = completeWithExpression(indexesFor(node));
+    IndexTerms own = indexes.isEmpty() ? null : IndexTerms.of(List.of(sql), null);
+    return own != null
+        && indexes.stream()
+            .anyMatch(index -> index.terms() != null && index.terms().beginsLike(own));
+  }
+
+  private static List<TableIndex> completeWithExpression(List<TableIndex> indexes) {
+    return indexes.stream().filter(index -> !index.isPartial() && index.hasExpression()).toList();
+  }
+
   /** Adds the spelling of a partial index to a condition. Other indexes may need its own. */
   Operand asCondition(Operand condition) throws StatementException {
     Bound node = condition.bound();
@@ -85,11 +98,7 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
   /** The stored form cannot fail if an index holds its value for every row. */
   private Operand asStoredArithmetic(Operand value, List<TableIndex> indexes)
       throws StatementException {
-    List<TableIndex> complete =
-        indexes.stream()
-            .filter(index -> !index.isPartial())
-            .filter(TableIndex::hasExpression)
-            .toList();
+    List<TableIndex> complete = completeWithExpression(indexes);
     Operand stored = complete.isEmpty() ? null : storedForm(value.bound());
     IndexTerms own = stored == null ? null : IndexTerms.of(List.of(stored.sql()), null);
     if (stored == null
