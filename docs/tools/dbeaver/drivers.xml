@@ -5,7 +5,7 @@
     <driver id="lockstep" name="Lockstep" description="Lockstep, a replicated SQL store" categories="sql"
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
             custom="true" embedded="false">
-      <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.3.0.jar" custom="true"/>
+      <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.4.0.jar" custom="true"/>
       <!-- DBeaver would write a date or time that is an object back as a timestamp. -->
       <property name="dateTimeObjects" value="text"/>
       <!-- It edits booleans as numbers, and would make NULL of the word "false". -->

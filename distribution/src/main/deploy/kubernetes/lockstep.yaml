@@ -62,7 +62,7 @@ spec:
                 matchLabels: {app: lockstep}
       containers:
         - name: lockstep
-          image: lockstep:0.3.0
+          image: lockstep:0.4.0
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}

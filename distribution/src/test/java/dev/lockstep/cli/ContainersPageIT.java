@@ -39,7 +39,7 @@ final class ContainersPageIT {
 
   @BeforeEach
   void openShell() throws IOException {
-    Path home = Files.createDirectory(directory.resolve("lockstep-0.3.0"));
+    Path home = Files.createDirectory(directory.resolve("lockstep-0.4.0"));
     Files.createSymbolicLink(home.resolve("deploy"), ContainerSpec.DEPLOY);
     containers = new SimulatedContainers(directory.resolve("containers"));
     shell = new BashSession(directory, PATIENCE);

@@ -4,7 +4,7 @@ package dev.lockstep.jdbc;
 final class DriverVersion {
   static final String NAME = "Lockstep JDBC Driver";
   static final int MAJOR = 0;
-  static final int MINOR = 3;
+  static final int MINOR = 4;
   static final String TEXT = MAJOR + "." + MINOR + ".0";
 
   /** The JDBC version that the driver implements. */

@@ -175,7 +175,7 @@ final class DocumentationTest {
   }
 
   private static Map<String, String> properties(String pom) {
-    Map<String, String> properties = new HashMap<>(Map.of("project.version", "0.3.0"));
+    Map<String, String> properties = new HashMap<>(Map.of("project.version", "0.4.0"));
     Matcher found = PROPERTY.matcher(pom);
     while (found.find()) {
       properties.put(found.group(1), found.group(2));
