@@ -1,6 +1,7 @@
 # Alerts for the nodes of a Lockstep cluster. docs/operations/MONITORING.md says what each metric means.
+# The annotation "runbook" is a page of the archive.
 # Each node reports the problems of the whole cluster, so the rules merge their samples.
-# After "or on" follow a node's own metrics. They work without that list, which version 0.3.0 lacks.
+# After "or on" follow a node's own metrics. They work while that list is unknown.
 groups:
   - name: lockstep
     rules:
@@ -11,6 +12,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer. The others go on as long as they are a majority."
           action: "Look at the process and its log; start it again."
+          runbook: docs/operations/runbooks/NODE-DOWN.md
       - alert: LockstepNoLeader
         # A node that is cut off sees no leader, and nodes that are all down report nothing.
         expr: |
@@ -22,6 +24,7 @@ groups:
         annotations:
           summary: "No node leads {{ $labels.cluster }}: nothing can be written."
           action: "A majority of the nodes must run and reach each other at their ports for nodes."
+          runbook: docs/operations/runbooks/NO-LEADER.md
       - alert: LockstepDatabaseHasNoLeader
         expr: |
           (max by (cluster, database) (lockstep_problem{kind=~"no-leader|no-majority", database!=""})
@@ -32,6 +35,7 @@ groups:
         annotations:
           summary: "No node leads the database {{ $labels.database }}: nothing can be written to it."
           action: "A majority of its nodes must run; lockstep status names them."
+          runbook: docs/operations/runbooks/NO-LEADER.md
       - alert: LockstepDatabaseClosed
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind=~"copy-closed|copy-damaged"})
@@ -41,6 +45,7 @@ groups:
         annotations:
           summary: "The copy of {{ or $labels.database \"the first database\" }} on {{ or $labels.node $labels.instance }} is closed or damaged."
           action: "lockstep status says why."
+          runbook: docs/operations/runbooks/NODE-DOWN.md#a-node-has-lost-its-log
       - alert: LockstepDatabaseTimeStandsStill
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="time-ahead", database!=""})
@@ -50,6 +55,7 @@ groups:
         annotations:
           summary: "The time of the database {{ $labels.database }} is ahead of all clocks, and stands still."
           action: "A write came while a clock was wrong. lockstep reset-clock --database puts it right."
+          runbook: docs/operations/runbooks/WRONG-CLOCK.md
       - alert: LockstepUnknown
         expr: absent(up{job="lockstep"})
         for: 5m
@@ -65,7 +71,8 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ or $labels.node $labels.instance }} does not serve the database."
-          action: "lockstep status says why; docs/operations/OPERATIONS.md what to do."
+          action: "lockstep status says why."
+          runbook: docs/operations/OPERATIONS.md#when-something-is-wrong
       - alert: LockstepRebuilding
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="copy-repairing"})
@@ -75,6 +82,7 @@ groups:
         annotations:
           summary: "{{ or $labels.node $labels.instance }} has been taking its state from another node for an hour."
           action: "lockstep status says how far it is, or what it waits for."
+          runbook: docs/operations/runbooks/NODE-DOWN.md#a-node-has-lost-its-log
       - alert: LockstepReplicasDiffer
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="copy-diverged"})
@@ -83,6 +91,7 @@ groups:
         annotations:
           summary: "The state of {{ or $labels.node $labels.instance }} was found to differ, or its file to be damaged."
           action: "It heals by itself; look for the reason in the node's log, and test its disk and memory."
+          runbook: docs/operations/runbooks/NODES-DIFFER.md
       - alert: LockstepLeaderDiverged
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="writes-at-risk"})
@@ -90,7 +99,8 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ or $labels.node $labels.instance }} has set aside a copy that may hold acknowledged writes which the others lack."
-          action: "Compare that copy with the cluster, as docs/operations/OPERATIONS.md says."
+          action: "Compare that copy with the cluster, and repeat the writes that are missing."
+          runbook: docs/operations/runbooks/NODES-DIFFER.md#examine-a-diverged-node
       - alert: LockstepDiskFull
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="disk-full"})
@@ -99,6 +109,7 @@ groups:
         annotations:
           summary: "{{ or $labels.node $labels.instance }} refuses writes, because its disk has no room."
           action: "Make room, or enlarge the disk. Nothing is lost, and it goes on by itself."
+          runbook: docs/operations/runbooks/DISK-FULL.md
       - alert: LockstepDiskFillsUp
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="disk-low"})
@@ -108,6 +119,7 @@ groups:
         annotations:
           summary: "The disk of {{ or $labels.node $labels.instance }} is low, or will be full within a day."
           action: "Make room, or enlarge the disk."
+          runbook: docs/operations/runbooks/DISK-FULL.md
       - alert: LockstepLags
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="copy-lagging"})
@@ -134,6 +146,7 @@ groups:
         annotations:
           summary: "{{ or $labels.node $labels.instance }} does not archive: later moments cannot be restored from its archive."
           action: "lockstep status says why; most often the archive's disk is full or gone."
+          runbook: docs/operations/runbooks/ARCHIVE-FAILS.md
       - alert: LockstepSlowCommits
         expr: histogram_quantile(0.99, sum by (le, cluster) (rate(lockstep_write_consensus_seconds_bucket[5m]))) > 0.25
         for: 10m
@@ -141,13 +154,15 @@ groups:
         annotations:
           summary: "One write in a hundred waits for more than 250 ms until a majority has it."
           action: "lockstep doctor measures a node's disk."
+          runbook: docs/operations/runbooks/SLOW-QUERY.md#everything-is-slow
       - alert: LockstepRefusesWork
         expr: sum by (instance, sqlstate) (rate(lockstep_requests_failed_total{sqlstate=~"53.*"}[5m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses work with {{ $labels.sqlstate }}: it is at a limit."
-          action: "docs/reference/LIMITS.md has the limit of each SQLSTATE."
+          action: "Reduce the load, or raise the limit. 53100 means a full disk."
+          runbook: docs/operations/runbooks/TIMEOUTS.md#a-node-is-overloaded
       - alert: LockstepManyConflicts
         expr: sum by (instance) (rate(lockstep_conflicts_total[10m])) > 0.1 * sum by (instance) (rate(lockstep_transactions_certified_total[10m])) + 0.1
         for: 10m
@@ -174,6 +189,7 @@ groups:
         annotations:
           summary: "The time of the database of {{ $labels.cluster }} is ahead of all clocks, and stands still."
           action: "A write came while a clock was wrong. lockstep reset-clock puts it right."
+          runbook: docs/operations/runbooks/WRONG-CLOCK.md
       - alert: LockstepCopyMissing
         expr: max by (cluster, node, database) (lockstep_problem{kind="copy-missing"})
         for: 15m
@@ -188,13 +204,15 @@ groups:
         annotations:
           summary: "A move or a new copy of {{ or $labels.database \"the first database\" }} does not go on."
           action: "lockstep status says what it waits for."
+          runbook: docs/operations/DATABASES.md#move
       - alert: LockstepCertificateExpires
         expr: max by (cluster, node, database) (lockstep_problem{kind="certificate-expiring"})
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.node }} expires within 14 days."
-          action: "Renew it, as docs/operations/INSTALL.md says."
+          action: "Run lockstep init --renew, and install the new certificates."
+          runbook: docs/operations/INSTALL.md#renew-the-certificates
       - alert: LockstepProblem
         # All other kinds, each with its own severity.
         expr: |
@@ -204,3 +222,4 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} has a problem of the kind {{ $labels.kind }}."
           action: "lockstep status gives its cause and the next step."
+          runbook: docs/operations/MONITORING.md#problems

@@ -57,7 +57,7 @@ final class InstallPageIT {
       }
 
       assertThat(shell.transcript()).contains("Product 1 costs 4199.80");
-      assertThat(directory.resolve("shop.db")).isNotEmptyFile();
+      assertThat(directory.resolve("first-backup/shop.db")).isNotEmptyFile();
       assertThat(machines.file("db1", "backup/shop")).isNotEmptyDirectory();
       assertThat(machines.file("db1", "journal"))
           .content()
@@ -72,7 +72,7 @@ final class InstallPageIT {
 
   private static String page() throws IOException {
     return Files.readString(Path.of("../docs/operations/INSTALL.md"))
-        .replace("?sqlMode", "?" + TIMEOUTS + "&sqlMode")
+        .replace("?dialect", "?" + TIMEOUTS + "&dialect")
         .replace("sql db1:7400", "sql 'db1:7400?" + TIMEOUTS + "'");
   }
 

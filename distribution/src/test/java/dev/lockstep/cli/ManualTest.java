@@ -2,10 +2,12 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +16,7 @@ import picocli.CommandLine;
 /** The links and commands of the manual exist. */
 final class ManualTest {
   private static final CommandLine PROGRAM = Main.commandLine();
+  private static final Pattern RUNBOOK = Pattern.compile(" runbook: (\\S+)");
 
   private static List<ManualPage> pages() {
     return ManualPage.all();
@@ -41,16 +44,34 @@ final class ManualTest {
   @ParameterizedTest
   @MethodSource("pages")
   void linksAndAnchorsLeadSomewhere(ManualPage page) {
+    assertThat(broken(page.file(), page.links())).isEmpty();
+  }
+
+  @Test
+  void runbooksOfAlertsExist() throws IOException {
+    List<String> runbooks =
+        RUNBOOK
+            .matcher(Files.readString(Path.of("../docs/monitoring/alerts.yml")))
+            .results()
+            .map(found -> found.group(1))
+            .toList();
+
+    assertThat(runbooks).hasSizeGreaterThan(10);
+    assertThat(broken(Path.of("../README.md"), runbooks)).isEmpty();
+  }
+
+  /** Returns the links that lead to no file or heading if they stand on this page. */
+  private static List<String> broken(Path page, List<String> links) {
     List<String> broken = new ArrayList<>();
-    for (String link : page.links()) {
+    for (String link : links) {
       String[] parts = link.split("#", 2);
-      Path target = parts[0].isEmpty() ? page.file() : page.file().resolveSibling(parts[0]);
+      Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
       if (!Files.exists(target)
           || parts.length == 2 && !ManualPage.read(target).anchors().contains(parts[1])) {
         broken.add(link);
       }
     }
-    assertThat(broken).isEmpty();
+    return broken;
   }
 
   @ParameterizedTest

@@ -41,9 +41,8 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
     out.printf("  %s%n", url(shared, nodes));
     out.printf("%nOpen the console as admin, with %s:%n", file(Credentials.ADMIN_PASSWORD));
     out.printf("  https://%s/%n", Addresses.text(first.host(), Hosts.webPort(first)));
-    out.printf("%nBack up:%n");
-    out.printf(
-        "  lockstep backup %s %s.db --with-system-tables%n", asAdmin(first), shared.database());
+    out.printf("%nBack up all databases with their users, into a new directory:%n");
+    out.printf("  lockstep backup %s --all first-backup%n", asAdmin(first));
   }
 
   void afterAddition(List<NodeDirectory> added) {

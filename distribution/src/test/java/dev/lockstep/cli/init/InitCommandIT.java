@@ -46,7 +46,9 @@ final class InitCommandIT {
             "join = db1:7400,db2:7400,db3:8400",
             "archive = /mnt/backup")
         .noneMatch(line -> line.startsWith("members") || line.startsWith("bootstrap"));
-    assertThat(printed).contains("db1 founds the cluster");
+    assertThat(printed)
+        .contains("db1 founds the cluster")
+        .containsPattern("lockstep backup db1:7400 @\\S+ --all first-backup");
     assertThat(contents().keySet()).filteredOn(path -> path.endsWith("node.founding")).hasSize(1);
     assertThat(file("db1/node.founding")).isEmptyFile();
     assertThat(Files.readAllLines(file("db2/lockstep.service")))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * Follows "All machines are lost" in BACKUP.md, with three processes that speak TLS, and SeaweedFS.
+ * Follows the runbook "All machines are lost", with three processes that speak TLS, and SeaweedFS.
  * Only hosts, ports, paths and the store's endpoint differ from the page.
  */
 @Tag("slow")
@@ -167,8 +167,9 @@ final class AllMachinesLostIT {
   private static String runbook(String word) {
     try {
       String page =
-          Files.readString(Path.of("../docs/operations/BACKUP.md")).replaceAll("\\\\\n\\s*", "");
-      int start = page.indexOf("  lockstep " + word, page.indexOf("## All machines are lost"));
+          Files.readString(Path.of("../docs/operations/runbooks/ALL-MACHINES-LOST.md"))
+              .replaceAll("\\\\\n\\s*", "");
+      int start = page.indexOf("  lockstep " + word, page.indexOf("## Steps"));
       return page.substring(page.indexOf(word, start), page.indexOf('\n', start));
     } catch (IOException e) {
       throw new AssertionError(e);
