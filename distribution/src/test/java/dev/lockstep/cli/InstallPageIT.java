@@ -56,7 +56,7 @@ final class InstallPageIT {
         follow(shell, commands, Objects.requireNonNullElse(step.group(3), ""));
       }
 
-      assertThat(shell.transcript()).contains("Product 1 costs 4199.80");
+      assertThat(shell.transcript()).contains("SQL mode: standard", "Product 1 costs 4199.80");
       assertThat(directory.resolve("first-backup/shop.db")).isNotEmptyFile();
       assertThat(machines.file("db1", "backup/shop")).isNotEmptyDirectory();
       assertThat(machines.file("db1", "journal"))

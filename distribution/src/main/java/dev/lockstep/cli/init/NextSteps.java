@@ -95,7 +95,7 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
   }
 
   private void printStatus(Member node) {
-    out.printf("%nRepeat this until it reports no problem:%n");
+    out.printf("%nRepeat this until it lists all nodes, and reports no problem:%n");
     out.printf("  lockstep status %s%n", asAdmin(node));
   }
 
