@@ -14,35 +14,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class DocumentationTest {
+  private static final Path DRIVER = Path.of("../docs/reference/JDBC.md");
+  private static final Path WITHOUT_DIALECT = Path.of("../docs/appendix/WITHOUT-DIALECT.md");
+
   @Test
-  void docsListEveryPropertyWithItsDefaultInTheOrderOfTheTable() throws IOException {
-    List<String> documented =
-        Files.readAllLines(Path.of("../docs/reference/JDBC.md")).stream()
-            .dropWhile(line -> !line.equals("## Properties"))
-            .skip(1)
-            .takeWhile(line -> !line.startsWith("## "))
-            .filter(line -> line.startsWith("| `"))
-            .map(line -> line.split("\\|", -1))
-            .map(cells -> cells[1].strip() + "=" + cells[2].strip())
-            .toList();
-    assertThat(documented)
-        .containsExactlyElementsOf(
-            ConnectionProperty.ALL.stream()
-                .map(
-                    property ->
-                        "`"
-                            + property.name()
-                            + "`="
-                            + (property.defaultText().isEmpty()
-                                ? ""
-                                : "`" + property.defaultText() + "`"))
-                .toList());
+  void docsListEveryPropertyOnceWithItsDefaultInTheOrderOfTheTable() throws IOException {
+    List<String> all = ConnectionProperty.ALL.stream().map(DocumentationTest::withDefault).toList();
+    List<String> main = properties(DRIVER);
+    List<String> further = properties(WITHOUT_DIALECT);
+
+    assertThat(all).containsSubsequence(main).containsSubsequence(further);
+    assertThat(Stream.concat(main.stream(), further.stream()))
+        .containsExactlyInAnyOrderElementsOf(all);
   }
 
   @Test
   void docsListEveryDeclaredTypeWithWhatItIs() throws IOException {
     List<String> documented = new ArrayList<>();
-    for (String line : tableRows("| declared |")) {
+    for (String line : tableRows(WITHOUT_DIALECT, "| declared |")) {
       String[] cells = line.split("\\|", -1);
       for (String name : cells[1].strip().replace("`", "").split(", ", -1)) {
         DeclaredType type = DeclaredType.of(name);
@@ -67,8 +56,20 @@ final class DocumentationTest {
         .contains(SqliteJdbcDifference.values());
   }
 
-  private static List<String> tableRows(String header) throws IOException {
-    return Files.readAllLines(Path.of("../docs/reference/JDBC.md")).stream()
+  private static String withDefault(ConnectionProperty<?> property) {
+    String text = property.defaultText();
+    return "`" + property.name() + "`=" + (text.isEmpty() ? "" : "`" + text + "`");
+  }
+
+  private static List<String> properties(Path page) throws IOException {
+    return tableRows(page, "| name | default |").stream()
+        .map(line -> line.split("\\|", -1))
+        .map(cells -> cells[1].strip() + "=" + cells[2].strip())
+        .toList();
+  }
+
+  private static List<String> tableRows(Path page, String header) throws IOException {
+    return Files.readAllLines(page).stream()
         .dropWhile(line -> !line.startsWith(header))
         .takeWhile(line -> line.startsWith("|"))
         .filter(line -> line.startsWith("| `"))

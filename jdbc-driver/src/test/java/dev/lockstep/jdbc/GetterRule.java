@@ -11,7 +11,8 @@ import java.util.Set;
 
 /**
  * Where the getters of this driver differ from those of sqlite-jdbc, and why.
- * docs/reference/JDBC.md sums the rules up; a difference that no rule covers fails the comparison.
+ * docs/appendix/SQLITE-MODE.md sums the rules up; a difference that no rule covers fails the
+ * comparison.
  */
 enum GetterRule {
   /** A number or boolean is asked of a text or blob that is none: 22018, not 0. */

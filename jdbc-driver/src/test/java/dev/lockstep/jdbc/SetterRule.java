@@ -11,7 +11,8 @@ import java.util.Set;
 
 /**
  * Where the setters of this driver store something else than those of sqlite-jdbc, and why.
- * docs/reference/JDBC.md sums the rules up; a difference that no rule covers fails the comparison.
+ * docs/appendix/SQLITE-MODE.md sums the rules up; a difference that no rule covers fails the
+ * comparison.
  */
 enum SetterRule {
   /** Dates and times are texts of SQLite's, all classes alike, unless dateTimeFormat is set. */

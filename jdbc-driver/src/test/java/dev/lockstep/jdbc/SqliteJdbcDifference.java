@@ -1,6 +1,9 @@
 package dev.lockstep.jdbc;
 
-/** What this driver does otherwise than sqlite-jdbc, as docs/reference/JDBC.md tells its users. */
+/**
+ * What this driver does otherwise than sqlite-jdbc, as docs/appendix/SQLITE-MODE.md tells its
+ * users.
+ */
 enum SqliteJdbcDifference {
   /** A value that does not fit is an error, not 0 or a part of it. */
   MISFITS,

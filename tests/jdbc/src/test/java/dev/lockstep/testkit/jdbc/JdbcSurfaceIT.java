@@ -165,7 +165,11 @@ final class JdbcSurfaceIT {
 
   private static TreeSet<String> documented() throws Exception {
     TreeSet<String> methods = new TreeSet<>();
-    for (String line : Files.readAllLines(Path.of("../../docs/reference/JDBC.md"))) {
+    List<String> lines = new ArrayList<>();
+    for (String page : List.of("reference/JDBC.md", "appendix/SQLITE-MODE.md")) {
+      lines.addAll(Files.readAllLines(Path.of("../../docs", page)));
+    }
+    for (String line : lines) {
       if (line.startsWith("| `") && line.contains(".")) {
         String[] cells = line.split("\\|", -1);
         if (cells.length == 4) {

@@ -68,7 +68,7 @@ final class SqlScriptsIT {
     Set<String> unused = new TreeSet<>(known.listed().keySet());
     Script.all().forEach(script -> script.cases().forEach(each -> unused.remove(each.title())));
     assertThat(unused).as("entries without a case").isEmpty();
-    String manual = Files.readString(Path.of("../../docs/reference/POSTGRESQL.md"));
+    String manual = Files.readString(Path.of("../../docs/reference/DIFFERENCES.md"));
     assertThat(PublishedDifferences.kinds())
         .as("kinds that the manual lacks")
         .allMatch(kind -> manual.contains("| " + kind + " |"));
