@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.lockstep.protocol.ClientMessage.GetMembers;
-import dev.lockstep.protocol.ServerMessage.Members;
+import dev.lockstep.protocol.AdminRequest.GetMembers;
+import dev.lockstep.protocol.AdminResponse.Members;
 import dev.lockstep.server.log.LogStatus.Role;
 import dev.lockstep.server.log.jraft.transport.PeerFilter;
 import dev.lockstep.server.node.LockstepNode;

@@ -10,7 +10,7 @@ import dev.lockstep.jdbc.link.TlsClient;
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
 import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.Limits;
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerPush;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.ZoneOffsets;
@@ -246,7 +246,7 @@ final class ConnectionSettings {
     }
     String feed = get(ConnectionProperty.REPLICA_FEED);
     if (!feed.isEmpty()) {
-      properties.put(ServerMessage.FeedMoved.PROPERTY, checkLength("feed", feed));
+      properties.put(ServerPush.FeedMoved.PROPERTY, checkLength("feed", feed));
     }
     List<NodeAddress> seeds = nodes;
     String name = database;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Stepped;
+import dev.lockstep.protocol.TransactionRequest.Resume;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
-import dev.lockstep.protocol.ClientMessage.Commit;
-import dev.lockstep.protocol.ClientMessage.Rollback;
+import dev.lockstep.protocol.TransactionRequest.Commit;
+import dev.lockstep.protocol.TransactionRequest.Rollback;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;

@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.jdbc.fake.Reaction;
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
-import dev.lockstep.protocol.ClientMessage.OpenSession;
-import dev.lockstep.protocol.ClientMessage.Outcome;
-import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.SessionRequest.OpenSession;
+import dev.lockstep.protocol.SessionRequest.Outcome;
 import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.TransactionRequest.Commit;
+import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.protocol.WireTransactionMode;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -13,10 +13,13 @@ import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
+import dev.lockstep.protocol.ServerPush;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.TransactionRequest;
 import dev.lockstep.protocol.WireWriter;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -113,7 +116,7 @@ public final class ProtocolClient implements AutoCloseable {
         return (ServerMessage) frame.message();
       }
       if (frame.requestId() != Frame.UNASKED
-          || !(frame.message() instanceof ServerMessage.TopologyChanged)) {
+          || !(frame.message() instanceof ServerPush.TopologyChanged)) {
         throw new IOException("unexpected answer " + frame);
       }
     }
@@ -121,7 +124,7 @@ public final class ProtocolClient implements AutoCloseable {
 
   public void openSession() throws IOException {
     session = SessionId.random();
-    ServerMessage answer = ask(new ClientMessage.OpenSession(session));
+    ServerMessage answer = ask(new SessionRequest.OpenSession(session));
     if (!(answer instanceof ServerMessage.Done)) {
       throw new IOException("no session: " + answer);
     }
@@ -138,7 +141,7 @@ public final class ProtocolClient implements AutoCloseable {
   }
 
   public ServerMessage commit(long transaction) throws IOException {
-    return ask(new ClientMessage.Commit(session, ++sequence, transaction));
+    return ask(new TransactionRequest.Commit(session, ++sequence, transaction));
   }
 
   /** Executes rows of parameters in autocommit mode, with the next sequence number. */

@@ -1,6 +1,6 @@
 package dev.lockstep.testkit;
 
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.jraft.JRaftLog;

@@ -1,7 +1,8 @@
 package dev.lockstep.testkit;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.node.NodeConfig.Member;
@@ -60,11 +61,11 @@ final class MemberCalls {
   }
 
   /** Returns the leader's view of the membership, or empty if no leader responds. */
-  Optional<ServerMessage.Members> known() {
+  Optional<AdminResponse.Members> known() {
     try {
       return Optional.of(
           LeaderCall.ask(
-              nodes, ServerMessage.Members.class, new ClientMessage.GetMembers(), ANSWER_MILLIS));
+              nodes, AdminResponse.Members.class, new AdminRequest.GetMembers(), ANSWER_MILLIS));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -77,11 +78,11 @@ final class MemberCalls {
         timeout,
         () ->
             known()
-                .filter(ServerMessage.Members::settled)
+                .filter(AdminResponse.Members::settled)
                 .filter(members -> places(members).equals(Set.copyOf(wanted))));
   }
 
-  private static Set<Member> places(ServerMessage.Members members) {
+  private static Set<Member> places(AdminResponse.Members members) {
     return members.members().stream()
         .map(m -> new Member(m.id(), m.host(), m.raftPort(), m.clientPort()))
         .collect(Collectors.toSet());

@@ -1,10 +1,11 @@
 package dev.lockstep.testkit;
 
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.Message;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.WireWriter;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -33,9 +34,9 @@ final class NodeStatusClient {
           1,
           new ClientMessage.Hello(Frame.OLDEST_VERSION, Frame.VERSION, database, "", Map.of()));
       answerTo(socket, 1);
-      send(socket, 2, new ClientMessage.GetStatus());
+      send(socket, 2, new AdminRequest.GetStatus());
       Message answer = answerTo(socket, 2);
-      if (answer instanceof ServerMessage.StatusReport report) {
+      if (answer instanceof AdminResponse.StatusReport report) {
         return report.values();
       }
       throw new IOException("no status but " + answer);

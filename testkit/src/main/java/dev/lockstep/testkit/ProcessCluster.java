@@ -1,6 +1,6 @@
 package dev.lockstep.testkit;
 
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
 import dev.lockstep.server.node.NodeConfig.Member;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -32,7 +32,7 @@ public enum FailureKind {
   /** The node cannot serve the database (fault, shutdown, wrong database). Try another node. */
   UNAVAILABLE(8),
   /**
-   * The response to {@link ClientMessage.Outcome} if no write with this sequence number has been
+   * The response to {@link SessionRequest.Outcome} if no write with this sequence number has been
    * applied yet. The write may still be in flight.
    */
   NOT_APPLIED(9);

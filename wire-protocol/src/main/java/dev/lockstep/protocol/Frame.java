@@ -59,14 +59,16 @@ public record Frame(int requestId, Message message) {
   private static Message inVersion(Message message, int version) {
     if (message instanceof ServerMessage.Stepped step) {
       return step.inVersion(version);
-    } else if (message instanceof ServerMessage.Members members) {
+    } else if (message instanceof AdminResponse.Members members) {
       return members.inVersion(version);
     } else if (version >= LockedRows.VERSION) {
       return message;
     } else if (message instanceof ServerMessage.Executed executed) {
       return executed.withoutWarning();
     }
-    return message instanceof ClientMessage.Resume resume ? resume.withoutLockedRows() : message;
+    return message instanceof TransactionRequest.Resume resume
+        ? resume.withoutLockedRows()
+        : message;
   }
 
   private static void checkFits(int length, int version) {

@@ -60,12 +60,12 @@ public final class Limits {
   /** The maximum number of cluster members. */
   public static final int MEMBERS_MAX = 1_024;
 
-  /** The maximum number of connections in one {@link ServerMessage.Connections}. */
+  /** The maximum number of connections in one {@link AdminResponse.Connections}. */
   public static final int CONNECTIONS_MAX = 65_536;
 
   /**
    * The maximum number of properties in a {@link ClientMessage.Hello} or {@link
-   * ServerMessage.StatusReport}.
+   * AdminResponse.StatusReport}.
    */
   public static final int PROPERTIES_MAX = 1_024;
 

@@ -2,35 +2,42 @@ package dev.lockstep.protocol;
 
 import dev.lockstep.protocol.scram.ScramClient;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * A node's response. Only {@link TopologyChanged} and {@link FeedMoved} are sent without a request,
- * with request id 0.
+ * A message from a node. The responses that a driver needs stand here. The other messages are
+ * grouped in {@link ServerPush}, {@link AdminResponse} and {@link StateResponse}.
  */
-public sealed interface ServerMessage extends Message {
+public sealed interface ServerMessage extends Message
+    permits ServerMessage.Welcome,
+        ServerMessage.Challenge,
+        ServerMessage.Done,
+        ServerMessage.Executed,
+        ServerMessage.Stepped,
+        ServerMessage.Rows,
+        ServerMessage.Described,
+        ServerMessage.Failure,
+        ServerPush,
+        AdminResponse,
+        StateResponse {
 
   static ServerMessage decode(MessageType type, WireReader in) {
     ServerMessage message =
         switch (type) {
           case WELCOME -> Welcome.decode(in);
-          case TOPOLOGY -> TopologyChanged.decode(in);
-          case FEED_MOVED -> FeedMoved.decode(in);
+          case TOPOLOGY -> ServerPush.TopologyChanged.decode(in);
+          case FEED_MOVED -> ServerPush.FeedMoved.decode(in);
           case DONE -> Done.decode(in);
           case EXECUTED -> Executed.decode(in);
           case STEPPED -> Stepped.decode(in);
           case ROWS -> Rows.decode(in);
           case DESCRIBED -> Described.decode(in);
           case FAILURE -> Failure.decode(in);
-          case STATUS_REPORT -> StatusReport.decode(in);
-          case STATE_PART -> StatePart.decode(in);
-          case CONTENT -> Content.decode(in);
-          case MEMBERS -> Members.decode(in);
-          case CONNECTIONS -> Connections.decode(in);
+          case STATUS_REPORT -> AdminResponse.StatusReport.decode(in);
+          case STATE_PART -> StateResponse.StatePart.decode(in);
+          case CONTENT -> StateResponse.Content.decode(in);
+          case MEMBERS -> AdminResponse.Members.decode(in);
+          case CONNECTIONS -> AdminResponse.Connections.decode(in);
           case CHALLENGE -> Challenge.decode(in);
           case HELLO,
               OPEN_SESSION,
@@ -218,58 +225,6 @@ public sealed interface ServerMessage extends Message {
 
     static Challenge decode(WireReader in) {
       return new Challenge(in.readString(Limits.NAME_BYTES_MAX, "bytes of a challenge"));
-    }
-  }
-
-  /** Sent to every connection when the leader or the members change. */
-  record TopologyChanged(Topology topology) implements ServerMessage {
-    @Override
-    public MessageType type() {
-      return MessageType.TOPOLOGY;
-    }
-
-    @Override
-    public void encode(WireWriter out) {
-      topology.encode(out);
-    }
-
-    static TopologyChanged decode(WireReader in) {
-      return new TopologyChanged(Topology.decode(in));
-    }
-  }
-
-  /**
-   * Tells a client how far its local replica (a client-side copy of some tables) must catch up. The
-   * node sends this message just before a response, whenever one of the two indexes has changed. A
-   * replica that has reached {@code changeIndex} is as current as that response. Either index may
-   * be higher than the true value, but never lower.
-   *
-   * @param changeIndex the Raft log index of the feed's last change; at least {@code
-   *     definitionIndex}
-   * @param definitionIndex the Raft log index of the last change of the schema, the privileges or
-   *     the SQL mode
-   */
-  record FeedMoved(long changeIndex, long definitionIndex) implements ServerMessage {
-    /**
-     * The name of the {@code Hello} property that subscribes a client to these messages. Its value
-     * is the name of the change feed.
-     */
-    public static final String PROPERTY = "replicaFeed";
-
-    @Override
-    public MessageType type() {
-      return MessageType.FEED_MOVED;
-    }
-
-    @Override
-    public void encode(WireWriter out) {
-      out.writeVarLong(changeIndex);
-      out.writeVarLong(definitionIndex);
-    }
-
-    static FeedMoved decode(WireReader in) {
-      return new FeedMoved(
-          in.readNonNegativeLong("log index"), in.readNonNegativeLong("log index"));
     }
   }
 
@@ -627,271 +582,6 @@ public sealed interface ServerMessage extends Message {
     private static boolean isSqlState(String text) {
       return text.length() == 5
           && text.chars().allMatch(c -> (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z'));
-    }
-  }
-
-  /** A node's status as name-value pairs, for operators and tests. */
-  record StatusReport(Map<String, String> values) implements ServerMessage {
-    public StatusReport {
-      values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.STATUS_REPORT;
-    }
-
-    @Override
-    public void encode(WireWriter out) {
-      Properties.encode(out, values);
-    }
-
-    static StatusReport decode(WireReader in) {
-      return new StatusReport(Properties.decode(in));
-    }
-  }
-
-  /**
-   * A chunk of a copy of the node's state.
-   *
-   * @param appliedIndex the index of the last log entry in the copy
-   * @param appliedTerm the term of that entry
-   * @param clockMillis the latest clock value of all commands up to that entry
-   * @param digest the running digest after that entry, 16 bytes
-   * @param totalBytes the size of the whole copy
-   * @param checksum the 128-bit murmur3 hash of the whole copy
-   * @param offset the chunk's offset in the copy
-   * @param bytes the chunk; empty past the end of the copy
-   */
-  record StatePart(
-      long appliedIndex,
-      long appliedTerm,
-      long clockMillis,
-      byte[] digest,
-      long totalBytes,
-      byte[] checksum,
-      long offset,
-      byte[] bytes)
-      implements ServerMessage {
-    /** The length of {@code digest} and of {@code checksum}. */
-    public static final int DIGEST_BYTES = 16;
-
-    public StatePart {
-      checkLength(digest);
-      checkLength(checksum);
-    }
-
-    static void checkLength(byte[] digest) {
-      if (digest.length != DIGEST_BYTES) {
-        throw new ProtocolException("digest of " + digest.length + " bytes");
-      }
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.STATE_PART;
-    }
-
-    @Override
-    public void encode(WireWriter out) {
-      out.writeVarLong(appliedIndex);
-      out.writeVarLong(appliedTerm);
-      out.writeVarLong(clockMillis);
-      out.writeBytes(digest);
-      out.writeVarLong(totalBytes);
-      out.writeBytes(checksum);
-      out.writeVarLong(offset);
-      out.writeBytes(bytes);
-    }
-
-    static StatePart decode(WireReader in) {
-      return new StatePart(
-          in.readNonNegativeLong("log index"),
-          in.readNonNegativeLong("term"),
-          in.readNonNegativeLong("clock"),
-          in.readBytes(DIGEST_BYTES, "bytes of a digest"),
-          in.readNonNegativeLong("size of a state"),
-          in.readBytes(DIGEST_BYTES, "bytes of a checksum"),
-          in.readNonNegativeLong("offset"),
-          in.readBytes(Limits.STATE_PART_BYTES_MAX, "bytes of a part"));
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof StatePart that
-          && appliedIndex == that.appliedIndex
-          && appliedTerm == that.appliedTerm
-          && clockMillis == that.clockMillis
-          && Arrays.equals(digest, that.digest)
-          && totalBytes == that.totalBytes
-          && Arrays.equals(checksum, that.checksum)
-          && offset == that.offset
-          && Arrays.equals(bytes, that.bytes);
-    }
-
-    @Override
-    public int hashCode() {
-      return Arrays.hashCode(checksum) * 31 + Long.hashCode(offset);
-    }
-  }
-
-  /**
-   * The hash of a range of rows, used to compare replicas. The rows come from the database snapshot
-   * that the node took for {@link ClientMessage.FixState}.
-   *
-   * @param table the rows' table; a range never spans two tables
-   * @param rows the number of rows in the range
-   * @param digest a 16-byte hash of all names and values in the range
-   * @param next the start of the next range; empty if this range is the last
-   * @param text the last row of the range, if it was requested and exists
-   */
-  record Content(String table, int rows, byte[] digest, byte[] next, String text)
-      implements ServerMessage {
-    public Content {
-      StatePart.checkLength(digest);
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.CONTENT;
-    }
-
-    @Override
-    public void encode(WireWriter out) {
-      out.writeString(table);
-      out.writeVarInt(rows);
-      out.writeBytes(digest);
-      out.writeBytes(next);
-      out.writeString(text);
-    }
-
-    static Content decode(WireReader in) {
-      return new Content(
-          in.readString(Limits.SQL_BYTES_MAX, "bytes of a table name"),
-          in.readNonNegativeInt(Limits.ROWS_MAX, "rows"),
-          in.readBytes(StatePart.DIGEST_BYTES, "bytes of a digest"),
-          in.readBytes(Limits.PLACE_BYTES_MAX, "bytes of a place"),
-          in.readString(Limits.ERROR_MESSAGE_BYTES_MAX, "bytes of a row's text"));
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Content that
-          && table.equals(that.table)
-          && rows == that.rows
-          && Arrays.equals(digest, that.digest)
-          && Arrays.equals(next, that.next)
-          && text.equals(that.text);
-    }
-
-    @Override
-    public int hashCode() {
-      return table.hashCode() * 31 + Arrays.hashCode(digest);
-    }
-  }
-
-  /**
-   * The cluster's membership.
-   *
-   * @param cluster the cluster's name
-   * @param clusterId the cluster's unique id
-   * @param database the name of the cluster's database
-   * @param version increases with each change of the member list
-   * @param leader the leader's id, or empty if the responding node knows no leader
-   * @param settled whether all agreed changes have taken effect; always false unless the leader
-   *     responds
-   * @param history the database's history; before version 5, what the cluster id says about it
-   */
-  record Members(
-      String cluster,
-      String clusterId,
-      String database,
-      long version,
-      String leader,
-      boolean settled,
-      List<ClusterMember> members,
-      History history)
-      implements ServerMessage {
-    public Members {
-      members = List.copyOf(members);
-    }
-
-    /** Creates the message as a node sends it that knows no histories. */
-    public Members(
-        String cluster,
-        String clusterId,
-        String database,
-        long version,
-        String leader,
-        boolean settled,
-        List<ClusterMember> members) {
-      this(cluster, clusterId, database, version, leader, settled, members, History.of(clusterId));
-    }
-
-    Members inVersion(int protocolVersion) {
-      return protocolVersion >= History.VERSION
-          ? this
-          : new Members(cluster, clusterId, database, version, leader, settled, members);
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.MEMBERS;
-    }
-
-    @Override
-    public void encode(WireWriter out) {
-      out.writeString(cluster);
-      out.writeString(clusterId);
-      out.writeString(database);
-      out.writeVarLong(version);
-      out.writeString(leader);
-      out.writeBoolean(settled);
-      ClusterMember.encodeAll(out, members);
-      if (!history.equals(History.of(clusterId))) {
-        history.encode(out);
-      }
-    }
-
-    static Members decode(WireReader in) {
-      String cluster = in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster's name");
-      String clusterId = in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster's id");
-      return new Members(
-          cluster,
-          clusterId,
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a database name"),
-          in.readNonNegativeLong("version of the members"),
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a node id"),
-          in.readBoolean(),
-          ClusterMember.decodeAll(in),
-          in.remaining() > 0 ? History.decode(in) : History.of(clusterId));
-    }
-  }
-
-  /** The node's client connections, ordered by connection number. */
-  record Connections(List<OpenConnection> connections) implements ServerMessage {
-    public Connections {
-      connections = List.copyOf(connections);
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.CONNECTIONS;
-    }
-
-    @Override
-    public void encode(WireWriter out) {
-      out.writeVarInt(connections.size());
-      connections.forEach(connection -> connection.encode(out));
-    }
-
-    static Connections decode(WireReader in) {
-      int count = in.readCount(Limits.CONNECTIONS_MAX, "connections");
-      List<OpenConnection> connections = new ArrayList<>(Math.min(count, 16));
-      for (int i = 0; i < count; i++) {
-        connections.add(OpenConnection.decode(in));
-      }
-      return new Connections(connections);
     }
   }
 }

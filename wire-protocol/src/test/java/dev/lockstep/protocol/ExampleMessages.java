@@ -63,9 +63,9 @@ final class ExampleMessages {
         List.of(
             new ClientMessage.Hello(1, 1, "shop", "ann", properties),
             new ClientMessage.Hello(1, 300, "", "", Map.of()),
-            new ClientMessage.OpenSession(SESSION),
-            new ClientMessage.CloseSession(SESSION),
-            new ClientMessage.RenewSession(SESSION),
+            new SessionRequest.OpenSession(SESSION),
+            new SessionRequest.CloseSession(SESSION),
+            new SessionRequest.RenewSession(SESSION),
             execute(SessionId.NONE, 0, 0, new StatementCall("SELECT 1")),
             execute(SESSION, 0, 3, new StatementCall("SELECT 1")),
             new ClientMessage.Execute(
@@ -95,18 +95,18 @@ final class ExampleMessages {
             new ClientMessage.Configure(true),
             new ClientMessage.Fetch(9, 500),
             new ClientMessage.CloseCursor(9),
-            new ClientMessage.Commit(SESSION, 12, 5),
-            new ClientMessage.Rollback(SESSION, 5),
+            new TransactionRequest.Commit(SESSION, 12, 5),
+            new TransactionRequest.Rollback(SESSION, 5),
             new ClientMessage.Describe("SELECT * FROM t WHERE id = ?", 0),
             new ClientMessage.Describe("SELECT 1; SELECT 2", 1),
             new ClientMessage.Cancel(77, -2L),
-            new ClientMessage.EndConnection(77, true),
-            new ClientMessage.Diagnose(),
-            new ClientMessage.GetConnections(300),
-            new ClientMessage.GetHistory(300),
-            new ClientMessage.Upload(new UUID(1, 2), 300, 3, new byte[] {4, 5}, 6),
-            new ServerMessage.Connections(List.of()),
-            new ServerMessage.Connections(
+            new AdminRequest.EndConnection(77, true),
+            new AdminRequest.Diagnose(),
+            new AdminRequest.GetConnections(300),
+            new AdminRequest.GetHistory(300),
+            new StateRequest.Upload(new UUID(1, 2), 300, 3, new byte[] {4, 5}, 6),
+            new AdminResponse.Connections(List.of()),
+            new AdminResponse.Connections(
                 List.of(
                     new OpenConnection(
                         17,
@@ -121,8 +121,8 @@ final class ExampleMessages {
                     new OpenConnection(
                         18, "", "", "10.0.0.8:1", 0, SessionId.NONE, false, null, 0))),
             new ClientMessage.Ping(),
-            new ClientMessage.GetStatus(),
-            new ClientMessage.Resume(
+            new AdminRequest.GetStatus(),
+            new TransactionRequest.Resume(
                 SESSION,
                 6,
                 false,
@@ -148,7 +148,7 @@ final class ExampleMessages {
                         List.of(new StatementCall("SELECT 1"), new StatementCall("SELECT 2")),
                         Fingerprint.ZERO,
                         List.of()))),
-            new ClientMessage.Resume(
+            new TransactionRequest.Resume(
                 SessionId.NONE,
                 1,
                 true,
@@ -169,30 +169,30 @@ final class ExampleMessages {
                         List.of(
                             new ScriptStep.Fetched(0, SEEN, true),
                             new ScriptStep.Fetched(300, RowsSeen.NONE, false))))),
-            new ClientMessage.Outcome(SESSION, 12, false),
-            new ClientMessage.Outcome(SESSION, 300, true),
-            new ClientMessage.ReadState(0, 0, 1),
-            new ClientMessage.ReadState(300, 1L << 32, 1 << 20),
-            new ClientMessage.FixState(),
-            new ClientMessage.ResetClock(),
-            new ClientMessage.ReadContent(300, new byte[0], 0, false),
-            new ClientMessage.ReadContent(300, new byte[] {1, 2, (byte) 0xFF}, 1, true),
-            new ClientMessage.Restore(new UUID(1, 2), true),
-            new ClientMessage.GetMembers(),
-            new ClientMessage.ChangeMember(
-                "c-1", ClientMessage.ChangeMember.Change.ADD, MEMBER, false),
-            new ClientMessage.ChangeMember(
-                "", ClientMessage.ChangeMember.Change.LEAD, OTHER_MEMBER, true),
-            new ServerMessage.Members(
+            new SessionRequest.Outcome(SESSION, 12, false),
+            new SessionRequest.Outcome(SESSION, 300, true),
+            new StateRequest.ReadState(0, 0, 1),
+            new StateRequest.ReadState(300, 1L << 32, 1 << 20),
+            new StateRequest.FixState(),
+            new AdminRequest.ResetClock(),
+            new StateRequest.ReadContent(300, new byte[0], 0, false),
+            new StateRequest.ReadContent(300, new byte[] {1, 2, (byte) 0xFF}, 1, true),
+            new StateRequest.Restore(new UUID(1, 2), true),
+            new AdminRequest.GetMembers(),
+            new AdminRequest.ChangeMember(
+                "c-1", AdminRequest.ChangeMember.Change.ADD, MEMBER, false),
+            new AdminRequest.ChangeMember(
+                "", AdminRequest.ChangeMember.Change.LEAD, OTHER_MEMBER, true),
+            new AdminResponse.Members(
                 "shops", "c-1", "shop", 300, "n1", true, List.of(MEMBER, OTHER_MEMBER)),
             new ServerMessage.Welcome(1, "n1", "c-1", "0.1.0", "3.54.1", 77, -2L, TOPOLOGY),
             new ServerMessage.Welcome(
                 1, "n1", "c-1", "0.1.0", "3.54.1", 77, -2L, TOPOLOGY, "v=c2lnbmF0dXJl", false),
             new ClientMessage.Login("n,,n=,r=nonce"),
             new ServerMessage.Challenge("SCRAM-SHA-256"),
-            new ServerMessage.FeedMoved(300, 7),
-            new ServerMessage.TopologyChanged(TOPOLOGY),
-            new ServerMessage.TopologyChanged(Topology.UNKNOWN),
+            new ServerPush.FeedMoved(300, 7),
+            new ServerPush.TopologyChanged(TOPOLOGY),
+            new ServerPush.TopologyChanged(Topology.UNKNOWN),
             new ServerMessage.Done(300),
             new ServerMessage.Executed(
                 301,
@@ -228,7 +228,7 @@ final class ExampleMessages {
             new ServerMessage.Failure(
                 FailureKind.NOT_LEADER, "25006", 0, "node n1 does not lead", 0, 0, TOPOLOGY),
             new ServerMessage.Failure(FailureKind.NOT_APPLIED, "40003", "not applied so far"),
-            new ServerMessage.StatusReport(properties),
+            new AdminResponse.StatusReport(properties),
             new ServerMessage.Stepped(
                 new Receipt(1_700_000_000_000L, -3L, SEEN.digest()),
                 new ServerMessage.Executed(301, false, List.of(StatementResult.ofCounts(1))),
@@ -238,7 +238,7 @@ final class ExampleMessages {
                 null,
                 new ServerMessage.Failure(
                     FailureKind.STATEMENT, "23505", 19, "not unique", 0, 1, Topology.UNKNOWN)),
-            new ServerMessage.StatePart(
+            new StateResponse.StatePart(
                 300,
                 7,
                 1_700_000_000_000L,
@@ -247,8 +247,8 @@ final class ExampleMessages {
                 digest(2),
                 1L << 32,
                 new byte[] {0, 1, (byte) 0xFF}),
-            new ServerMessage.Content("Größe", 1_000, digest(3), new byte[] {9, 8}, ""),
-            new ServerMessage.Content("t", 1, digest(4), new byte[0], "id=1 a='b'"))) {
+            new StateResponse.Content("Größe", 1_000, digest(3), new byte[] {9, 8}, ""),
+            new StateResponse.Content("t", 1, digest(4), new byte[0], "id=1 a='b'"))) {
       all.merge(
           message.type(),
           List.of(message),

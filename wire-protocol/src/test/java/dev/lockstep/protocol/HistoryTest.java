@@ -92,7 +92,7 @@ final class HistoryTest {
   void messagesEndWithTheHistory() {
     for (Message message :
         List.of(
-            new ServerMessage.Members("shop", "a", "shop", 1, "", false, List.of(), FIRST),
+            new AdminResponse.Members("shop", "a", "shop", 1, "", false, List.of(), FIRST),
             new ServerMessage.Welcome(
                 5, "n1", "a", "", "", 1, 1, Topology.UNKNOWN, "", false, FIRST),
             new ServerMessage.Welcome(
@@ -106,8 +106,8 @@ final class HistoryTest {
 
   @Test
   void olderVersionsAreSentNoHistory() {
-    ServerMessage.Members members =
-        new ServerMessage.Members("shop", "a", "shop", 1, "", false, List.of(), FIRST);
+    AdminResponse.Members members =
+        new AdminResponse.Members("shop", "a", "shop", 1, "", false, List.of(), FIRST);
 
     assertThat(members.inVersion(4).history()).isEqualTo(History.of("a"));
     assertThat(

@@ -29,11 +29,11 @@ final class LockedRowsTest {
         null);
   }
 
-  private static ClientMessage.Resume resume(List<LockedRows> rows) {
+  private static TransactionRequest.Resume resume(List<LockedRows> rows) {
     List<StatementCall> calls = List.of(new StatementCall("S"));
     ScriptStep step =
         new ScriptStep(GeneratedKeys.NONE, 5, 6, calls, Fingerprint.ZERO, NUMBERS, rows, List.of());
-    return new ClientMessage.Resume(
+    return new TransactionRequest.Resume(
         SessionId.NONE,
         1,
         false,

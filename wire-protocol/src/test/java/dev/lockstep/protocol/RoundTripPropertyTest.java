@@ -118,25 +118,25 @@ final class RoundTripPropertyTest {
     return Arbitraries.oneOf(
         Combinators.combine(versions(), versions(), texts(), texts())
             .as((min, max, a, b) -> new ClientMessage.Hello(min, max, a, b, Map.of(a, b))),
-        sessions().map(ClientMessage.OpenSession::new),
-        sessions().map(ClientMessage.CloseSession::new),
-        sessions().map(ClientMessage.RenewSession::new),
+        sessions().map(SessionRequest.OpenSession::new),
+        sessions().map(SessionRequest.CloseSession::new),
+        sessions().map(SessionRequest.RenewSession::new),
         executes(),
         Combinators.combine(numbers(), ints()).as(ClientMessage.Fetch::new),
         numbers().map(ClientMessage.CloseCursor::new),
-        Combinators.combine(sessions(), numbers(), numbers()).as(ClientMessage.Commit::new),
-        Combinators.combine(sessions(), numbers()).as(ClientMessage.Rollback::new),
+        Combinators.combine(sessions(), numbers(), numbers()).as(TransactionRequest.Commit::new),
+        Combinators.combine(sessions(), numbers()).as(TransactionRequest.Rollback::new),
         Combinators.combine(texts(), Arbitraries.integers().between(0, 9))
             .as(ClientMessage.Describe::new),
         Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(ClientMessage.Cancel::new),
-        Arbitraries.longs().map(number -> new ClientMessage.EndConnection(number, number > 0)),
-        numbers().map(ClientMessage.GetConnections::new),
+        Arbitraries.longs().map(number -> new AdminRequest.EndConnection(number, number > 0)),
+        numbers().map(AdminRequest.GetConnections::new),
         Arbitraries.of(true, false).map(ClientMessage.Configure::new),
         Arbitraries.of(
-            new ClientMessage.Ping(), new ClientMessage.GetStatus(), new ClientMessage.Diagnose()),
+            new ClientMessage.Ping(), new AdminRequest.GetStatus(), new AdminRequest.Diagnose()),
         resumes(),
         Combinators.combine(sessions(), numbers(), Arbitraries.of(true, false))
-            .as(ClientMessage.Outcome::new));
+            .as(SessionRequest.Outcome::new));
   }
 
   private static Arbitrary<ClientMessage> resumes() {
@@ -162,7 +162,7 @@ final class RoundTripPropertyTest {
             steps.list().ofMinSize(1).ofMaxSize(3))
         .as(
             (session, number, size, consistency, script) ->
-                new ClientMessage.Resume(
+                new TransactionRequest.Resume(
                     session,
                     number,
                     size % 2 == 0,
@@ -248,7 +248,7 @@ final class RoundTripPropertyTest {
     return Arbitraries.oneOf(
         Combinators.combine(versions(), texts(), Arbitraries.longs(), topologies())
             .as((v, text, n, t) -> new ServerMessage.Welcome(v, text, text, "", text, n, ~n, t)),
-        topologies().map(ServerMessage.TopologyChanged::new),
+        topologies().map(ServerPush.TopologyChanged::new),
         numbers().map(ServerMessage.Done::new),
         Combinators.combine(numbers(), Arbitraries.of(true, false), results().list().ofMaxSize(4))
             .as(ServerMessage.Executed::new),
@@ -274,7 +274,7 @@ final class RoundTripPropertyTest {
                             .toList())),
         Combinators.combine(Arbitraries.of(FailureKind.class), texts(), topologies())
             .as((kind, text, t) -> new ServerMessage.Failure(kind, "40001", 5, text, 1, 2, t)),
-        texts().map(text -> new ServerMessage.StatusReport(Map.of(text, text))));
+        texts().map(text -> new AdminResponse.StatusReport(Map.of(text, text))));
   }
 
   private Arbitrary<StatementResult> results() {

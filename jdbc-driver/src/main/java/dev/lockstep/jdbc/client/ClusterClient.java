@@ -9,14 +9,18 @@ import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.jdbc.link.Links;
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.spi.LocalReplica;
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ServerMessage.Rows;
 import dev.lockstep.protocol.ServerMessage.Welcome;
+import dev.lockstep.protocol.ServerPush;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest;
+import dev.lockstep.protocol.TransactionRequest;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
@@ -140,7 +144,7 @@ public final class ClusterClient implements AutoCloseable {
    * change feed has advanced. The listener runs before the response to the current request is
    * returned.
    */
-  void onFeedMoved(Consumer<ServerMessage.FeedMoved> listener) {
+  void onFeedMoved(Consumer<ServerPush.FeedMoved> listener) {
     links.onFeedMoved(listener);
   }
 
@@ -444,11 +448,11 @@ public final class ClusterClient implements AutoCloseable {
       ServerMessage answer =
           sender
               .exchange(
-                  new IdempotentRequest(new ClientMessage.GetStatus()),
+                  new IdempotentRequest(new AdminRequest.GetStatus()),
                   0,
                   options.readTarget() != ReadTarget.PRIMARY)
               .message();
-      if (!(answer instanceof ServerMessage.StatusReport status)) {
+      if (!(answer instanceof AdminResponse.StatusReport status)) {
         throw RequestSender.unexpected(answer);
       }
       return List.of(status.values().getOrDefault("database.names", options.database()).split(" "));
@@ -648,10 +652,11 @@ public final class ClusterClient implements AutoCloseable {
       if (transaction != null && transaction.link() != null) {
         transaction
             .link()
-            .call(new ClientMessage.Rollback(state.session, transaction.number()), 0, deadline);
+            .call(
+                new TransactionRequest.Rollback(state.session, transaction.number()), 0, deadline);
       }
       if (!state.session.isNone()) {
-        link.call(new ClientMessage.CloseSession(state.session), 0, deadline);
+        link.call(new SessionRequest.CloseSession(state.session), 0, deadline);
       }
     } catch (IOException e) {
       // The failure is harmless: the node rolls the transaction back by itself, and the session

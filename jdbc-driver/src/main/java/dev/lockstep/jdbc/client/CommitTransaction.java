@@ -5,6 +5,8 @@ import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.SessionRequest;
+import dev.lockstep.protocol.TransactionRequest;
 import java.sql.SQLException;
 
 /**
@@ -57,14 +59,14 @@ final class CommitTransaction extends Write {
     }
     if (mayBeApplied() && !notAppliedSoFar) {
       phase = Phase.ASK;
-      return new ClientMessage.Outcome(state.session, sequence(), false);
+      return new SessionRequest.Outcome(state.session, sequence(), false);
     }
     if (!transaction.livesAt(link)) {
       phase = Phase.RESUME;
       return transaction.resume(0);
     }
     phase = Phase.COMMIT;
-    return new ClientMessage.Commit(state.session, sequence(), transaction.number());
+    return new TransactionRequest.Commit(state.session, sequence(), transaction.number());
   }
 
   @Override

@@ -12,7 +12,7 @@ import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ServerMessage.Executed;
-import dev.lockstep.protocol.ServerMessage.FeedMoved;
+import dev.lockstep.protocol.ServerPush.FeedMoved;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;

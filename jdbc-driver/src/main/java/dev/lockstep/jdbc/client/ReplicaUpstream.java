@@ -43,7 +43,7 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
         throw new ReplicaProvider.ClusterReplacedException();
       }
       // Check that the node supports replicas, by sending a dummy request. Such a node sends a
-      // FeedMoved message before its first response, which sets definitionIndex.
+      // ServerPush.FeedMoved before its first response, which sets definitionIndex.
       client.describe("", 0, true);
       if (upstream.definitionIndex < 0) {
         throw DriverSqlState.NOT_SUPPORTED.exception("a replica needs newer nodes: upgrade them");

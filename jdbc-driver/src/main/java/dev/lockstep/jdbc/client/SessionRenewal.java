@@ -4,11 +4,11 @@ import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.link.Cluster;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.jdbc.link.NodeFinder;
-import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class SessionRenewal {
       ClusterClient client = left.get(0);
       SessionId session = client.lockSession();
       if (!session.isNone() && !client.isClosed()) {
-        ServerMessage answer = link.call(new ClientMessage.RenewSession(session), 0, deadline);
+        ServerMessage answer = link.call(new SessionRequest.RenewSession(session), 0, deadline);
         if (answer instanceof Failure failure) {
           if (failure.kind() != FailureKind.SESSION_UNKNOWN) {
             throw new IOException(failure.message());

@@ -11,6 +11,7 @@ import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.TransactionRequest;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -276,7 +277,7 @@ final class Transaction {
     return !script.isEmpty()
         || ((isSuccessor() || losesClock)
             && clockMillis != 0
-            && version >= ClientMessage.Resume.NO_STEPS_VERSION);
+            && version >= TransactionRequest.Resume.NO_STEPS_VERSION);
   }
 
   /** Returns whether this request instance is the last request that the transaction executed. */
@@ -444,7 +445,7 @@ final class Transaction {
     if (!script.isKept()) {
       throw notKept();
     }
-    return new ClientMessage.Resume(
+    return new TransactionRequest.Resume(
         state.session,
         renumber(),
         isReadOnly(),

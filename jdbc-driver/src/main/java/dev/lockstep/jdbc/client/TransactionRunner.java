@@ -12,6 +12,7 @@ import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Done;
 import dev.lockstep.protocol.ServerMessage.Stepped;
+import dev.lockstep.protocol.TransactionRequest;
 import java.io.IOException;
 import java.sql.SQLException;
 
@@ -168,7 +169,7 @@ final class TransactionRunner {
       // Unlike a Rollback, a Commit leaves the cursors of large results open.
       sendEnd(
           transaction.linkForRollback(),
-          new ClientMessage.Commit(state.session, ++state.lastSequence, transaction.number()));
+          new TransactionRequest.Commit(state.session, ++state.lastSequence, transaction.number()));
       return;
     }
     ServerMessage answer = commit(transaction);
@@ -234,7 +235,7 @@ final class TransactionRunner {
     if (link == null) {
       return;
     }
-    ClientMessage rollback = new ClientMessage.Rollback(state.session, transaction.number());
+    ClientMessage rollback = new TransactionRequest.Rollback(state.session, transaction.number());
     if (transaction.isCommitCertain()) {
       sendEnd(link, rollback);
       return;

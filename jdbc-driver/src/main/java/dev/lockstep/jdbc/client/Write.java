@@ -4,7 +4,7 @@ import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ClientMessage.Outcome;
+import dev.lockstep.protocol.SessionRequest.Outcome;
 import java.sql.SQLException;
 
 /**

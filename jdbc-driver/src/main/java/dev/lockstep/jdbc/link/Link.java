@@ -11,8 +11,9 @@ import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Challenge;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.protocol.ServerMessage.TopologyChanged;
 import dev.lockstep.protocol.ServerMessage.Welcome;
+import dev.lockstep.protocol.ServerPush;
+import dev.lockstep.protocol.ServerPush.TopologyChanged;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.protocol.scram.ScramClient;
 import dev.lockstep.protocol.scram.ScramVerifier;
@@ -50,7 +51,7 @@ public final class Link implements Closeable {
   private final FrameSocket socket;
   private final Consumer<Topology> topologyListener;
   private Welcome welcome;
-  private ServerMessage.FeedMoved feedMoved;
+  private ServerPush.FeedMoved feedMoved;
   private int lastRequestId;
   private volatile boolean open = true;
 
@@ -167,8 +168,8 @@ public final class Link implements Closeable {
    * Returns and clears the latest notification that the client's change feed has advanced. Returns
    * null if the node has sent none since the last call.
    */
-  ServerMessage.FeedMoved takeFeedMoved() {
-    ServerMessage.FeedMoved moved = feedMoved;
+  ServerPush.FeedMoved takeFeedMoved() {
+    ServerPush.FeedMoved moved = feedMoved;
     feedMoved = null;
     return moved;
   }
@@ -264,7 +265,7 @@ public final class Link implements Closeable {
   private void receiveUnasked(Frame frame) throws IOException {
     if (frame.message() instanceof TopologyChanged changed) {
       topologyListener.accept(changed.topology());
-    } else if (frame.message() instanceof ServerMessage.FeedMoved moved) {
+    } else if (frame.message() instanceof ServerPush.FeedMoved moved) {
       feedMoved = moved;
     } else if (frame.requestId() == Frame.UNASKED) {
       String reason =

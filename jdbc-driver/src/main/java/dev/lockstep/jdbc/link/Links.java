@@ -5,6 +5,7 @@ import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Welcome;
+import dev.lockstep.protocol.ServerPush;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class Links {
   private volatile boolean aborted;
   private volatile Welcome welcome;
   private volatile int socketTimeoutMillis;
-  private volatile Consumer<ServerMessage.FeedMoved> feedListener = moved -> {};
+  private volatile Consumer<ServerPush.FeedMoved> feedListener = moved -> {};
 
   public Links(ClientOptions options, Cluster cluster) {
     this.options = options;
@@ -62,7 +63,7 @@ public final class Links {
     socketTimeoutMillis = millis;
   }
 
-  public void onFeedMoved(Consumer<ServerMessage.FeedMoved> listener) {
+  public void onFeedMoved(Consumer<ServerPush.FeedMoved> listener) {
     feedListener = listener;
   }
 
@@ -154,7 +155,7 @@ public final class Links {
     } finally {
       pending = null;
       request.end();
-      ServerMessage.FeedMoved moved = link.takeFeedMoved();
+      ServerPush.FeedMoved moved = link.takeFeedMoved();
       if (moved != null) {
         feedListener.accept(moved);
       }

@@ -31,6 +31,7 @@ import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.execute.ScriptFailures;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.state.AppliedState;
@@ -440,7 +441,7 @@ final class CommandApplier {
     throw new BudgetExceeded(
         command instanceof ExecuteCommand
             ? new OverBudget(OperationBudget.of(command))
-            : ScriptRunner.takesTooLong());
+            : ScriptFailures.takesTooLong());
   }
 
   private CommandResult execute(
@@ -500,7 +501,7 @@ final class CommandApplier {
     counters.certified(index, false);
     runner.schemaMayHaveChanged();
     difference = script.difference();
-    Failed changed = ScriptRunner.changed(different);
+    Failed changed = ScriptFailures.changed(different);
     if (!connection.rollbackToSavepoint()) {
       throw new TransactionAbortedException(changed);
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.protocol.ServerMessage.FeedMoved;
+import dev.lockstep.protocol.ServerPush.FeedMoved;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

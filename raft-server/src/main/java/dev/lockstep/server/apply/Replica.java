@@ -1,57 +1,39 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.protocol.SessionId;
-import dev.lockstep.protocol.WireReader;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Command;
-import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.confirm.ResultReport;
 import dev.lockstep.server.confirm.VoteLog;
-import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.FileOperations;
-import dev.lockstep.server.disk.ThrottledCopy;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
-import dev.lockstep.server.log.SnapshotDeclinedException;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.MemberList;
-import dev.lockstep.server.state.ReaderGaps;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.server.state.Session;
 import dev.lockstep.server.state.SessionLimits;
-import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.state.SessionTable;
-import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.SkippedEntries;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.state.WalLimit;
-import dev.lockstep.server.state.snapshot.SnapshotInstall;
-import dev.lockstep.server.state.snapshot.SnapshotManifest;
-import dev.lockstep.server.state.snapshot.SnapshotStatus;
-import dev.lockstep.server.state.snapshot.StateCopy;
-import dev.lockstep.server.state.snapshot.StateSnapshot;
-import dev.lockstep.sql.file.SqliteBackup;
 import dev.lockstep.sql.runtime.connection.CacheBudget;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Iterator;
@@ -59,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +49,9 @@ import org.slf4j.LoggerFactory;
  * This node's copy of a database, and the Raft state machine that applies committed entries to that
  * copy. The Raft log's thread calls the methods of {@link StateMachine}; any thread may call the
  * others.
+ *
+ * <p>This class connects the parts of a replica. {@link ApplyLoop} applies entries, {@link
+ * StateWriter} stores them, and {@link ReplicaHealth} knows whether the copy is in service.
  */
 public final class Replica implements StateMachine, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -80,16 +64,13 @@ public final class Replica implements StateMachine, AutoCloseable {
   private static final int DEATHS_MAX = 10;
 
   private final StateOptions options;
-  private final FileOperations disk;
-  private final StateDirectory directory;
   private final CommitCounters counters = new CommitCounters();
   private final WriterAccess access;
-  private final SessionTable sessions;
+  private final CommittedSessions sessions;
   private final ReplicaListeners listeners = new ReplicaListeners();
   private final AppliedWaiters waiters = new AppliedWaiters(this::appliedIndex);
 
   private final TransferThrottle snapshotPace;
-  private final SnapshotStatus snapshotStatus = new SnapshotStatus();
 
   /**
    * The indexes of the log entries that an operator has marked to be skipped. Every node records
@@ -112,6 +93,8 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final Confirmations confirmations;
   private final ApplyLoop loop;
   private final DamageCheck damageCheck;
+  private final ReplicaStorage storage;
+  private final ReplicaSnapshots snapshots;
 
   /**
    * The index of the last entry delivered by the log, whether or not it was applied. Written only
@@ -122,10 +105,10 @@ public final class Replica implements StateMachine, AutoCloseable {
   private Replica(StateOptions options, FileOperations disk, SessionLimits sessionLimits)
       throws IOException, SQLException {
     this.options = options;
-    this.disk = disk;
-    this.sessions = new SessionTable(sessionLimits);
+    SessionTable sessionTable = new SessionTable(sessionLimits);
+    this.sessions = new CommittedSessions(sessionTable);
     this.snapshotPace = new TransferThrottle(options.snapshotBytesPerSecond());
-    this.directory =
+    StateDirectory directory =
         StateDirectory.open(
             options.directory(),
             disk,
@@ -161,7 +144,7 @@ public final class Replica implements StateMachine, AutoCloseable {
           new StateWriter(
               options,
               access,
-              sessions,
+              sessionTable,
               counters,
               applying,
               doubt,
@@ -179,6 +162,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     this.confirmations = new Confirmations(writer, health, shortage, stuck, votes);
     this.loop =
         new ApplyLoop(options, writer, health, shortage, waiters, listeners, stuck, confirmations);
+    this.storage = new ReplicaStorage(writer, room, snapshotPace);
+    this.snapshots =
+        new ReplicaSnapshots(
+            options, disk, directory, writer, health, shortage, waiters, snapshotPace);
   }
 
   /**
@@ -202,6 +189,18 @@ public final class Replica implements StateMachine, AutoCloseable {
           ? new StateDamagedException(message, e)
           : new StateException(message, e);
     }
+  }
+
+  public CommittedSessions sessions() {
+    return sessions;
+  }
+
+  public ReplicaStorage storage() {
+    return storage;
+  }
+
+  public ReplicaSnapshots snapshots() {
+    return snapshots;
   }
 
   /**
@@ -321,44 +320,6 @@ public final class Replica implements StateMachine, AutoCloseable {
     return waiters.add(index, completion);
   }
 
-  /** Returns the committed state of a session, or empty if the session is not open. */
-  public Optional<SessionState> session(SessionId id) {
-    Session session = sessions.committed(id);
-    if (session == null) {
-      return Optional.empty();
-    }
-    byte[] result = session.result();
-    SessionValues values = session.values();
-    return Optional.of(
-        new SessionState(
-            session.lastSequence(),
-            session.lastIndex(),
-            result == null ? null : CommandResult.decode(new WireReader(result)),
-            values.lastInsertRowid(),
-            values.changes(),
-            values.totalChanges()));
-  }
-
-  /**
-   * Returns the sequence number of the session's last write: 0 before its first write, or -1 if the
-   * session is not open.
-   */
-  public long lastSequence(SessionId id) {
-    Session session = sessions.committed(id);
-    return session == null ? -1 : session.lastSequence();
-  }
-
-  /** The sessions that have named locks, as of the last commit. */
-  public Set<SessionId> lockHolders() {
-    return sessions.locks().holders();
-  }
-
-  /** Returns a session's committed values of last_insert_rowid(), changes() and total_changes(). */
-  public SessionValues valuesOf(SessionId id) {
-    Session session = sessions.committed(id);
-    return session == null ? SessionValues.NONE : session.values();
-  }
-
   StateOptions options() {
     return options;
   }
@@ -436,50 +397,11 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
-   * Copies the current database into an empty directory, in snapshot format and at the rate limit
-   * for snapshots. Thread-safe; entries continue to be applied meanwhile.
-   *
-   * @param wanted polled periodically; false makes the copy fail
-   * @throws DiskFullException if the disk has too little space for the copy
-   */
-  public StateCopy copyState(Path target, BooleanSupplier wanted) throws IOException, SQLException {
-    Files.createDirectories(target);
-    try (SqliteBackup backup = SqliteBackup.begin(writer.currentFile())) {
-      DiskSpace.require(disk, target, backup.sizeBytes(), "a copy of the state");
-      ThrottledCopy paced = new ThrottledCopy(StateCopy.fileIn(target), disk, snapshotPace);
-      return StateCopy.write(
-          backup,
-          target,
-          options,
-          disk,
-          bytes -> {
-            if (!wanted.getAsBoolean()) {
-              throw new IOException("the copy is not wanted any more");
-            }
-            paced.copied(bytes);
-          });
-    }
-  }
-
-  /**
-   * Sleeps as needed to keep the transfer of a database copy to another node within the rate limit
-   * for snapshots.
-   */
-  public void paceCopy(long bytes) throws IOException {
-    snapshotPace.pass(bytes);
-  }
-
-  /**
    * Returns the index of the last entry that the Raft log has passed to this replica. The entry is
    * in this member's log on disk, but may not have been applied.
    */
   public long givenIndex() {
     return givenIndex;
-  }
-
-  /** Returns the monitor of the database's free disk space. */
-  public DiskSpace room() {
-    return room;
   }
 
   /**
@@ -510,52 +432,15 @@ public final class Replica implements StateMachine, AutoCloseable {
     waiters.fail(new LogFailure(LogFailure.Kind.STOPPED, reason));
   }
 
-  /** Returns whether SQLite's WAL file is large enough to need a reset. */
-  public boolean isWalLong() {
-    return writer.checkpoints().isWalLong();
-  }
-
-  /** Returns whether the WAL needs a reset that reader gaps have not achieved. */
-  public boolean isResetOverdue() {
-    return writer.checkpoints().isResetOverdue();
-  }
-
-  /**
-   * Limits the size of the WAL.
-   *
-   * @param bytesMax 0 for half of the room that the disk would have without the WAL
-   */
-  public void limitWal(long bytesMax) {
-    walLimit().set(() -> bytesMax > 0 ? bytesMax : (room.freeBytes() + walBytes()) / 2);
-  }
-
   /** Shares the page caches and the rate of snapshots with the node's other databases. */
-  public void shareWith(NodeShares shares, TransferThrottle snapshots) {
+  public void shareWith(NodeShares shares, TransferThrottle snapshotRate) {
     writer.cache().shareAmong(shares::databases);
     readerCaches = shares.readerCaches();
-    snapshotPace.shareRate(snapshots);
+    snapshotPace.shareRate(snapshotRate);
   }
 
   public CacheBudget readerCaches() {
     return readerCaches;
-  }
-
-  public WalLimit walLimit() {
-    return writer.checkpoints().limit();
-  }
-
-  /**
-   * Ends full comparisons and speeds up copies while they keep the WAL above its limit. SQLite's
-   * driver cannot abort a copy. Call periodically.
-   */
-  public void enforceWalLimit() {
-    boolean overdue = walLimit().isOverdue();
-    snapshotPace.lift(overdue);
-    contents().releaseKept(taken -> overdue && walLimit().isTooOld(taken));
-  }
-
-  public ReaderGaps readerGaps() {
-    return writer.checkpoints().gaps();
   }
 
   /**
@@ -646,49 +531,12 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Returns the size of the database file, excluding the WAL. */
-  @Override
-  public long stateBytes() {
-    try {
-      return Files.size(writer.currentFile());
-    } catch (IOException e) {
-      LOG.debug("the size of {} is not known", writer.currentFile(), e);
-      return 0;
-    }
-  }
-
-  /**
-   * Returns the combined size of the database file and its WAL, which may somewhat overstate the
-   * database's size.
-   */
-  public long storedBytes() {
-    return stateBytes() + walBytes();
-  }
-
-  private long walBytes() {
-    Path file = writer.currentFile();
-    try {
-      return Files.size(file.resolveSibling(file.getFileName() + "-wal"));
-    } catch (IOException e) {
-      // The WAL does not exist before the first write.
-      return 0;
-    }
-  }
-
-  /** Returns why the last attempt to take a snapshot failed, or empty if it did not fail. */
-  public Optional<String> snapshotFailure() {
-    return snapshotStatus.failure();
-  }
-
   /** Adds the replica's counters and file sizes to the node's status. */
   public void describe(Map<String, String> values) {
     values.put("log.given", String.valueOf(givenIndex));
-    values.put("sessions", String.valueOf(sessions.committedCount()));
-    values.put("locks", String.valueOf(sessions.locks().committedCount()));
-    values.put("file.bytes", String.valueOf(stateBytes()));
-    values.put("file.walBytes", String.valueOf(walBytes()));
-    values.put("disk.freeBytes", String.valueOf(room.freeBytes()));
-    snapshotStatus.describe(values);
+    sessions.describe(values);
+    storage.describe(values);
+    snapshots.describe(values);
     counters.describe(values);
     stuck.describe(values);
     stuck.status().describe(values);
@@ -696,93 +544,33 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   @Override
+  public long stateBytes() {
+    return storage.stateBytes();
+  }
+
+  @Override
   public SnapshotWriter beginSnapshot() {
-    AppliedState state = writer.applied();
-    if (health.distrust() != null) {
-      throw new SnapshotDeclinedException(health.distrust());
-    }
-    if (state.index() > givenIndex) {
-      // After a restart, the database can contain entries that the Raft log has not delivered again
-      // yet. Take no snapshot then: the log would label it with the last delivered index, which is
-      // lower than that of the snapshot's data.
-      throw new SnapshotDeclinedException(
-          "the state is at index " + state.index() + ", but the log only at " + givenIndex);
-    }
-    try {
-      return new StateSnapshot(
-          SqliteBackup.begin(writer.currentFile()),
-          options,
-          state,
-          disk,
-          snapshotPace,
-          snapshotStatus);
-    } catch (SQLException e) {
-      snapshotStatus.failed(e);
-      throw new StateException("the state cannot be fixed for a snapshot: " + e.getMessage(), e);
-    }
+    return snapshots.begin(givenIndex);
   }
 
   @Override
   public void checkSnapshot(Path snapshot) throws IOException {
-    SnapshotManifest manifest = SnapshotManifest.read(snapshot.resolve(SnapshotManifest.FILE));
-    new SnapshotInstall(options, disk, manifest, snapshotPace).check();
-    manifest.content().check(snapshot.resolve(StateDirectory.FILE));
-  }
-
-  /**
-   * Returns the index of the last command included in a snapshot, not counting Raft's internal
-   * entries.
-   */
-  public static long lastCommandOf(Path snapshot) throws IOException {
-    return SnapshotManifest.read(snapshot.resolve(SnapshotManifest.FILE)).state().index();
+    snapshots.check(snapshot);
   }
 
   @Override
   public void loadSnapshot(Path snapshot, long index, long term) throws IOException, SQLException {
     givenIndex = Math.max(givenIndex, index);
-    if (writer.applied().index() >= index || health.distrust() != null) {
-      return;
-    }
-    SnapshotManifest manifest = SnapshotManifest.read(snapshot.resolve(SnapshotManifest.FILE));
-    SnapshotInstall install = new SnapshotInstall(options, disk, manifest, snapshotPace);
-    install.check(index, term);
-    if (manifest.state().index() <= writer.applied().index()) {
-      // Nothing to install: the snapshot's additional entries are all internal to Raft and change
-      // no data.
-      return;
-    }
-    if (hasFollowed) {
-      installWhenThereIsRoom(install, snapshot, index);
-    } else {
-      writer.install(install, snapshot, index, directory);
-    }
-    waiters.release();
-  }
-
-  /** Waits like an entry that finds the disk full, because a failure would stop this member. */
-  private void installWhenThereIsRoom(SnapshotInstall install, Path snapshot, long index)
-      throws IOException, SQLException {
-    while (true) {
-      try {
-        install.requireRoom(snapshot);
-        writer.install(install, snapshot, index, directory);
-        shortage.end(appliedIndex());
-        return;
-      } catch (DiskFullException e) {
-        shortage.await(new ReplicaFault(e.getMessage(), e, true), appliedIndex(), index);
-      }
-    }
+    snapshots.load(snapshot, index, term, /* mayWait= */ hasFollowed);
   }
 
   @Override
   public void leadershipGained(long term) {
-
     listeners.tell(listener -> listener.leadershipGained(term));
   }
 
   @Override
   public void leadershipLost(LogStatus status) {
-
     listeners.tell(listener -> listener.leadershipLost(status));
   }
 
@@ -845,7 +633,6 @@ public final class Replica implements StateMachine, AutoCloseable {
     try {
       writer.close();
     } finally {
-
       applying.close();
     }
   }

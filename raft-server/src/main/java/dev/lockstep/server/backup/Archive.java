@@ -1,6 +1,7 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.ReplicaSnapshots;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.VoidedWrite;
@@ -233,7 +234,7 @@ public final class Archive implements AutoCloseable {
     @Override
     public void loadSnapshot(Path snapshot, long index, long term)
         throws IOException, SQLException {
-      entries.skipTo(Replica.lastCommandOf(snapshot));
+      entries.skipTo(ReplicaSnapshots.lastCommandOf(snapshot));
       replica.loadSnapshot(snapshot, index, term);
     }
 

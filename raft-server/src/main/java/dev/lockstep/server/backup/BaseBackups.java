@@ -260,7 +260,7 @@ final class BaseBackups implements AutoCloseable {
         directory, replica.stateBytes() + EntryArchive.DISK_RESERVE_BYTES, "a base backup");
     try {
       Instant time = Instant.now();
-      StateCopy copy = replica.copyState(unfinished, () -> !isClosed());
+      StateCopy copy = replica.snapshots().copyState(unfinished, () -> !isClosed());
       requireTrusted();
       Optional<History> history = InitialState.historyOf(copy.file());
       BackupManifest manifest =

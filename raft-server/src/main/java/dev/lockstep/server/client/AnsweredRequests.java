@@ -1,11 +1,11 @@
 package dev.lockstep.server.client;
 
 import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.metrics.Measurements.RequestKind;
 import dev.lockstep.server.query.StatementStatistics;

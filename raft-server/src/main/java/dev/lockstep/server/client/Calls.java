@@ -1,27 +1,29 @@
 package dev.lockstep.server.client;
 
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.EndConnection;
+import dev.lockstep.protocol.AdminRequest.GetConnections;
+import dev.lockstep.protocol.AdminRequest.GetHistory;
+import dev.lockstep.protocol.AdminResponse;
+import dev.lockstep.protocol.AdminResponse.StatusReport;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Cancel;
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
 import dev.lockstep.protocol.ClientMessage.CloseCursor;
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Configure;
 import dev.lockstep.protocol.ClientMessage.Describe;
-import dev.lockstep.protocol.ClientMessage.EndConnection;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
-import dev.lockstep.protocol.ClientMessage.GetConnections;
-import dev.lockstep.protocol.ClientMessage.GetHistory;
-import dev.lockstep.protocol.ClientMessage.Outcome;
-import dev.lockstep.protocol.ClientMessage.ReadContent;
-import dev.lockstep.protocol.ClientMessage.ReadState;
-import dev.lockstep.protocol.ClientMessage.Resume;
-import dev.lockstep.protocol.ClientMessage.Rollback;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.MessageType;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.protocol.ServerMessage.StatusReport;
+import dev.lockstep.protocol.SessionRequest.Outcome;
+import dev.lockstep.protocol.StateRequest;
+import dev.lockstep.protocol.StateRequest.ReadContent;
+import dev.lockstep.protocol.StateRequest.ReadState;
+import dev.lockstep.protocol.TransactionRequest.Commit;
+import dev.lockstep.protocol.TransactionRequest.Resume;
+import dev.lockstep.protocol.TransactionRequest.Rollback;
 import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.log.Blocking;
@@ -364,7 +366,7 @@ final class Calls {
       }
       case END_CONNECTION -> end((EndConnection) message);
       case GET_CONNECTIONS ->
-          new ServerMessage.Connections(
+          new AdminResponse.Connections(
               shared.conversations().after(((GetConnections) message).after()));
       case DIAGNOSE -> new StatusReport(shared.reports().diagnosis());
       case GET_HISTORY ->
@@ -385,11 +387,11 @@ final class Calls {
         yield stateSource.read((ReadState) message);
       }
       case UPLOAD -> {
-        upload.append((ClientMessage.Upload) message);
+        upload.append((StateRequest.Upload) message);
         yield database.done();
       }
       case RESTORE -> {
-        ClientMessage.Restore restore = (ClientMessage.Restore) message;
+        StateRequest.Restore restore = (StateRequest.Restore) message;
         new RestoreInPlace(request, database).run(upload.whole(restore.token()), restore.setBack());
         yield ANSWERED_ELSEWHERE;
       }
@@ -572,7 +574,7 @@ final class Calls {
   /** Closes timed-out cursors and read-only transactions. */
   void sweep(long nanoTime) {
     long idleNanosMax = TimeUnit.MILLISECONDS.toNanos(database.limits().cursorIdleMillis());
-    closeLater(cursors.expire(nanoTime, idleNanosMax, database.replica().walLimit()));
+    closeLater(cursors.expire(nanoTime, idleNanosMax, database.replica().storage().walLimit()));
     reads.sweep();
     transactions.sweep(nanoTime);
   }

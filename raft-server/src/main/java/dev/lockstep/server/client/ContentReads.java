@@ -1,10 +1,10 @@
 package dev.lockstep.server.client;
 
-import dev.lockstep.protocol.ClientMessage.ReadContent;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.protocol.ServerMessage.Content;
-import dev.lockstep.protocol.ServerMessage.StatePart;
+import dev.lockstep.protocol.StateRequest.ReadContent;
+import dev.lockstep.protocol.StateResponse.Content;
+import dev.lockstep.protocol.StateResponse.StatePart;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.compare.ContentPart;
 import dev.lockstep.server.request.Failures;

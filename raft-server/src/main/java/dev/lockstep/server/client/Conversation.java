@@ -1,6 +1,7 @@
 package dev.lockstep.server.client;
 
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerPush;
 import dev.lockstep.server.request.Request;
 
 /**
@@ -14,7 +15,7 @@ public interface Conversation {
    * Returns a message that says when the change feed watched by this client last changed. Returns
    * null if the client named no feed in its handshake.
    */
-  ServerMessage.FeedMoved feedMoved();
+  ServerPush.FeedMoved feedMoved();
 
   /**
    * Handles an answer that exceeds the message size limit. Called before {@link #answered}.

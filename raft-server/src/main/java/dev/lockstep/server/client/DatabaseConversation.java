@@ -4,12 +4,13 @@ import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ClientMessage.Ping;
-import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.OpenConnection;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.ServerPush;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.Topology;
+import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.StatementStatistics;
@@ -40,7 +41,7 @@ final class DatabaseConversation implements Conversation {
   private final Calls calls;
   private final ClientConnection connection;
   private final Hello hello;
-  private final Supplier<ServerMessage.FeedMoved> feed;
+  private final Supplier<ServerPush.FeedMoved> feed;
   private final long id;
   private final long cancelKey;
   private final long connectedMillis = System.currentTimeMillis();
@@ -80,7 +81,7 @@ final class DatabaseConversation implements Conversation {
       Calls calls,
       ClientConnection connection,
       Hello hello,
-      Supplier<ServerMessage.FeedMoved> feed,
+      Supplier<ServerPush.FeedMoved> feed,
       long id,
       long cancelKey) {
     this.shared = shared;
@@ -294,7 +295,7 @@ final class DatabaseConversation implements Conversation {
   }
 
   @Override
-  public ServerMessage.FeedMoved feedMoved() {
+  public ServerPush.FeedMoved feedMoved() {
     return feed.get();
   }
 

@@ -276,7 +276,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     values.put("readers.inUse", String.valueOf(readers.leased()));
     values.put("readers.waiting", String.valueOf(readers.waiting()));
     values.put("readers.idle", String.valueOf(readers.idle()));
-    values.put("readers.gaps", String.valueOf(database.replica().readerGaps().count()));
+    values.put("readers.gaps", String.valueOf(database.replica().storage().readerGaps().count()));
     database.transactions().describe(values);
   }
 
@@ -316,7 +316,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     try {
       long now = System.nanoTime();
       readers.sweep(now);
-      database.replica().enforceWalLimit();
+      database.replica().storage().enforceWalLimit();
       writes.sweep(now);
       autoAnalyze.sweep(now);
       feeds.sweep(now);

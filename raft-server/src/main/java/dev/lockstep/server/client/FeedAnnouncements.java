@@ -1,7 +1,7 @@
 package dev.lockstep.server.client;
 
 import dev.lockstep.protocol.ClientMessage.Hello;
-import dev.lockstep.protocol.ServerMessage.FeedMoved;
+import dev.lockstep.protocol.ServerPush.FeedMoved;
 import dev.lockstep.server.apply.FeedProgress;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.sql.statement.Privilege;

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Request;
 import java.sql.SQLException;
@@ -43,11 +44,11 @@ final class InternalClient implements ClientConnection {
     return converse(
         conversation -> {
           CompletableFuture<ServerMessage> written =
-              ask(conversation, new ClientMessage.OpenSession(session))
+              ask(conversation, new SessionRequest.OpenSession(session))
                   .thenCompose(opened -> ask(conversation, request(session, sql)));
           return written
               .exceptionally(failure -> null)
-              .thenCompose(ended -> ask(conversation, new ClientMessage.CloseSession(session)))
+              .thenCompose(ended -> ask(conversation, new SessionRequest.CloseSession(session)))
               .thenCompose(closed -> written);
         });
   }

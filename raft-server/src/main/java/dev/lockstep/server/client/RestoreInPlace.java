@@ -77,7 +77,9 @@ final class RestoreInPlace {
     try {
       Path file = StateCopy.fileIn(Files.createDirectories(directory));
       Files.move(upload, file);
-      requireRoom(directory, FURTHER_COPIES * Files.size(file) + database.replica().storedBytes());
+      requireRoom(
+          directory,
+          FURTHER_COPIES * Files.size(file) + database.replica().storage().storedBytes());
       BackupFile.checkIntegrity(file);
       UploadedState.prepare(directory, database.replica().currentFile(), database.isFirst());
       RestoreTrial.run(database.replica(), file);

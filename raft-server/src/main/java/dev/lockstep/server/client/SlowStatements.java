@@ -1,6 +1,5 @@
 package dev.lockstep.server.client;
 
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ServerMessage;
@@ -8,6 +7,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.SlowRequests;
 import dev.lockstep.server.query.StatementStatistics;

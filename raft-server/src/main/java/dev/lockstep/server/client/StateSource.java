@@ -2,9 +2,9 @@ package dev.lockstep.server.client;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.Files;
-import dev.lockstep.protocol.ClientMessage.ReadState;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.protocol.ServerMessage.StatePart;
+import dev.lockstep.protocol.StateRequest.ReadState;
+import dev.lockstep.protocol.StateResponse.StatePart;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.ServedDatabase;
@@ -84,7 +84,7 @@ final class StateSource {
   }
 
   private void make() throws IOException, SQLException {
-    copy = database.replica().copyState(directory, () -> !closed);
+    copy = database.replica().snapshots().copyState(directory, () -> !closed);
     String fault = database.replica().fault().orElse(null);
     if (fault != null) {
       // Do not serve a copy of a faulty replica. Such a replica skips log entries, so the copy may
@@ -101,7 +101,7 @@ final class StateSource {
       if (bytes.length > 0) {
         file.seek(offset);
         file.readFully(bytes);
-        database.replica().paceCopy(bytes.length);
+        database.replica().snapshots().paceCopy(bytes.length);
       }
       AppliedState state = copy.state();
       byte[] digest =

@@ -1,7 +1,7 @@
 package dev.lockstep.server.client;
 
-import dev.lockstep.protocol.ClientMessage.Upload;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.StateRequest.Upload;
 import dev.lockstep.server.disk.AtomicFile;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;

@@ -13,28 +13,13 @@ import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.file.IndexedDates;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import dev.lockstep.sql.runtime.feed.Feed;
-import dev.lockstep.sql.runtime.feed.FeedReconciliation;
-import dev.lockstep.sql.runtime.feed.FeedStatement;
-import dev.lockstep.sql.runtime.feed.ReplacedTables;
-import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
-import dev.lockstep.sql.runtime.function.ValueFunctions;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
-import dev.lockstep.sql.runtime.stored.AccessTable;
-import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
-import dev.lockstep.sql.runtime.stored.DatabaseSettings;
-import dev.lockstep.sql.runtime.stored.IndexGuard;
-import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +31,8 @@ import java.util.function.Predicate;
  * Runs a list of statements atomically on the write connection, inside a SQLite transaction that
  * the caller has opened. The same code runs autocommit commands, the requests of open transactions,
  * and the replay of those requests when a commit is applied.
+ *
+ * <p>This class owns the savepoint, and hands each statement to the runner for its kind.
  */
 public final class ScriptRunner {
   /** The initial value of {@code numbers}: no sequence values are reserved. */
@@ -58,8 +45,10 @@ public final class ScriptRunner {
   private static final int ATOMIC_WRITE_FORMAT = 3;
 
   private final StateConnection connection;
-  private final DiskSpace room;
   private final StatementRunner statements;
+  private final ChangeRunner changes;
+  private final DefinitionRunner definitions;
+  private final ScriptFailures failures;
   private final StepDigest digest = new StepDigest();
   private long stepOperations;
 
@@ -75,16 +64,12 @@ public final class ScriptRunner {
    */
   private Predicate<String> nextMayTake;
 
-  /**
-   * Holds the table definitions from before the running DDL statement, and updates the change feeds
-   * once that statement is done. Null if no feed is affected.
-   */
-  private FeedReconciliation reconciliation;
-
   public ScriptRunner(StateConnection connection, DiskSpace room) {
     this.connection = connection;
-    this.room = room;
     this.statements = new StatementRunner(connection.writer(), connection);
+    this.changes = new ChangeRunner(connection, statements);
+    this.definitions = new DefinitionRunner(connection, statements, changes);
+    this.failures = new ScriptFailures(connection, room);
   }
 
   /**
@@ -223,7 +208,7 @@ public final class ScriptRunner {
           return i;
         }
       } catch (TransactionAbortedException e) {
-        throw new TransactionAbortedException(changed(i));
+        throw new TransactionAbortedException(ScriptFailures.changed(i));
       } finally {
         script.isReplay = false;
       }
@@ -262,32 +247,6 @@ public final class ScriptRunner {
       TemporaryObjects.dropAll(connection.writer());
       statements.schemaMayHaveChanged();
     }
-  }
-
-  /**
-   * Returns the serialization failure for a transaction whose request at the given index produced a
-   * different result when re-executed.
-   */
-  public static Failed changed(int step) {
-    return new Failed(
-        Cause.TRANSACTION_LOST,
-        SqlState.SERIALIZATION_FAILURE.code(),
-        0,
-        "could not serialize access: what the transaction read has changed",
-        step,
-        0);
-  }
-
-  /**
-   * Returns the error for a transaction whose replay needs more SQLite bytecode operations than
-   * allowed. The cause is data that others have written meanwhile, so it is reported as a
-   * serialization failure.
-   */
-  public static Failed takesTooLong() {
-    return new Failed(
-        Cause.TRANSACTION_LOST,
-        SqlState.SERIALIZATION_FAILURE.code(),
-        "could not serialize access: the transaction takes too long on what others have written");
   }
 
   /**
@@ -381,7 +340,7 @@ public final class ScriptRunner {
       }
       checkNotInterrupted();
       connection.writer().checkTransaction();
-      checkAdministrator(list);
+      definitions.checkAdministrator(list);
       if (mayTake != null && !numbers.lacking().isEmpty()) {
         checkNumbers(mayTake);
       }
@@ -391,22 +350,22 @@ public final class ScriptRunner {
       return new CommandResult.Executed(results, run.warning());
     } catch (SQLException e) {
       script.setValues(before);
-      Failed failed = failed(e, list, run).with(script.violation);
+      Failed failed = failures.failed(e, list, run).with(script.violation);
       undo(failed, savepoint, run);
       return failed;
     } catch (StatementRefused e) {
       script.setValues(before);
-      Failed failed = failed(e, run).with(script.violation);
+      Failed failed = ScriptFailures.failed(e, run).with(script.violation);
       undo(failed, savepoint, run);
       return failed;
     } catch (RowidCheckNeeded doubt) {
       script.setValues(before);
       if (!isUndone(savepoint, run)) {
-        throw new TransactionAbortedException(failed(doubt.failure(), list, run));
+        throw new TransactionAbortedException(failures.failed(doubt.failure(), list, run));
       }
       throw doubt;
     } finally {
-      reconciliation = null;
+      definitions.reset();
       connection.writer().setNumbers(ReservedNumbers.NONE);
     }
   }
@@ -441,7 +400,7 @@ public final class ScriptRunner {
       }
       if (defines != (statement.kind() == Kind.DEFINITION)) {
         defines = !defines;
-        reportRowEvents(!defines);
+        definitions.reportRowEvents(!defines);
       }
       if (statement.updatesWrittenTexts()) {
         connection.writer().checkTransaction();
@@ -451,23 +410,9 @@ public final class ScriptRunner {
       }
     }
     if (defines) {
-      reportRowEvents(true);
+      definitions.reportRowEvents(true);
     }
     return results;
-  }
-
-  /** Turns the reports for AFTER triggers off before a series of definitions, and on after it. */
-  private void reportRowEvents(boolean on) throws SQLException {
-    if (!connection.hasAgreedOn(RoutineProgram.FORMAT)) {
-      return;
-    }
-    connection.writer().checkTransaction();
-    connection.defining();
-    if (on) {
-      connection.rowEvents().install();
-    } else {
-      connection.rowEvents().remove();
-    }
   }
 
   private StatementResult run(StatementCommand statement, StatementRunner.Run run)
@@ -492,8 +437,8 @@ public final class ScriptRunner {
             connection.rowEvents());
       }
       return switch (statement.kind()) {
-        case CHANGE -> change(statement, run);
-        case DEFINITION -> defineAndReconcile(statement, run);
+        case CHANGE -> changes.change(statement, run);
+        case DEFINITION -> definitions.defineAndReconcile(statement, run);
         default -> statements.run(statement, run);
       };
     } catch (StatementException e) {
@@ -502,211 +447,6 @@ public final class ScriptRunner {
     } catch (SQLException e) {
       throw connection.hasAgreedOn(RestrictedKeys.FORMAT) ? RestrictedKeys.corrected(e) : e;
     }
-  }
-
-  /**
-   * Runs a write statement. If it deletes conflicting rows, as INSERT OR REPLACE does, makes sure
-   * that the change feeds record those deletions too.
-   */
-  private StatementResult runCaptured(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
-    boolean replaces = connection.feeds().beginReplace(statement.call().sql());
-    try {
-      // Earlier statements differ between nodes, so their calls must not count.
-      connection.writer().takeClockReaders();
-      StatementResult result = statements.run(statement, run);
-      if (connection.hasAgreedOn(IndexedDates.FORMAT)) {
-        statements.checkIndexedDates(statement, connection.writer());
-      }
-      if (run.script().drops() != null) {
-        run.script().drops().afterWrite(statement.call().sql());
-      }
-      return result;
-    } finally {
-      if (replaces) {
-        connection.feeds().endReplace();
-      }
-    }
-  }
-
-  /** Runs a write, and marks its rows in the feeds if it copies them for a manual rebuild. */
-  private StatementResult change(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
-    ReplacedTables replaced = run.script().replacedTables();
-    if (replaced == null) {
-      return runCaptured(statement, run);
-    }
-    replaced.beforeWrite(connection.writer().connection(), statement.call().sql());
-    StatementResult result = runCaptured(statement, run);
-    replaced.afterWrite(connection.writer().connection());
-    return result;
-  }
-
-  /** Runs a DDL statement, and adapts the change feeds to the new schema. */
-  private StatementResult defineAndReconcile(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
-    if (!connection.hasAgreedOn(Feed.FORMAT)) {
-      return define(statement, run);
-    }
-    String sql = statement.call().sql();
-    connection.defining();
-    if (reconciliation == null) {
-      ReplacedTables replaced =
-          connection.hasAgreedOn(Feed.MIGRATION_FORMAT) ? run.script().watchReplacedTables() : null;
-      reconciliation = connection.feeds().beforeDefinition(sql, replaced);
-    } else {
-      reconciliation.continueWith(sql);
-    }
-    StatementResult result =
-        FeedStatement.isMeantBy(sql) ? defineFeed(sql, run) : define(statement, run);
-    if (reconciliation != null && reconciliation.endsWith(sql)) {
-      reconciliation.finish(run.script().clockMillis());
-      reconciliation = null;
-      statements.schemaMayHaveChanged();
-      try {
-        connection.feeds().checkSequenceTriggers();
-      } catch (StatementException e) {
-        // Throw StatementRefused instead. On a StatementException the caller advances the statement
-        // index, which has already been advanced here, so the error would name the wrong statement.
-        throw new StatementRefused(e.error());
-      }
-    }
-    return result;
-  }
-
-  private StatementResult defineFeed(String sql, StatementRunner.Run run)
-      throws SQLException, StatementException {
-    ScriptContext script = run.script();
-    connection.writer().beginStatement(script.clockMillis(), script.seed(), script.nextStatement());
-    FeedStatement.parse(sql)
-        .define(connection.writer().connection(), connection.hasAgreedOn(Feed.MIGRATION_FORMAT));
-    run.advance();
-    return StatementResult.ofCounts(0);
-  }
-
-  private StatementResult define(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
-    String sql = statement.call().sql();
-    if (IndexGuard.isStale(sql, connection.writer().connection())) {
-      throw SchemaGuard.stale();
-    }
-    run.script().hasTemporaryObjects |= TemporaryObjects.createsMarker(sql);
-    if (AccessTable.mustRemove(sql)) {
-      return removeUser(statement, run);
-    }
-    if (DatabaseCatalog.isChange(sql) && connection.hasAgreedOn(DatabaseCatalog.FORMAT)) {
-      DatabaseCatalog.createTable(connection.writer());
-    }
-    if (DatabaseSettings.isChange(sql) && connection.hasAgreedOn(DatabaseSettings.FORMAT)) {
-      connection.defining();
-      DatabaseSettings.createTable(connection.writer());
-    }
-    if (connection.hasAgreedOn(DatabaseSettings.CASCADING_DROP_FORMAT)) {
-      if (DatabaseSettings.isSwitch(sql)) {
-        DatabaseSettings.storeDefaultsIfNew(connection.writer());
-      }
-      return defineGuarded(statement, run);
-    }
-    RebuildGuard guard = run.script().rebuilds();
-    RebuildGuard.Before before = guard.before(connection, sql, run.script().statementsRun());
-    StatementResult result = runCaptured(statement, run);
-    if (before != null) {
-      guard.check(connection, before, run.totalChangesBefore());
-    }
-    return result;
-  }
-
-  private StatementResult defineGuarded(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
-    if (!connection.writer().enforcesForeignKeys()) {
-      return runCaptured(statement, run);
-    }
-    DropGuard guard = run.script().guardDrops(connection.writer());
-    DropGuard.Change change = guard.beforeDefinition(statement.call().sql());
-    StatementResult result = runCaptured(statement, run);
-    if (change != null) {
-      run.warn(guard.afterDefinition(change));
-    }
-    return result;
-  }
-
-  private StatementResult removeUser(StatementCommand statement, StatementRunner.Run run)
-      throws SQLException, StatementRefused, RowidCheckNeeded {
-    int before = connection.cluster().readUsers().entries().size();
-    StatementResult result = statements.run(statement, run);
-    if (connection.cluster().readUsers().entries().size() == before) {
-      throw StatementRefused.noSuchUser();
-    }
-    return result;
-  }
-
-  /**
-   * Rejects a change of users that would leave the cluster without an administrator. The check must
-   * run at apply time, when the resulting set of users is known.
-   */
-  private void checkAdministrator(List<StatementCommand> list)
-      throws SQLException, StatementRefused {
-    for (StatementCommand statement : list) {
-      if (statement.kind() == Kind.DEFINITION && AccessTable.isChange(statement.call().sql())) {
-        if (!connection.cluster().readUsers().hasAdministrator()) {
-          throw StatementRefused.noAdministrator();
-        }
-        return;
-      }
-    }
-  }
-
-  private Failed failed(SQLException e, List<StatementCommand> list, StatementRunner.Run run)
-      throws Interrupted, SQLException {
-    SqlFailure undecoded = SqlErrors.classifyUndecoded(e);
-    int decodingFormat =
-        InvalidValueException.isRaised(undecoded.error().message())
-            ? RoutineProgram.FORMAT
-            : ValueFunctions.FORMAT;
-    SqlFailure failure = connection.hasAgreedOn(decodingFormat) ? SqlErrors.classify(e) : undecoded;
-    return switch (failure.kind()) {
-      case STATEMENT -> failed(withStateOfSequences(failure.error()), run);
-      case INTERRUPTED -> throw new Interrupted();
-      case DISK_FULL -> {
-        // SQLite also reports "disk full" when an AUTOINCREMENT table has run out of rowids. That
-        // case is an ordinary statement error, identical on every node.
-        if (room.isLow() || !ExhaustedCounter.isPossible(connection.writer().connection(), list)) {
-          throw e;
-        }
-        int vendorCode = failure.error().vendorCode();
-        yield failed(
-            new SqlError(SqlState.SEQUENCE_LIMIT_EXCEEDED, vendorCode, failure.error().message()),
-            run);
-      }
-      case FAULT -> throw e;
-    };
-  }
-
-  /**
-   * Returns the error with SQLSTATE 2200H if it reports an exhausted sequence. In log format 1 the
-   * error stays unchanged, because older replicas lack this mapping and all replicas must produce
-   * the same result.
-   */
-  private SqlError withStateOfSequences(SqlError error) {
-    return error.message().equals(SequenceUpdate.AT_ITS_END)
-            && connection.hasAgreedOn(NextValueFunction.FORMAT)
-        ? new SqlError(SqlState.SEQUENCE_LIMIT_EXCEEDED, error.vendorCode(), error.message())
-        : error;
-  }
-
-  public static Failed failed(StatementRefused e, StatementRunner.Run run) {
-    return new Failed(
-        Cause.STATEMENT, e.sqlState(), e.vendorCode(), e.getMessage(), run.statement(), run.row());
-  }
-
-  public static Failed failed(SqlError error, StatementRunner.Run run) {
-    return new Failed(
-        Cause.STATEMENT,
-        error.sqlState(),
-        error.vendorCode(),
-        error.message(),
-        run.statement(),
-        run.row());
   }
 
   private void undo(Failed failed, boolean savepoint, StatementRunner.Run run)

@@ -1,7 +1,7 @@
 package dev.lockstep.server.health;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
@@ -48,7 +48,7 @@ public final class StatusProbe implements AutoCloseable {
     try {
       return connection()
           .client()
-          .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
+          .ask(AdminResponse.StatusReport.class, new AdminRequest.GetStatus())
           .values();
     } catch (IOException e) {
       close();

@@ -89,7 +89,7 @@ public final class AutoAnalyze implements AutoCloseable {
 
   /** Starts measuring the next tables if they are due. Call periodically; does not block. */
   public synchronized void sweep(long nanoTime) {
-    if (database.replica().walLimit().isTooOld(measuringSinceNanos)) {
+    if (database.replica().storage().walLimit().isTooOld(measuringSinceNanos)) {
       try {
         interrupt();
       } catch (SQLException e) {

@@ -7,7 +7,9 @@ import dev.lockstep.protocol.Message;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerPush;
 import dev.lockstep.protocol.Topology;
+import dev.lockstep.protocol.TransactionRequest;
 import dev.lockstep.server.client.ClientConnection;
 import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.client.Conversation;
@@ -96,7 +98,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
    * The last notification sent to the client about the change feed that it watches; null if none
    * was sent.
    */
-  private ServerMessage.FeedMoved announced;
+  private ServerPush.FeedMoved announced;
 
   private int openRequests;
   private boolean reading;
@@ -237,7 +239,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
           @Override
           public void write() {
             if (state == State.OPEN) {
-              output.write(Frame.UNASKED, new ServerMessage.TopologyChanged(topology), 0);
+              output.write(Frame.UNASKED, new ServerPush.TopologyChanged(topology), 0);
             }
           }
         });
@@ -419,7 +421,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       return execute.calls().size();
     }
     long count = 0;
-    if (message instanceof ClientMessage.Resume resume) {
+    if (message instanceof TransactionRequest.Resume resume) {
       for (ScriptStep step : resume.steps()) {
         count += step.calls().size();
       }

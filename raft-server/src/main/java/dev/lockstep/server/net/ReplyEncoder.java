@@ -4,6 +4,7 @@ import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StateResponse;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.WireWriter;
 import io.netty.buffer.ByteBuf;
@@ -31,7 +32,7 @@ final class ReplyEncoder {
     if (message instanceof ServerMessage.Rows rows) {
       return rows.batch().byteCount();
     }
-    if (message instanceof ServerMessage.StatePart part) {
+    if (message instanceof StateResponse.StatePart part) {
       return part.bytes().length;
     }
     ServerMessage.Executed executed =

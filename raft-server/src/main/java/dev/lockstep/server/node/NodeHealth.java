@@ -46,7 +46,7 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
     if (replica.stuckEntries().problem().isPresent()) {
       reasons.add("a log entry cannot be applied; see 'lockstep status'");
     }
-    String shortage = replica.room().shortage();
+    String shortage = replica.storage().room().shortage();
     if (!shortage.isEmpty()) {
       reasons.add("writes are refused, reads are served: " + shortage);
     }

@@ -107,7 +107,7 @@ public final class Freshness {
       throws RefusedException {
     long before = database.replica().appliedIndex();
     boolean wasBehind = awaitCommitted(request) > before;
-    if (database.replica().readerGaps().isInGap() && keepsSnapshot.getAsBoolean()) {
+    if (database.replica().storage().readerGaps().isInGap() && keepsSnapshot.getAsBoolean()) {
       awaitReaderGap(request, false);
       return true;
     }
@@ -116,7 +116,7 @@ public final class Freshness {
 
   /** Delays a new snapshot while the WAL is being reset. */
   private void awaitReaderGap(Request request, boolean isLookup) throws RefusedException {
-    ReaderGaps gaps = database.replica().readerGaps();
+    ReaderGaps gaps = database.replica().storage().readerGaps();
     if (!gaps.isInGap()) {
       return;
     }

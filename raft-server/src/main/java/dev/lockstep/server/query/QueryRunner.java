@@ -113,7 +113,7 @@ public final class QueryRunner {
       Execute execute, StatementCall call, SqliteReader reader, OpenResults results, Tick given)
       throws SQLException {
     Tick tick = given != null ? given : new Tick(reader.clockMillis(), database.nextSeed(), 0);
-    SessionValues values = database.replica().valuesOf(execute.session());
+    SessionValues values = database.replica().sessions().valuesOf(execute.session());
     return reader.within(
         results.room(),
         List.of(call.sql()),
@@ -143,7 +143,7 @@ public final class QueryRunner {
   }
 
   private void setSession(SqliteReader reader, Execute execute) {
-    SessionState state = database.replica().session(execute.session()).orElse(null);
+    SessionState state = database.replica().sessions().find(execute.session()).orElse(null);
     if (state == null) {
       reader.setSession(0, 0, 0);
     } else {

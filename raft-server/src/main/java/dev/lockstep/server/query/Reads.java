@@ -253,7 +253,7 @@ public final class Reads {
   /** Ends the running read if its snapshot is too old. Any thread may call this periodically. */
   public void sweep() {
     Running now = running;
-    if (now != null && now.lease.isTooOld(database.replica().walLimit())) {
+    if (now != null && now.lease.isTooOld(database.replica().storage().walLimit())) {
       now.request.outcome().end(TOO_OLD);
     }
   }

@@ -1,12 +1,12 @@
 package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.request.Contention;
 import dev.lockstep.sql.analysis.AccessStatements;
 import dev.lockstep.sql.system.SystemContent;

@@ -141,7 +141,7 @@ public final class SystemTables implements SystemContent {
             log.term(),
             state.getLong(2),
             state.getLong(3),
-            database.replica().storedBytes(),
+            database.replica().storage().storedBytes(),
             state.getLong(4));
       }
     }

@@ -1,8 +1,8 @@
 package dev.lockstep.server.request;
 
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.History;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import java.util.List;
 
@@ -18,7 +18,7 @@ public interface Membership {
   List<Topology.Member> members();
 
   /** Returns the full member list, with the cluster's identity and leader. */
-  ServerMessage.Members describe();
+  AdminResponse.Members describe();
 
   /**
    * Whether the change feeds still have to be restarted because the cluster was recovered after
@@ -33,5 +33,5 @@ public interface Membership {
    *
    * @throws MemberChangeException if the change fails or its outcome is unknown
    */
-  void change(ClientMessage.ChangeMember change) throws MemberChangeException;
+  void change(AdminRequest.ChangeMember change) throws MemberChangeException;
 }

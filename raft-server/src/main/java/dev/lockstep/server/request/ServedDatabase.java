@@ -200,7 +200,7 @@ public final class ServedDatabase {
 
   /** Returns a description of the disk that is full, or an empty string if no disk is full. */
   public String fullDisk() {
-    return replica.diskFull().orElseGet(replica.room()::shortage);
+    return replica.diskFull().orElseGet(replica.storage().room()::shortage);
   }
 
   /**

@@ -1,10 +1,10 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.command.CommandResult;
-import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.ScriptFailures;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.proposal.PendingWrite;
 import dev.lockstep.server.proposal.Proposals;
@@ -139,7 +139,7 @@ public final class CommitRequests {
   private static Failure refused(Request request, Failure failure, ActiveTransaction active) {
     active.refused();
     int position = failure.statement();
-    boolean namesStep = failure.message().startsWith(ScriptRunner.changed(position).message());
+    boolean namesStep = failure.message().startsWith(ScriptFailures.changed(position).message());
     return ConflictReports.explain(
         request, failure, namesStep ? active.statements().conflictAt(position) : null);
   }

@@ -1,13 +1,13 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.TransactionRequest.Commit;
+import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.execute.RowSpool;
@@ -323,7 +323,7 @@ public final class ConnectionTransactions {
   }
 
   private boolean isRepeated(Commit commit) {
-    return database.replica().lastSequence(commit.session()) == commit.sequence();
+    return database.replica().sessions().lastSequence(commit.session()) == commit.sequence();
   }
 
   public boolean isReadOnly(long number) {

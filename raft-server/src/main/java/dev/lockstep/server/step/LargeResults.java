@@ -1,7 +1,6 @@
 package dev.lockstep.server.step;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
@@ -9,6 +8,7 @@ import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
+import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.query.SpooledResults;

@@ -2,13 +2,13 @@ package dev.lockstep.server.step;
 
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
@@ -366,7 +366,7 @@ public final class ReadOnlyTransactions {
   /** Ends the transaction if it has exceeded its idle or total timeout. Thread-safe. */
   public void sweep(long nanoTime) {
     SnapshotTransaction snapshot = latest;
-    if (snapshot != null && snapshot.expires(nanoTime, database.replica().walLimit())) {
+    if (snapshot != null && snapshot.expires(nanoTime, database.replica().storage().walLimit())) {
       workers.release(snapshot::end);
     }
   }

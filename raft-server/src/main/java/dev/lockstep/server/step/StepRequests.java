@@ -2,13 +2,13 @@ package dev.lockstep.server.step;
 
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Descriptions;
 import dev.lockstep.server.query.Freshness;

@@ -101,7 +101,9 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel) {
     SqliteWriter writer = access.connection().writer();
     ScriptContext script =
         new ScriptContext(
-            write.clockMillis(), write.seed(), context.replica.valuesOf(write.session()));
+            write.clockMillis(),
+            write.seed(),
+            context.replica.sessions().valuesOf(write.session()));
     new SchemaDependencies(access, schemaVersion).guard(script);
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;

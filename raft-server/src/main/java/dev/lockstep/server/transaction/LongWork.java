@@ -123,7 +123,7 @@ final class LongWork implements WriterLock.Interruptible {
 
   /** Records that the transaction is long. Migration tools run under a named lock. */
   void noteLong() {
-    if (!isAutocommit && context.replica.lockHolders().contains(session)) {
+    if (!isAutocommit && context.replica.sessions().lockHolders().contains(session)) {
       becomeMigration();
     }
   }

@@ -8,7 +8,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.RowidCheckNeeded;
 import dev.lockstep.server.execute.ScriptContext;
-import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.ScriptFailures;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.StepDigest;
@@ -118,7 +118,7 @@ final class SnapshotReader implements AutoCloseable {
       if (!failure.isStatementError()) {
         throw e;
       }
-      result = ScriptRunner.failed(failure.error(), run[0]);
+      result = ScriptFailures.failed(failure.error(), run[0]);
     } finally {
       statements.sendRowsTo(RowSink.NOWHERE);
     }
@@ -134,7 +134,7 @@ final class SnapshotReader implements AutoCloseable {
       }
       return new CommandResult.Executed(results, run.warning());
     } catch (StatementRefused e) {
-      return ScriptRunner.failed(e, run);
+      return ScriptFailures.failed(e, run);
     } catch (RowidCheckNeeded e) {
       throw new IllegalStateException("a statement that changes rows on a reader", e);
     }

@@ -78,12 +78,12 @@ final class SnapshotReaders implements AutoCloseable {
    * they keep SQLite from resetting a long write-ahead log.
    */
   boolean areScarce() {
-    return lent > PINS_MAX / 2 || replica.isWalLong();
+    return lent > PINS_MAX / 2 || replica.storage().isWalLong();
   }
 
   /** Whether even readers of changing rows must release their snapshots. */
   boolean areExhausted() {
-    return lent > PINS_MAX || replica.isResetOverdue();
+    return lent > PINS_MAX || replica.storage().isResetOverdue();
   }
 
   /** Closes the pooled connections that have not been used for a while. */

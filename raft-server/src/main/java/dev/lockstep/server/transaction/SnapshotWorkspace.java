@@ -496,7 +496,7 @@ final class SnapshotWorkspace implements Workspace {
 
   /** Whether this view holds a snapshot that keeps the WAL above its limit. */
   synchronized boolean isTooOld() {
-    WalLimit limit = context.replica.walLimit();
+    WalLimit limit = context.replica.storage().walLimit();
     return (snapshot != null && limit.isTooOld(snapshot.pinnedNanos))
         || (candidate != null && limit.isTooOld(candidate.pinnedNanos));
   }

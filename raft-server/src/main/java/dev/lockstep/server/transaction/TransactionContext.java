@@ -65,7 +65,8 @@ final class TransactionContext {
   }
 
   ScriptContext newScript(TransactionStart start) {
-    return new ScriptContext(start.clockMillis(), start.seed(), replica.valuesOf(start.session()));
+    return new ScriptContext(
+        start.clockMillis(), start.seed(), replica.sessions().valuesOf(start.session()));
   }
 
   /**

@@ -120,7 +120,8 @@ final class LongWrites {
   boolean comesFirst(Plan plan, ExecuteCommand command) {
     return plan.loops() == Loops.RECURSIVE
         || plan.mayHang()
-        || (WriteTrial.makesIndex(command) && database.replica().storedBytes() > LARGE_BYTES);
+        || (WriteTrial.makesIndex(command)
+            && database.replica().storage().storedBytes() > LARGE_BYTES);
   }
 
   /**

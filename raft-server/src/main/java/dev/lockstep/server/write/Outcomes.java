@@ -1,13 +1,13 @@
 package dev.lockstep.server.write;
 
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ClientMessage.Outcome;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest.Outcome;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
@@ -76,7 +76,9 @@ public final class Outcomes implements PendingWrite.Proposer {
    * @return false if this node has not applied the write
    */
   public boolean answerAgain(Request request, SessionId session, long sequence) {
-    if (session.isNone() || sequence < 1 || database.replica().lastSequence(session) != sequence) {
+    if (session.isNone()
+        || sequence < 1
+        || database.replica().sessions().lastSequence(session) != sequence) {
       return false;
     }
     answer(request, session, sequence);
@@ -104,7 +106,7 @@ public final class Outcomes implements PendingWrite.Proposer {
    * sequence number or its result is not cached.
    */
   private ServerMessage kept(SessionId session, long sequence) {
-    SessionState state = database.replica().session(session).orElse(null);
+    SessionState state = database.replica().sessions().find(session).orElse(null);
     return state != null && state.lastSequence() == sequence && state.lastResult() != null
         ? Failures.answer(state.lastIndex(), state.lastResult())
         : null;
@@ -188,7 +190,7 @@ public final class Outcomes implements PendingWrite.Proposer {
         room.holds(session, sequence)
             || longWrites.holds(session, sequence)
             || room.holds(session, sequence);
-    long last = database.replica().lastSequence(session);
+    long last = database.replica().sessions().lastSequence(session);
     boolean done = last == sequence;
     ServerMessage kept = done ? kept(session, sequence) : null;
     if (kept != null) {
@@ -211,7 +213,7 @@ public final class Outcomes implements PendingWrite.Proposer {
    */
   public void notCommitted(Request request, Commit commit, Failure why) {
     if (commit.sequence() > 0
-        && database.replica().lastSequence(commit.session()) == commit.sequence()) {
+        && database.replica().sessions().lastSequence(commit.session()) == commit.sequence()) {
       decide(request, commit.session(), commit.sequence(), why);
     } else {
       request.outcome().decide(why);
@@ -263,7 +265,7 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   private void answer(Request request, Outcome outcome) {
-    SessionState state = database.replica().session(outcome.session()).orElse(null);
+    SessionState state = database.replica().sessions().find(outcome.session()).orElse(null);
     if (state == null) {
       request.answer(Failures.sessionUnknown(outcome.session()));
     } else if (state.lastSequence() < outcome.sequence()) {

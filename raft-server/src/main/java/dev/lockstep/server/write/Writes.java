@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.CloseSession;
@@ -84,7 +85,7 @@ public final class Writes implements AutoCloseable {
         new WriteBarrier(
             database.log(),
             database.timer(),
-            replica::lockHolders,
+            replica.sessions()::lockHolders,
             session -> new RenewSession(database.name(), session, database.clockMillis()).encode());
     this.database = database;
     this.size = size;
@@ -298,14 +299,14 @@ public final class Writes implements AutoCloseable {
     String name = database.name();
     long now = database.clockMillis();
     ClientMessage message = request.message();
-    if (message instanceof ClientMessage.OpenSession open) {
+    if (message instanceof SessionRequest.OpenSession open) {
       propose(request, new OpenSession(name, given(open.session()), now));
-    } else if (message instanceof ClientMessage.RenewSession renew) {
+    } else if (message instanceof SessionRequest.RenewSession renew) {
       propose(request, new RenewSession(name, given(renew.session()), now));
     } else {
       propose(
           request,
-          new CloseSession(name, given(((ClientMessage.CloseSession) message).session()), now));
+          new CloseSession(name, given(((SessionRequest.CloseSession) message).session()), now));
     }
   }
 

@@ -2,7 +2,7 @@ package dev.lockstep.server.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.protocol.ServerMessage.FeedMoved;
+import dev.lockstep.protocol.ServerPush.FeedMoved;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -72,7 +72,8 @@ final class GeneratedLeader implements AutoCloseable {
   /** Returns the present state as a file that is ready for a restore in place. */
   byte[] backup() throws SQLException {
     try {
-      StateCopy copy = replica.copyState(place.resolve("backup" + entries.size()), () -> true);
+      StateCopy copy =
+          replica.snapshots().copyState(place.resolve("backup" + entries.size()), () -> true);
       Files.delete(copy.directory().resolve(SnapshotManifest.FILE));
       UploadedState.prepare(copy.directory(), replica.currentFile(), true);
       return Files.readAllBytes(copy.file());

@@ -187,7 +187,8 @@ final class GoldenProgramsTest {
 
     assertThat(rowsOf(result)).containsExactly("[3]");
     assertThat(result.results().get(0).updateCounts()).containsExactly(1);
-    assertThat(replica.replica.valuesOf(TestReplica.SESSION).lastInsertRowid()).isEqualTo(1);
+    assertThat(replica.replica.sessions().valuesOf(TestReplica.SESSION).lastInsertRowid())
+        .isEqualTo(1);
     assertThat(stored()).containsExactly("3", "40", "41");
   }
 

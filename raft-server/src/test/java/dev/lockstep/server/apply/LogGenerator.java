@@ -390,7 +390,7 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private long sequence(SessionId session) {
-    Optional<SessionState> state = leader.replica.session(session);
+    Optional<SessionState> state = leader.replica.sessions().find(session);
     if (state.isEmpty() && dice.percent(90)) {
       leader.apply(new OpenSession(DATABASE, session, tick()).encode());
     }
@@ -474,7 +474,7 @@ final class LogGenerator implements AutoCloseable {
    */
   private void transaction(Steps steps, int overtakenPercent) throws SQLException {
     SessionId session = dice.pick(SESSIONS);
-    if (leader.replica.session(session).isEmpty()) {
+    if (leader.replica.sessions().find(session).isEmpty()) {
       return;
     }
     ActiveTransaction transaction =

@@ -106,7 +106,7 @@ final class NamedLockTest {
   void locksOfOtherNamesAreFree() {
     lock(1_000, ANN);
     assertAnswer(run(1_000, BOB, false, "SELECT lockstep_lock('A', 0)"), 1);
-    assertThat(test.replica.session(BOB)).isPresent();
+    assertThat(test.replica.sessions().find(BOB)).isPresent();
   }
 
   @Test
@@ -204,7 +204,7 @@ final class NamedLockTest {
     assertThat(test.applyOne(new RenewSession(DATABASE, ANN, 1_000)))
         .isInstanceOfSatisfying(
             Failed.class, failed -> assertThat(failed.cause()).isEqualTo(Cause.SESSION_UNKNOWN));
-    assertThat(test.replica.session(ANN)).isEmpty();
+    assertThat(test.replica.sessions().find(ANN)).isEmpty();
   }
 
   @Test

@@ -144,27 +144,27 @@ final class ReplicaApplyTest {
         Cause.SESSION_UNKNOWN,
         "08003");
     assertThat(test.query("SELECT v FROM t")).isEmpty();
-    assertThat(test.replica.session(OTHER)).isEmpty();
+    assertThat(test.replica.sessions().find(OTHER)).isEmpty();
   }
 
   @Test
   void closedSessionIsUnknownAndOpeningTwiceIsOpeningOnce() {
     assertThat(test.applyOne(open(SESSION))).isEqualTo(Done.INSTANCE);
-    assertThat(test.replica.session(SESSION).orElseThrow().lastSequence()).isEqualTo(1);
+    assertThat(test.replica.sessions().find(SESSION).orElseThrow().lastSequence()).isEqualTo(1);
     test.apply(new CloseSession(DATABASE, SESSION, 1), open(SESSION), open(OTHER), open(SESSION));
-    assertThat(test.replica.session(SESSION).orElseThrow().lastSequence()).isZero();
+    assertThat(test.replica.sessions().find(SESSION).orElseThrow().lastSequence()).isZero();
     test.applyOne(new CloseSession(DATABASE, SESSION, 1));
-    assertThat(test.replica.session(SESSION)).isEmpty();
-    assertThat(test.replica.session(OTHER)).isPresent();
+    assertThat(test.replica.sessions().find(SESSION)).isEmpty();
+    assertThat(test.replica.sessions().find(OTHER)).isPresent();
   }
 
   @Test
   void sessionUnusedForADayIsRemovedByTheCommandsClock() throws SQLException {
     test.applyOne(new OpenSession(DATABASE, OTHER, DAY));
-    assertThat(test.replica.session(SESSION)).isPresent();
+    assertThat(test.replica.sessions().find(SESSION)).isPresent();
     test.applyOne(new OpenSession(DATABASE, OTHER, DAY + 62_000));
-    assertThat(test.replica.session(SESSION)).isEmpty();
-    assertThat(test.replica.session(OTHER)).isPresent();
+    assertThat(test.replica.sessions().find(SESSION)).isEmpty();
+    assertThat(test.replica.sessions().find(OTHER)).isPresent();
     assertThat(test.query("SELECT count(*) FROM sqlite_lockstep_session")).containsExactly("1");
     assertFailed(
         test.applyOne(execute(2, "INSERT INTO t(v) VALUES ('a')")), Cause.SESSION_UNKNOWN, "08003");
@@ -278,7 +278,7 @@ final class ReplicaApplyTest {
   void middlingResultIsReadFromTheFile() {
     String sql = "INSERT INTO t(v) VALUES (hex(zeroblob(10000))) RETURNING v";
     CommandResult first = test.applyOne(execute(2, sql));
-    assertThat(test.replica.session(SESSION).orElseThrow().lastResult()).isNull();
+    assertThat(test.replica.sessions().find(SESSION).orElseThrow().lastResult()).isNull();
     // Using the session must not lose what stands in the file alone.
     test.applyOne(open(SESSION));
     assertThat(test.applyOne(execute(2, sql))).isEqualTo(first);
@@ -324,11 +324,11 @@ final class ReplicaApplyTest {
         execute(OTHER, 1, "INSERT INTO t(id, v) VALUES (70, 'b'), (71, 'c')"),
         execute(3, "UPDATE t SET v = 'd' WHERE id = 70"),
         execute(OTHER, 2, "INSERT OR IGNORE INTO t(id, v) VALUES (50, 'e')"));
-    SessionState mine = test.replica.session(SESSION).orElseThrow();
+    SessionState mine = test.replica.sessions().find(SESSION).orElseThrow();
     assertThat(mine.lastInsertRowid()).isEqualTo(50);
     assertThat(mine.changes()).isEqualTo(1);
     assertThat(mine.totalChanges()).isEqualTo(2);
-    SessionState other = test.replica.session(OTHER).orElseThrow();
+    SessionState other = test.replica.sessions().find(OTHER).orElseThrow();
     assertThat(other.lastInsertRowid()).isEqualTo(71);
     assertThat(other.changes()).isZero();
     assertThat(other.totalChanges()).isEqualTo(2);
@@ -338,7 +338,7 @@ final class ReplicaApplyTest {
   void failureLeavesTheValuesOfTheSession() {
     test.applyOne(execute(2, "INSERT INTO t(id, v) VALUES (50, 'a')"));
     test.applyOne(execute(3, "INSERT INTO t(v) VALUES ('b')", "INSERT INTO t(v) VALUES ('a')"));
-    SessionState state = test.replica.session(SESSION).orElseThrow();
+    SessionState state = test.replica.sessions().find(SESSION).orElseThrow();
     assertThat(state.lastInsertRowid()).isEqualTo(50);
     assertThat(state.totalChanges()).isEqualTo(1);
     assertThat(state.lastSequence()).isEqualTo(3);
@@ -412,7 +412,7 @@ final class ReplicaApplyTest {
     assertCounts(results.get(2), 1);
     assertCounts(results.get(3), 1);
     assertThat(test.query("SELECT p FROM child")).containsExactly("1", "9");
-    assertThat(test.replica.session(SESSION).orElseThrow().lastSequence()).isEqualTo(6);
+    assertThat(test.replica.sessions().find(SESSION).orElseThrow().lastSequence()).isEqualTo(6);
   }
 
   @Test

@@ -72,7 +72,7 @@ final class ReplicaBudgetTest {
 
     assertThat(results.get(1)).isEqualTo(OVER);
     assertThat(test.query("SELECT v FROM t")).containsExactly("2", "33");
-    assertThat(test.replica.session(SESSION).orElseThrow().lastSequence()).isEqualTo(3);
+    assertThat(test.replica.sessions().find(SESSION).orElseThrow().lastSequence()).isEqualTo(3);
   }
 
   @Test

@@ -140,7 +140,7 @@ final class ReplicaFormatTest {
   void keyBelongsToTheSnapshotAndToNobodyElse() throws Exception {
     test.applyOne(new RaiseFormat(DATABASE, 2, RandomKey.draw()));
     Path snapshot = directory.resolve("snapshot");
-    test.replica.copyState(snapshot, () -> true);
+    test.replica.snapshots().copyState(snapshot, () -> true);
     String here = drawn(2);
     try (TestReplica other = new TestReplica(directory.resolve("other"))) {
       other.replica.loadSnapshot(snapshot, test.index - 1, test.term);
@@ -201,7 +201,7 @@ final class ReplicaFormatTest {
   void snapshotBringsTheFormatAndIsRefusedByAnOlderVersion() throws Exception {
     test.applyOne(RAISE);
     Path snapshot = directory.resolve("snapshot");
-    test.replica.copyState(snapshot, () -> true);
+    test.replica.snapshots().copyState(snapshot, () -> true);
     try (TestReplica other = new TestReplica(directory.resolve("other"))) {
       other.formatMax = 1;
       other.reopen();

@@ -144,7 +144,7 @@ final class ReplicaLogTest {
       assertThat(waiter.failures.get(0).kind()).isEqualTo(LogFailure.Kind.UNKNOWN);
     }
     assertThat(test.query("SELECT count(*) FROM t")).containsExactly("0");
-    assertThat(test.replica.session(SESSION).orElseThrow().lastSequence()).isEqualTo(1);
+    assertThat(test.replica.sessions().find(SESSION).orElseThrow().lastSequence()).isEqualTo(1);
     assertFault("0 rows instead of 1");
   }
 

@@ -61,7 +61,7 @@ final class ReplicaSessionTest {
   }
 
   private boolean isOpen(long number) {
-    return test.replica.session(session(number)).isPresent();
+    return test.replica.sessions().find(session(number)).isPresent();
   }
 
   private static ExecuteCommand insert(long number, long sequence, int bytes) {
@@ -169,7 +169,8 @@ final class ReplicaSessionTest {
     }
     long inMemory =
         List.of(1L, 2L, 3L, 4L).stream()
-            .filter(i -> test.replica.session(session(i)).orElseThrow().lastResult() != null)
+            .filter(
+                i -> test.replica.sessions().find(session(i)).orElseThrow().lastResult() != null)
             .count();
     assertThat(inMemory).isBetween(1L, 3L);
     for (long i = 1; i <= 4; i++) {

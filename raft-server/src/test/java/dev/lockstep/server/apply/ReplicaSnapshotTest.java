@@ -59,20 +59,20 @@ final class ReplicaSnapshotTest {
   void aCopyForAnotherNodeIsNotBegunWithoutRoomForIt() throws Exception {
     Path target = root.resolve("copy");
     disk.usable = 3_000_000;
-    assertThatThrownBy(() -> test.replica.copyState(target, () -> true))
+    assertThatThrownBy(() -> test.replica.snapshots().copyState(target, () -> true))
         .isInstanceOf(DiskFullException.class)
         .hasMessageContaining("53100");
     assertThat(target).isEmptyDirectory();
 
     disk.usable = Long.MAX_VALUE;
-    assertThat(test.replica.copyState(target, () -> true).state())
+    assertThat(test.replica.snapshots().copyState(target, () -> true).state())
         .isEqualTo(test.replica.applied());
   }
 
   @Test
   void aCopyThatNobodyWantsAnyMoreEndsAndLeavesNothing() {
     Path target = root.resolve("copy");
-    assertThatThrownBy(() -> test.replica.copyState(target, () -> false))
+    assertThatThrownBy(() -> test.replica.snapshots().copyState(target, () -> false))
         .isInstanceOf(IOException.class);
     assertThat(target).isEmptyDirectory();
   }
@@ -92,12 +92,12 @@ final class ReplicaSnapshotTest {
         .isInstanceOf(IOException.class)
         .hasMessageContaining("there is no room for a snapshot of ");
     assertThat(root.resolve("none")).isEmptyDirectory();
-    assertThat(test.replica.snapshotFailure().orElseThrow()).contains("no room");
+    assertThat(test.replica.snapshots().failure().orElseThrow()).contains("no room");
     assertThat(test.replica.fault()).isEmpty();
 
     disk.usable = Long.MAX_VALUE;
     snapshot("some");
-    assertThat(test.replica.snapshotFailure()).isEmpty();
+    assertThat(test.replica.snapshots().failure()).isEmpty();
   }
 
   @Test

@@ -303,7 +303,10 @@ final class RestoreApplierTest {
   }
 
   private Path copyOfTheState() throws Exception {
-    return node.replica.copyState(directory.resolve("copy" + node.index), () -> true).file();
+    return node.replica
+        .snapshots()
+        .copyState(directory.resolve("copy" + node.index), () -> true)
+        .file();
   }
 
   private void prepare(Path file) throws Exception {

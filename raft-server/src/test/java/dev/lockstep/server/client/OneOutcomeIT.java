@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Cancel;
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.RowsDigest;
@@ -16,6 +15,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.LockstepNode;

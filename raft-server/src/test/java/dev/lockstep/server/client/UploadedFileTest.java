@@ -3,7 +3,7 @@ package dev.lockstep.server.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.protocol.ClientMessage.Upload;
+import dev.lockstep.protocol.StateRequest.Upload;
 import dev.lockstep.server.request.RefusedException;
 import java.nio.file.Path;
 import java.util.Arrays;

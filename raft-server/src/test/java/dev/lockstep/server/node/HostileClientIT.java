@@ -3,6 +3,7 @@ package dev.lockstep.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.AdminRequest;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
@@ -12,6 +13,8 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.Welcome;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest;
+import dev.lockstep.protocol.TransactionRequest;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.ProtocolClient;
 import java.io.EOFException;
@@ -231,20 +234,20 @@ final class HostileClientIT {
   private static List<ClientMessage> requests(ProtocolClient client) {
     SessionId session = new SessionId(1, 1);
     return List.of(
-        new ClientMessage.OpenSession(session),
-        new ClientMessage.CloseSession(session),
+        new SessionRequest.OpenSession(session),
+        new SessionRequest.CloseSession(session),
         client.call("SELECT ?", 1L).fetchSize(1).timeoutMillis(1_000).build(),
         client.call("INSERT INTO nowhere VALUES (?, ?)", "a", 2.5).sequence(1).build(),
         client.call("SELECT 1").transaction(1).build(),
         client.call("SELECT 1").transaction(1).sequence(1).readOnly().build(),
         new ClientMessage.Fetch(1, 1),
         new ClientMessage.CloseCursor(1),
-        new ClientMessage.Commit(session, 1, 1),
-        new ClientMessage.Rollback(session, 1),
+        new TransactionRequest.Commit(session, 1, 1),
+        new TransactionRequest.Rollback(session, 1),
         new ClientMessage.Describe("SELECT 1", 0),
         new ClientMessage.Cancel(1, 1),
         new ClientMessage.Ping(),
-        new ClientMessage.GetStatus());
+        new AdminRequest.GetStatus());
   }
 
   @Test

@@ -3,6 +3,8 @@ package dev.lockstep.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ClientMessage.Login;
@@ -14,6 +16,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Challenge;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.Welcome;
+import dev.lockstep.protocol.StateRequest;
 import dev.lockstep.protocol.scram.ScramClient;
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.node.admin.AdminClient;
@@ -174,15 +177,15 @@ final class LoginIT {
       assertThat(logIn(clerk, "clerk", "clerk")).isInstanceOf(Welcome.class);
       for (ClientMessage request :
           List.of(
-              new ClientMessage.FixState(),
-              new ClientMessage.ReadState(0, 0, 1_000),
-              new ClientMessage.ReadContent(1, new byte[0], 1, true),
-              new ClientMessage.GetMembers())) {
+              new StateRequest.FixState(),
+              new StateRequest.ReadState(0, 0, 1_000),
+              new StateRequest.ReadContent(1, new byte[0], 1, true),
+              new AdminRequest.GetMembers())) {
         assertThat(((Failure) clerk.ask(request)).sqlState())
             .as(request.type().toString())
             .isEqualTo("42501");
       }
-      assertThat(((ServerMessage.StatusReport) clerk.ask(new ClientMessage.GetStatus())).values())
+      assertThat(((AdminResponse.StatusReport) clerk.ask(new AdminRequest.GetStatus())).values())
           .containsKey("role")
           .doesNotContainKey("file");
     }
@@ -190,7 +193,7 @@ final class LoginIT {
     try (AdminClient peer =
         AdminClient.open(asNode, "127.0.0.1", node.clientPort(), TestNodes.DATABASE, 5_000)
             .client()) {
-      assertThat(peer.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex())
+      assertThat(peer.ask(ServerMessage.Done.class, new StateRequest.FixState()).appliedIndex())
           .isPositive();
     }
     assertThat(((Failure) logIn("lockstep-node", "clerk")).sqlState()).isEqualTo("28P01");

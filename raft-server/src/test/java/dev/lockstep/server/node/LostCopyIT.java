@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
-import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember.Change;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ClientMessage.Cancel;
-import dev.lockstep.protocol.ClientMessage.CloseSession;
-import dev.lockstep.protocol.ClientMessage.RenewSession;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Done;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest.CloseSession;
+import dev.lockstep.protocol.SessionRequest.RenewSession;
 import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.server.ProtocolClient;
 import java.io.IOException;

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ClientMessage.Commit;
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ClientMessage.Outcome;
-import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Receipt;
@@ -22,7 +19,11 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.Rows;
 import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest.Outcome;
 import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.TransactionRequest;
+import dev.lockstep.protocol.TransactionRequest.Commit;
+import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.protocol.WireTransactionMode;
 import dev.lockstep.server.ProtocolClient;
 import java.io.IOException;
@@ -212,7 +213,7 @@ final class ResumedTransactionIT {
   @Test
   void aTableThatIsGoneLosesTheTransaction() throws IOException {
     step("SELECT count(*) FROM item");
-    first.ask(new ClientMessage.Rollback(first.session(), 1));
+    first.ask(new TransactionRequest.Rollback(first.session(), 1));
     first.execute("DROP TABLE item");
     isLost(second.ask(resume(1, false)));
   }
@@ -247,7 +248,7 @@ final class ResumedTransactionIT {
     isFailure(step("SELEC 1"), FailureKind.STATEMENT, "42601");
     isFailure(step("CREATE TABLE made(x); SELECT y FROM made"), FailureKind.STATEMENT, "42703");
     assertThat(script).isEmpty();
-    first.ask(new ClientMessage.Rollback(first.session(), 1));
+    first.ask(new TransactionRequest.Rollback(first.session(), 1));
   }
 
   @Test
@@ -404,7 +405,8 @@ final class ResumedTransactionIT {
         first.ask(first.call("DELETE FROM item").readOnly().transaction(1).build()),
         FailureKind.STATEMENT,
         "25006");
-    assertThat(first.ask(new ClientMessage.Rollback(SessionId.NONE, 1))).isInstanceOf(Done.class);
+    assertThat(first.ask(new TransactionRequest.Rollback(SessionId.NONE, 1)))
+        .isInstanceOf(Done.class);
     isLost(first.ask(first.call("SELECT 1").readOnly().transaction(1).build()));
     assertThat(first.query("SELECT count(*) FROM item")).containsExactly(List.of(0L));
   }

@@ -3,6 +3,8 @@ package dev.lockstep.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse.StatusReport;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.FailureKind;
@@ -10,7 +12,6 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.protocol.ServerMessage.StatusReport;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.WireTransactionMode;
@@ -109,7 +110,7 @@ final class ShortMemoryIT {
 
   private Map<String, String> status() throws IOException {
     try (ProtocolClient client = ProtocolClient.connect(port, TestNodes.DATABASE)) {
-      return ((StatusReport) client.ask(new ClientMessage.GetStatus())).values();
+      return ((StatusReport) client.ask(new AdminRequest.GetStatus())).values();
     }
   }
 

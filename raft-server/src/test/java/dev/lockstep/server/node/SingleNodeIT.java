@@ -3,6 +3,8 @@ package dev.lockstep.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.Expectation;
@@ -13,6 +15,7 @@ import dev.lockstep.protocol.ServerMessage.Done;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.TransactionRequest;
 import dev.lockstep.protocol.ValueInfo;
 import dev.lockstep.protocol.WireNullability;
 import dev.lockstep.server.ProtocolClient;
@@ -316,7 +319,7 @@ final class SingleNodeIT {
     assertThat(client.query("SELECT count(*) FROM item").get(0)).containsExactly(2L);
 
     ok(client.inTransaction(2, "DELETE FROM item"));
-    assertThat(client.ask(new ClientMessage.Rollback(client.session(), 2)))
+    assertThat(client.ask(new TransactionRequest.Rollback(client.session(), 2)))
         .isInstanceOf(Done.class);
     assertThat(client.query("SELECT count(*) FROM item").get(0)).containsExactly(2L);
   }
@@ -400,8 +403,8 @@ final class SingleNodeIT {
 
   @Test
   void saysHowItIs() throws IOException {
-    ServerMessage.StatusReport report =
-        (ServerMessage.StatusReport) client.ask(new ClientMessage.GetStatus());
+    AdminResponse.StatusReport report =
+        (AdminResponse.StatusReport) client.ask(new AdminRequest.GetStatus());
 
     assertThat(report.values())
         .containsEntry("role", "LEADER")

@@ -83,7 +83,7 @@ final class SnapshotWorkspaceTest extends TransactionFixture {
     changeRowsUnderAReader();
     beginOptimistic(bob, "SELECT 1");
     given("INSERT INTO token DEFAULT VALUES");
-    for (int i = 0; !cluster.leader.replica.isWalLong(); i++) {
+    for (int i = 0; !cluster.leader.replica.storage().isWalLong(); i++) {
       assertThat(i).isLessThan(200);
       given("UPDATE token SET value = printf('%.*c', 1000000, '" + i % 10 + "')");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
@@ -242,7 +242,7 @@ final class DatabaseIsolationIT {
           .filteredOn(each -> each.toString().contains("billing"))
           .extracting(Map.Entry::getKey)
           .containsExactly("database.names");
-      assertThatThrownBy(() -> client.ask(ServerMessage.class, new ClientMessage.Diagnose()))
+      assertThatThrownBy(() -> client.ask(ServerMessage.class, new AdminRequest.Diagnose()))
           .hasMessageContaining("administrators of the first database");
     }
   }

@@ -3,7 +3,7 @@ package dev.lockstep.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeConfig.Member;
 import java.io.IOException;

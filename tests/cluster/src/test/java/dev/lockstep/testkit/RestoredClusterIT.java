@@ -3,8 +3,8 @@ package dev.lockstep.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
@@ -117,12 +117,12 @@ final class RestoredClusterIT {
 
   private boolean allThreeVote() {
     try {
-      ServerMessage.Members known =
+      AdminResponse.Members known =
           LeaderCall.ask(
               PeerLogin.NOBODY,
               List.of(new InetSocketAddress("127.0.0.1", members.get(0).clientPort())),
-              ServerMessage.Members.class,
-              new ClientMessage.GetMembers(),
+              AdminResponse.Members.class,
+              new AdminRequest.GetMembers(),
               1_000);
       return known.settled() && known.members().size() == 3;
     } catch (IOException e) {

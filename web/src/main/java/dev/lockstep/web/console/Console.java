@@ -1,6 +1,6 @@
 package dev.lockstep.web.console;
 
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.cli.admin.ClusterReportText;

@@ -1,14 +1,14 @@
 package dev.lockstep.server.cli.admin;
 
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember.Change;
+import dev.lockstep.protocol.AdminRequest.GetMembers;
+import dev.lockstep.protocol.AdminResponse.Members;
 import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
-import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
-import dev.lockstep.protocol.ClientMessage.GetMembers;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.protocol.ServerMessage.Members;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
 import dev.lockstep.server.cli.common.DatabaseFlag;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.cli.admin;
 
-import dev.lockstep.protocol.ClientMessage.ResetClock;
+import dev.lockstep.protocol.AdminRequest.ResetClock;
 import dev.lockstep.protocol.ServerMessage.Done;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;

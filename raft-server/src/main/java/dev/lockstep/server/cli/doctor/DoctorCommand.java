@@ -1,8 +1,8 @@
 package dev.lockstep.server.cli.doctor;
 
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
@@ -178,7 +178,7 @@ public final class DoctorCommand implements Callable<Integer> {
       client
           .certificate()
           .ifPresent(shown -> certificates.shown(member.nodeId(), member.host(), shown));
-      members = client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).members();
+      members = client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers()).members();
       StringBuilder reached = Diagnosis.ask(client).get(Diagnosis.REACH);
       if (reached != null) {
         reach.put(member.nodeId(), reached.toString());

@@ -1,6 +1,6 @@
 package dev.lockstep.server.cli.start;
 
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.NodeConfig;
@@ -258,7 +258,7 @@ final class MemberFlags {
     }
     Member self = self(required("--node", node));
     String name = required("--cluster", cluster);
-    List<ServerMessage.Members> existing =
+    List<AdminResponse.Members> existing =
         new Admission(login, joinAddresses(commandLine), self, false, false).probe();
     if (!existing.isEmpty()) {
       throw new NodeStartException(
@@ -271,7 +271,7 @@ final class MemberFlags {
     return "Founded the cluster " + name + " on " + self.id() + ". The other nodes join it.";
   }
 
-  private void checkJoined(ServerMessage.Members found) {
+  private void checkJoined(AdminResponse.Members found) {
     checkJoined("--cluster", cluster, found.cluster());
     checkJoined("--database", database, found.database());
   }

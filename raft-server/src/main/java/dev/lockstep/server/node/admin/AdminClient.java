@@ -1,5 +1,7 @@
 package dev.lockstep.server.node.admin;
 
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.CertificateFailure;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Frame;
@@ -200,13 +202,13 @@ public final class AdminClient implements Closeable {
 
   /** Asks for the values of {@code lockstep status --raw}. */
   public Map<String, String> status() throws IOException {
-    return ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
+    return ask(AdminResponse.StatusReport.class, new AdminRequest.GetStatus()).values();
   }
 
   /** Returns the cluster's recent events, and its load after the given time. */
   public HistoryReport history(long afterMillis) throws IOException {
     return HistoryReport.decode(
-        ask(ServerMessage.StatusReport.class, new ClientMessage.GetHistory(afterMillis)).values());
+        ask(AdminResponse.StatusReport.class, new AdminRequest.GetHistory(afterMillis)).values());
   }
 
   @Override

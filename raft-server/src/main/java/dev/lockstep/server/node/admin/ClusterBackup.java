@@ -1,5 +1,7 @@
 package dev.lockstep.server.node.admin;
 
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.Expectation;
@@ -272,7 +274,7 @@ public final class ClusterBackup {
       ServerMessage.Welcome node = opened.welcome();
       progress.at("waiting for a copy of the state of " + node.nodeId(), 0, 0);
       String cluster =
-          client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).cluster();
+          client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers()).cluster();
       long indexMin = request.anyState() ? 0 : readIndex(client);
       Instant time = Instant.now();
       AppliedState state =

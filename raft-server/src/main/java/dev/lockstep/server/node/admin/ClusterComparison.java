@@ -1,8 +1,8 @@
 package dev.lockstep.server.node.admin;
 
-import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StateRequest;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.PeerLogin;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class ClusterComparison {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     while (true) {
       try {
-        return leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
+        return leader.ask(ServerMessage.Done.class, new StateRequest.FixState()).appliedIndex();
       } catch (AdminClient.RefusedException e) {
         if (e.failure().kind() != FailureKind.BUSY
             || System.nanoTime() - deadline >= 0

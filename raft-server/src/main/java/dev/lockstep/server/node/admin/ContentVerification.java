@@ -1,7 +1,7 @@
 package dev.lockstep.server.node.admin;
 
-import dev.lockstep.protocol.ClientMessage.ReadContent;
-import dev.lockstep.protocol.ServerMessage.Content;
+import dev.lockstep.protocol.StateRequest.ReadContent;
+import dev.lockstep.protocol.StateResponse.Content;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -9,6 +9,8 @@ import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest;
+import dev.lockstep.protocol.StateRequest;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.node.PeerLogin;
@@ -125,7 +127,7 @@ public final class DatabaseUpload {
         checksum.update(part);
         client.ask(
             ServerMessage.Done.class,
-            new ClientMessage.Upload(token, totalBytes, offset, part, (int) checksum.getValue()));
+            new StateRequest.Upload(token, totalBytes, offset, part, (int) checksum.getValue()));
         offset += part.length;
         progress.at("uploading", offset, totalBytes);
       }
@@ -134,7 +136,7 @@ public final class DatabaseUpload {
 
   private void create(String sql) throws IOException {
     SessionId session = SessionId.random();
-    askLeader(new ClientMessage.OpenSession(session), LOGIN_MILLIS);
+    askLeader(new SessionRequest.OpenSession(session), LOGIN_MILLIS);
     try {
       askLeader(
           new ClientMessage.Execute(
@@ -189,7 +191,7 @@ public final class DatabaseUpload {
           login,
           nodes(),
           ServerMessage.class,
-          new ClientMessage.CloseSession(session),
+          new SessionRequest.CloseSession(session),
           LOGIN_MILLIS);
     } catch (IOException e) {
       LOG.debug("the session is left to expire", e);

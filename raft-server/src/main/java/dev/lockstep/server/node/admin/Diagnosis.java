@@ -1,7 +1,7 @@
 package dev.lockstep.server.node.admin;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.metrics.Measurements;
@@ -38,7 +38,7 @@ public final class Diagnosis {
   public static Map<String, StringBuilder> ask(AdminClient client) throws IOException {
     Map<String, StringBuilder> files = new LinkedHashMap<>();
     client
-        .ask(ServerMessage.StatusReport.class, new ClientMessage.Diagnose())
+        .ask(AdminResponse.StatusReport.class, new AdminRequest.Diagnose())
         .values()
         .forEach(
             (name, part) ->

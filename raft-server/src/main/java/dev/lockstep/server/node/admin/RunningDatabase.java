@@ -1,9 +1,9 @@
 package dev.lockstep.server.node.admin;
 
-import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StateRequest;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.command.RestoreUpload;
 import dev.lockstep.server.node.PeerLogin;
@@ -90,7 +90,7 @@ public final class RunningDatabase {
       }
       progress.at("copying it to the nodes", 0, 0);
       try {
-        client.ask(ServerMessage.Done.class, new ClientMessage.Restore(token, setBack));
+        client.ask(ServerMessage.Done.class, new StateRequest.Restore(token, setBack));
       } catch (IOException e) {
         boolean unchanged =
             isRefusal(e, FailureKind.STATEMENT) || isRefusal(e, FailureKind.NOT_LEADER);

@@ -2,8 +2,8 @@ package dev.lockstep.server.node.admin;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage.StatePart;
+import dev.lockstep.protocol.StateRequest;
+import dev.lockstep.protocol.StateResponse.StatePart;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.disk.TransferThrottle;
@@ -70,8 +70,7 @@ public final class StateDownload {
     try (OutputStream file = PrivateFiles.newOutputStream(target)) {
       while (true) {
         StatePart part =
-            client.ask(
-                StatePart.class, new ClientMessage.ReadState(indexMin, received, PART_BYTES));
+            client.ask(StatePart.class, new StateRequest.ReadState(indexMin, received, PART_BYTES));
         client.timeout(ANSWER_MILLIS);
         if (part.offset() != received
             || part.appliedIndex() < indexMin

@@ -1,8 +1,9 @@
 package dev.lockstep.server.node.membership;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
-import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember.Change;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.History;
@@ -72,7 +73,7 @@ public final class Admission {
   }
 
   /** Returns the member lists that the nodes have agreed on, as far as they answer at once. */
-  public List<ServerMessage.Members> probe() {
+  public List<AdminResponse.Members> probe() {
     try {
       return answers(nodes, PROBE_MILLIS, new ArrayList<>());
     } catch (NodeStartException e) {
@@ -125,7 +126,7 @@ public final class Admission {
    * @throws NodeStartException if waiting cannot help
    */
   public Optional<NodeConfig> await(
-      Path data, Consumer<ServerMessage.Members> check, Alternative alternative)
+      Path data, Consumer<AdminResponse.Members> check, Alternative alternative)
       throws NodeStartException {
     String told = "";
     long toldNanos = 0;
@@ -160,10 +161,10 @@ public final class Admission {
    *
    * @throws IOException with the reason to wait
    */
-  private ServerMessage.Members withoutFormerSelf(
-      Consumer<ServerMessage.Members> check, Alternative alternative)
+  private AdminResponse.Members withoutFormerSelf(
+      Consumer<AdminResponse.Members> check, Alternative alternative)
       throws IOException, NodeStartException {
-    ServerMessage.Members known = leadersList(check, alternative);
+    AdminResponse.Members known = leadersList(check, alternative);
     ClusterMember former = rowIn(known).orElse(null);
     if (former == null) {
       return known;
@@ -180,14 +181,14 @@ public final class Admission {
   }
 
   /** Returns the member list as the leader has it. */
-  ServerMessage.Members leadersList(Consumer<ServerMessage.Members> check, Alternative alternative)
+  AdminResponse.Members leadersList(Consumer<AdminResponse.Members> check, Alternative alternative)
       throws IOException, NodeStartException {
-    ServerMessage.Members known =
+    AdminResponse.Members known =
         LeaderCall.ask(
             login,
             List.of(findLeader(check, alternative)),
-            ServerMessage.Members.class,
-            new ClientMessage.GetMembers(),
+            AdminResponse.Members.class,
+            new AdminRequest.GetMembers(),
             ANSWER_MILLIS);
     check.accept(known);
     return known;
@@ -198,7 +199,7 @@ public final class Admission {
    *
    * @param running whether the node runs on its own directory, and has lost only this copy
    */
-  void askForRemoval(ServerMessage.Members known, ClusterMember former, boolean running)
+  void askForRemoval(AdminResponse.Members known, ClusterMember former, boolean running)
       throws IOException {
     AdminClient.Opened opened = AdminClient.open(login, leaderIn(known), "", REMOVAL_MILLIS);
     try (AdminClient client = opened.client()) {
@@ -215,10 +216,10 @@ public final class Admission {
 
   /** Returns the address of the leader, provided that the nodes have only one living history. */
   private InetSocketAddress findLeader(
-      Consumer<ServerMessage.Members> check, Alternative alternative)
+      Consumer<AdminResponse.Members> check, Alternative alternative)
       throws IOException, NodeStartException {
     List<String> failures = new ArrayList<>();
-    List<ServerMessage.Members> answers = answers(nodes, ANSWER_MILLIS, failures);
+    List<AdminResponse.Members> answers = answers(nodes, ANSWER_MILLIS, failures);
     if (answers.isEmpty()) {
       answers = answers(alternative.leader().stream().toList(), ANSWER_MILLIS, failures);
     }
@@ -232,12 +233,12 @@ public final class Admission {
               + " run 'lockstep found' on one of its nodes");
     }
     alternative.clusterAnswers();
-    ServerMessage.Members chosen = choose(answers);
+    AdminResponse.Members chosen = choose(answers);
     check.accept(chosen);
     return leaderIn(chosen);
   }
 
-  private static InetSocketAddress leaderIn(ServerMessage.Members chosen) throws IOException {
+  private static InetSocketAddress leaderIn(AdminResponse.Members chosen) throws IOException {
     return chosen.members().stream()
         .filter(member -> member.id().equals(chosen.leader()))
         .map(member -> LeaderCall.address(member.host(), member.clientPort()))
@@ -256,14 +257,14 @@ public final class Admission {
    *
    * @throws IOException if two histories could be meant
    */
-  static ServerMessage.Members choose(List<ServerMessage.Members> answers) throws IOException {
-    List<ServerMessage.Members> current =
+  static AdminResponse.Members choose(List<AdminResponse.Members> answers) throws IOException {
+    List<AdminResponse.Members> current =
         answers.stream()
             .filter(said -> answers.stream().noneMatch(by -> by.history().replaces(said.history())))
             .toList();
-    List<ServerMessage.Members> living =
+    List<AdminResponse.Members> living =
         current.stream().filter(said -> !said.leader().isEmpty()).toList();
-    for (ServerMessage.Members other : living) {
+    for (AdminResponse.Members other : living) {
       if (!other.history().mayBe(living.get(0).history())) {
         throw new IOException(
             "%s and %s lead different clusters; stop the wrong one"
@@ -278,10 +279,10 @@ public final class Admission {
    *
    * @throws NodeStartException if none gives one, and one refuses this node
    */
-  private List<ServerMessage.Members> answers(
+  private List<AdminResponse.Members> answers(
       List<InetSocketAddress> asked, int timeoutMillis, List<String> failures)
       throws NodeStartException {
-    List<ServerMessage.Members> answers = new ArrayList<>();
+    List<AdminResponse.Members> answers = new ArrayList<>();
     NodeStartException refusal = null;
     for (InetSocketAddress node : asked) {
       List<String> ofNode = new ArrayList<>();
@@ -299,7 +300,7 @@ public final class Admission {
     return answers;
   }
 
-  private Optional<ClusterMember> rowIn(ServerMessage.Members said) {
+  private Optional<ClusterMember> rowIn(AdminResponse.Members said) {
     return said.members().stream().filter(member -> member.id().equals(self.id())).findFirst();
   }
 }

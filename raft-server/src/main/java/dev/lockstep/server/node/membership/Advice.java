@@ -1,6 +1,6 @@
 package dev.lockstep.server.node.membership;
 
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.directory.Identity;
@@ -51,7 +51,7 @@ final class Advice {
    * that lacks the node also covers a first leader that was removed before it learned the others'
    * incarnations, without which {@link Lineage} may not recognize the cluster.
    */
-  static String foreignData(Identity own, ServerMessage.Members said) {
+  static String foreignData(Identity own, AdminResponse.Members said) {
     return lists(said, own.node()) ? formerCluster(own.node()) : removed(own);
   }
 
@@ -61,7 +61,7 @@ final class Advice {
    * @param hasData whether this node's log has any entry
    */
   static String elsewhere(
-      NodeConfig config, Identity own, boolean hasData, Member other, ServerMessage.Members said) {
+      NodeConfig config, Identity own, boolean hasData, Member other, AdminResponse.Members said) {
     if (!config.databaseId().isEmpty()) {
       return "%s continued database %s without this copy".formatted(other.id(), config.database());
     }
@@ -83,7 +83,7 @@ final class Advice {
         : continued + ". If its data is the right one, stop the others and use 'lockstep recover'";
   }
 
-  private static boolean lists(ServerMessage.Members said, String node) {
+  private static boolean lists(AdminResponse.Members said, String node) {
     return said.members().stream().anyMatch(member -> member.id().equals(node));
   }
 }

@@ -1,7 +1,8 @@
 package dev.lockstep.server.node.membership;
 
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
-import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember.Change;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
@@ -57,7 +58,7 @@ public final class Claims {
     this.stopServing = stopServing;
   }
 
-  static Verdict verdict(Identity own, ServerMessage.Members said) {
+  static Verdict verdict(Identity own, AdminResponse.Members said) {
     // An empty incarnation claims nothing: two empty disks of three list the third node so.
     boolean listsAnotherDisk =
         said.members().stream()
@@ -132,7 +133,7 @@ public final class Claims {
   }
 
   /** Stops serving if the list claims this node. */
-  synchronized void check(ServerMessage.Members said) throws IOException {
+  synchronized void check(AdminResponse.Members said) throws IOException {
     Identity own = members.identity();
     Verdict verdict = verdict(own, said);
     if (accepted != null || verdict == Verdict.NONE || !config.databaseId().isEmpty()) {

@@ -1,11 +1,11 @@
 package dev.lockstep.server.node.membership;
 
 import com.google.common.base.Throwables;
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.FailureKind;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
@@ -76,7 +76,7 @@ public final class KnownCluster {
 
   /** Returns the configuration with which a node joins the known members. */
   static NodeConfig joining(
-      ServerMessage.Members known,
+      AdminResponse.Members known,
       List<InetSocketAddress> nodes,
       Member self,
       Path dataDirectory,
@@ -103,13 +103,13 @@ public final class KnownCluster {
     }
   }
 
-  private static ServerMessage.Members ask(PeerLogin login, List<InetSocketAddress> nodes)
+  private static AdminResponse.Members ask(PeerLogin login, List<InetSocketAddress> nodes)
       throws NodeStartException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(JOIN_MILLIS);
     boolean told = false;
     while (true) {
       List<String> failures = new ArrayList<>();
-      ServerMessage.Members known = ask(login, nodes, ANSWER_MILLIS, failures);
+      AdminResponse.Members known = ask(login, nodes, ANSWER_MILLIS, failures);
       if (known != null) {
         return known;
       }
@@ -137,21 +137,21 @@ public final class KnownCluster {
    * @return null if no node can answer yet
    * @throws NodeStartException if a node refuses the request
    */
-  static ServerMessage.Members ask(
+  static AdminResponse.Members ask(
       PeerLogin login, List<InetSocketAddress> nodes, int timeoutMillis, List<String> failures)
       throws NodeStartException {
     List<SSLHandshakeException> distrust = new ArrayList<>();
     try {
       for (InetSocketAddress node : LeaderCall.resolved(nodes)) {
         try (AdminClient client = AdminClient.open(login, node, "", timeoutMillis).client()) {
-          ServerMessage.Members known =
-              client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
+          AdminResponse.Members known =
+              client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers());
           if (known.version() > 0) {
             checkFormat(
                 known.cluster(),
                 PeerStatus.parse(
                     client
-                        .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
+                        .ask(AdminResponse.StatusReport.class, new AdminRequest.GetStatus())
                         .values()));
             return known;
           }

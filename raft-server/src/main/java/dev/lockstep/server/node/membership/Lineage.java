@@ -1,8 +1,8 @@
 package dev.lockstep.server.node.membership;
 
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.History;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.log.jraft.transport.ClusterIdentityCheck;
 import dev.lockstep.server.state.MemberList;
 import java.util.Collections;
@@ -65,7 +65,7 @@ public final class Lineage implements ClusterIdentityCheck {
         : !Collections.disjoint(ownWords, otherWords);
   }
 
-  boolean mayInclude(ServerMessage.Members said) {
+  boolean mayInclude(AdminResponse.Members said) {
     return mayInclude(text(said.version(), said.members(), said.history()));
   }
 

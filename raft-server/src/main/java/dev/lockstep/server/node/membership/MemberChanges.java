@@ -1,10 +1,10 @@
 package dev.lockstep.server.node.membership;
 
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.History;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
@@ -76,9 +76,9 @@ public final class MemberChanges implements Membership {
   }
 
   @Override
-  public ServerMessage.Members describe() {
+  public AdminResponse.Members describe() {
     LogStatus status = log.status();
-    return new ServerMessage.Members(
+    return new AdminResponse.Members(
         config.cluster(),
         members.identity().clusterId(),
         config.database(),

@@ -1,10 +1,10 @@
 package dev.lockstep.server.node.membership;
 
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.History;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.log.LogMembers.Address;
@@ -111,7 +111,7 @@ public final class Members implements ReplicaListener {
    */
   public boolean isRemoved() {
     if (removal != null && rowIn(list).isPresent()) {
-      for (ServerMessage.Members said : answers(others())) {
+      for (AdminResponse.Members said : answers(others())) {
         membersChanged(new MemberList(said.clusterId(), said.version(), said.members()));
       }
     }
@@ -194,7 +194,7 @@ public final class Members implements ReplicaListener {
         known.version() > 0
             && known.members().stream().anyMatch(member -> member.id().equals(config.node()));
     List<List<ClusterMember>> lists = new ArrayList<>(List.of(known.members()));
-    for (ServerMessage.Members answer : answers(config.members())) {
+    for (AdminResponse.Members answer : answers(config.members())) {
       // Ignore uncommitted lists, and lists from an earlier cluster with the same name and
       // addresses.
       if (answer.version() > 0 && lineage.mayInclude(answer)) {
@@ -239,14 +239,14 @@ public final class Members implements ReplicaListener {
   }
 
   /** Collects the member lists of the peers that respond and belong to this cluster. */
-  private List<ServerMessage.Members> answers(List<Member> nodes) {
-    List<ServerMessage.Members> answers = new ArrayList<>();
+  private List<AdminResponse.Members> answers(List<Member> nodes) {
+    List<AdminResponse.Members> answers = new ArrayList<>();
     for (Member other : nodes) {
       if (other.id().equals(config.node())) {
         continue;
       }
       try {
-        ServerMessage.Members known = ask(other.host(), other.clientPort(), FIRST_ANSWER_MILLIS);
+        AdminResponse.Members known = ask(other.host(), other.clientPort(), FIRST_ANSWER_MILLIS);
         if (known.clusterId().equals(identity().clusterId())) {
           answers.add(known);
         }
@@ -258,14 +258,14 @@ public final class Members implements ReplicaListener {
   }
 
   /** Fetches a node's member list, which may be that of another cluster. */
-  ServerMessage.Members ask(String host, int port) throws IOException {
+  AdminResponse.Members ask(String host, int port) throws IOException {
     return ask(host, port, ANSWER_MILLIS);
   }
 
-  private ServerMessage.Members ask(String host, int port, int timeoutMillis) throws IOException {
+  private AdminResponse.Members ask(String host, int port, int timeoutMillis) throws IOException {
     try (AdminClient client =
         AdminClient.open(config.login(), host, port, "", timeoutMillis).client()) {
-      return client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
+      return client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers());
     }
   }
 

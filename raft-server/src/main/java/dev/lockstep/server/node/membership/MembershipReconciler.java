@@ -1,7 +1,8 @@
 package dev.lockstep.server.node.membership;
 
-import dev.lockstep.protocol.ClientMessage.ChangeMember;
-import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember.Change;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage;
@@ -335,7 +336,7 @@ public final class MembershipReconciler implements AutoCloseable {
    */
   private Optional<Boolean> belongsToCluster(ClusterMember member) {
     try {
-      ServerMessage.Members said = members.ask(member.host(), member.clientPort());
+      AdminResponse.Members said = members.ask(member.host(), member.clientPort());
       return Optional.of(members.lineage().mayInclude(said));
     } catch (IOException e) {
       LOG.debug("{} did not send the list of members", member.id(), e);
@@ -554,7 +555,7 @@ public final class MembershipReconciler implements AutoCloseable {
    */
   private void fetchMemberList() throws IOException {
     for (Member other : members.others()) {
-      ServerMessage.Members said;
+      AdminResponse.Members said;
       try {
         said = members.ask(other.host(), other.clientPort());
       } catch (IOException e) {
@@ -582,7 +583,7 @@ public final class MembershipReconciler implements AutoCloseable {
     }
   }
 
-  private String elsewhere(Member other, ServerMessage.Members said) {
+  private String elsewhere(Member other, AdminResponse.Members said) {
     Map<String, String> own = new HashMap<>();
     log.describe(own);
     return Advice.elsewhere(

@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.membership;
 
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.OpenConnection;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.node.NodeConfig;
@@ -118,7 +119,7 @@ public final class PeerStatuses implements NodeStatuses {
       try (AdminClient client =
           AdminClient.open(config.login(), member.host(), member.clientPort(), "", timeoutMillis)
               .client()) {
-        client.ask(ServerMessage.Done.class, new ClientMessage.EndConnection(connection, whole));
+        client.ask(ServerMessage.Done.class, new AdminRequest.EndConnection(connection, whole));
         return true;
       } catch (IOException e) {
         LOG.info("{} has not ended connection {}: {}", node, connection, e.getMessage());
@@ -168,7 +169,7 @@ public final class PeerStatuses implements NodeStatuses {
 
   private static PeerStatus status(AdminClient client) throws IOException {
     return PeerStatus.parse(
-        client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values());
+        client.ask(AdminResponse.StatusReport.class, new AdminRequest.GetStatus()).values());
   }
 
   private static List<OpenConnection> connections(AdminClient client) throws IOException {
@@ -178,7 +179,7 @@ public final class PeerStatuses implements NodeStatuses {
     do {
       part =
           client
-              .ask(ServerMessage.Connections.class, new ClientMessage.GetConnections(last))
+              .ask(AdminResponse.Connections.class, new AdminRequest.GetConnections(last))
               .connections();
       all.addAll(part);
       last = part.isEmpty() ? last : part.get(part.size() - 1).number();

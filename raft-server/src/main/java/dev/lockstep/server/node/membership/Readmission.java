@@ -1,8 +1,8 @@
 package dev.lockstep.server.node.membership;
 
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
@@ -30,7 +30,7 @@ public final class Readmission {
   private final PeerLogin login;
   private final Members members;
   private final Admission admission;
-  private final ServerMessage.Members known;
+  private final AdminResponse.Members known;
   private final Map<String, PeerStatus> statuses = new HashMap<>();
 
   private Readmission(NodeConfig config, Members members, List<Topology.Member> nodes)
@@ -100,7 +100,7 @@ public final class Readmission {
   }
 
   /** Returns the leader's committed member list. */
-  public ServerMessage.Members known() {
+  public AdminResponse.Members known() {
     return known;
   }
 

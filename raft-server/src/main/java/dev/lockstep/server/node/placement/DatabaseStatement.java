@@ -81,7 +81,7 @@ final class DatabaseStatement {
   private boolean changeCatalog() throws RefusedException {
     catalog.lock();
     try {
-      if (first.replica().lastSequence(execute.session()) == execute.sequence()) {
+      if (first.replica().sessions().lastSequence(execute.session()) == execute.sequence()) {
         // The replica does not run this SQL, but repeats the outcome of the earlier attempt.
         catalog.write(execute.session(), execute.sequence(), "SELECT 1");
         return true;

@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.placement;
 
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.log.LogMembers;
@@ -160,7 +161,7 @@ final class LocalCopies {
         flags,
         group,
         open.map(database -> database.replica().appliedIndex()).orElse(0L),
-        open.map(database -> database.replica().storedBytes()).orElse(-1L),
+        open.map(database -> database.replica().storage().storedBytes()).orElse(-1L),
         copy.clients(),
         open.map(LocalCopies::receivedPercent).orElse(0));
   }
@@ -179,7 +180,7 @@ final class LocalCopies {
     }
     if (status.leads()) {
       flags.add(Flag.LEADS);
-      ServerMessage.Members members = database.served().membership().describe();
+      AdminResponse.Members members = database.served().membership().describe();
       if (members.settled() && members.version() == list.version()) {
         flags.add(Flag.SETTLED);
       }
@@ -234,9 +235,9 @@ final class LocalCopies {
       databases.setAside(id, "lockstep recover has continued the database without this copy");
       admitted.remove(id);
     } else if (action instanceof Action.Remove remove) {
-      ask(remove.leader(), ClientMessage.ChangeMember.Change.REMOVE, remove.node());
+      ask(remove.leader(), AdminRequest.ChangeMember.Change.REMOVE, remove.node());
     } else if (action instanceof Action.HandOver handOver) {
-      ask(handOver.leader(), ClientMessage.ChangeMember.Change.LEAD, handOver.node());
+      ask(handOver.leader(), AdminRequest.ChangeMember.Change.LEAD, handOver.node());
     }
   }
 
@@ -321,7 +322,7 @@ final class LocalCopies {
         .toList();
   }
 
-  private void ask(CopyReport leader, ClientMessage.ChangeMember.Change change, String node)
+  private void ask(CopyReport leader, AdminRequest.ChangeMember.Change change, String node)
       throws IOException {
     LeaderCall.ask(
         first.config().login().in(leader.name(), leader.id()),
@@ -330,7 +331,7 @@ final class LocalCopies {
             .map(member -> LeaderCall.address(member.host(), member.clientPort()))
             .toList(),
         ServerMessage.Done.class,
-        new ClientMessage.ChangeMember(
+        new AdminRequest.ChangeMember(
             leader.group().clusterId(),
             change,
             new ClusterMember(node, "", 0, 0, ClusterMember.Role.VOTER, ""),

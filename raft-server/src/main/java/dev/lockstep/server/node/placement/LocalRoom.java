@@ -86,7 +86,7 @@ final class LocalRoom {
     }
     return Footprint.of(
         held,
-        open.get().replica().storedBytes(),
+        open.get().replica().storage().storedBytes(),
         DiskSpace.bytesIn(EngineStorage.logIn(DataDirectory.logOf(directory, copy.name()))));
   }
 }

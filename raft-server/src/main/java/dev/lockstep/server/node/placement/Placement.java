@@ -1,5 +1,6 @@
 package dev.lockstep.server.node.placement;
 
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.apply.ReplicaListener;
@@ -125,7 +126,7 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
 
   @Override
   public List<DatabaseSummary> list() {
-    ServerMessage.Members first = catalog.first().membership().describe();
+    AdminResponse.Members first = catalog.first().membership().describe();
     List<String> nodes = first.members().stream().map(ClusterMember::id).sorted().toList();
     List<DatabaseSummary> all = new ArrayList<>();
     all.add(
@@ -136,7 +137,7 @@ public final class Placement implements ClusterDatabases, AutoCloseable {
             nodes,
             nodes,
             first.leader(),
-            catalog.first().replica().storedBytes(),
+            catalog.first().replica().storage().storedBytes(),
             "",
             -1));
     all.addAll(DatabaseSummary.ofStatuses(catalog.statuses()));

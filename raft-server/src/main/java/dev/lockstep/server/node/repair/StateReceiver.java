@@ -1,8 +1,9 @@
 package dev.lockstep.server.node.repair;
 
-import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionRequest;
+import dev.lockstep.protocol.StateRequest;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.TransferThrottle;
@@ -143,9 +144,9 @@ public final class StateReceiver implements Rebuild.Source {
   private long addEntryAt(Member leader) throws IOException {
     try (AdminClient client = open(leader).client()) {
       SessionId session = new SessionId(random.nextLong(), random.nextLong() | 1);
-      client.ask(ServerMessage.Done.class, new ClientMessage.OpenSession(session));
+      client.ask(ServerMessage.Done.class, new SessionRequest.OpenSession(session));
       return client
-          .ask(ServerMessage.Done.class, new ClientMessage.CloseSession(session))
+          .ask(ServerMessage.Done.class, new SessionRequest.CloseSession(session))
           .appliedIndex();
     } finally {
       forgetConnections();
@@ -178,7 +179,7 @@ public final class StateReceiver implements Rebuild.Source {
         AdminClient second = open(other).client();
         AdminClient leading = open(leader).client()) {
       long index =
-          leading.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
+          leading.ask(ServerMessage.Done.class, new StateRequest.FixState()).appliedIndex();
       boolean independent =
           !StateOrigin.of(one.id(), first.status())
               .equals(StateOrigin.of(other.id(), second.status()));

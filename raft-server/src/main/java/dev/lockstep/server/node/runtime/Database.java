@@ -182,9 +182,9 @@ public final class Database {
     StateCopy.remove(directory.receivedOf(config.database()));
     replica = storage.push(Replica.open(ComponentOptions.state(config, directory)));
     origin().runsWith(options.sqliteVersion());
-    replica.limitWal(config.limits().work().walBytesMax());
+    replica.storage().limitWal(config.limits().work().walBytesMax());
     replica.shareWith(node.shares, node.snapshotRate);
-    replica.room().watch(directory.logOf(config.database()));
+    replica.storage().room().watch(directory.logOf(config.database()));
     analyzer = storage.push(StatementAnalyzer.open(replica.currentFile()));
     events =
         new TopologyPush(

@@ -1,6 +1,6 @@
 package dev.lockstep.server.node.runtime;
 
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.directory.AsideDirectory;
@@ -49,7 +49,7 @@ final class LostCopy {
   }
 
   /** The group has removed the former self. */
-  record Removal(ServerMessage.Members known, long neededBytes) {}
+  record Removal(AdminResponse.Members known, long neededBytes) {}
 
   /** Returns why the copy has given up its place in the group, or null if it has not. */
   String givenUp() throws IOException {

@@ -1,7 +1,7 @@
 package dev.lockstep.server.node.runtime;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeConfig.Origin;
@@ -46,8 +46,8 @@ final class NewCopy {
     for (Member other : others) {
       try (AdminClient client =
           AdminClient.open(login, other.host(), other.clientPort(), "", ANSWER_MILLIS).client()) {
-        ServerMessage.Members said =
-            client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
+        AdminResponse.Members said =
+            client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers());
         clusterId = said.clusterId();
         if (!said.leader().isEmpty()) {
           break;

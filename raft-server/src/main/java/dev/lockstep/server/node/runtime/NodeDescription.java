@@ -93,7 +93,7 @@ final class NodeDescription implements OwnStatus {
     values.put("applied.term", String.valueOf(applied.term()));
     values.put("applied.digest", applied.digest().toString());
     values.put("fault", replica.fault().orElse(""));
-    values.put("disk.full", replica.diskFull().orElseGet(replica.room()::shortage));
+    values.put("disk.full", replica.diskFull().orElseGet(replica.storage().room()::shortage));
     values.put(
         "clock.aheadMillis",
         String.valueOf(replica.lastClockMillis() - System.currentTimeMillis()));

@@ -1,7 +1,7 @@
 package dev.lockstep.server.node.runtime;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig;
@@ -184,7 +184,7 @@ public final class QuorumLossRecovery {
   private static String leaderBy(PeerLogin login, Member member) throws NodeStartException {
     try (AdminClient client =
         AdminClient.open(login, member.host(), member.clientPort(), "", ANSWER_MILLIS).client()) {
-      return client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).leader();
+      return client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers()).leader();
     } catch (AdminClient.RefusedException e) {
       if (e.failure().sqlState().equals(SqlState.INVALID_CATALOG_NAME.code())) {
         // The node runs, but has lost its copy of the database.

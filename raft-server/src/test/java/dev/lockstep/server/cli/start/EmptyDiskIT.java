@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.AdminRequest;
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.ProtocolClient;
@@ -332,8 +333,8 @@ final class EmptyDiskIT {
         .until(
             () -> {
               try (ProtocolClient client = ProtocolClient.connect(leader().clientPort(), "")) {
-                ServerMessage.Members said =
-                    (ServerMessage.Members) client.ask(new ClientMessage.GetMembers());
+                AdminResponse.Members said =
+                    (AdminResponse.Members) client.ask(new AdminRequest.GetMembers());
                 return nodes.size() == 3
                     && said.settled()
                     && said.members().stream()

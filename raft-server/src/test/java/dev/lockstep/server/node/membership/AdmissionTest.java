@@ -3,8 +3,8 @@ package dev.lockstep.server.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.History;
-import dev.lockstep.protocol.ServerMessage;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 final class AdmissionTest {
   private static final History FIRST = History.founded("first", 1);
 
-  private static ServerMessage.Members said(History history, String leader) {
-    return new ServerMessage.Members(
+  private static AdminResponse.Members said(History history, String leader) {
+    return new AdminResponse.Members(
         "shop", history.clusterId(), "shop", 9, leader, true, List.of(), history);
   }
 
   @Test
   void nodeJoinsNeitherOfTwoLivingHistories() {
-    List<ServerMessage.Members> answers =
+    List<AdminResponse.Members> answers =
         List.of(said(FIRST, "n1"), said(FIRST.restored("rehearsal", 2, 7, false), "n2"));
 
     assertThatThrownBy(() -> Admission.choose(answers))
@@ -28,7 +28,7 @@ final class AdmissionTest {
 
   @Test
   void replacedHistoryIsNotJoinedEvenIfOnlyItHasALeader() throws IOException {
-    ServerMessage.Members successor = said(FIRST.recovered("next", 2), "");
+    AdminResponse.Members successor = said(FIRST.recovered("next", 2), "");
 
     assertThat(Admission.choose(List.of(said(FIRST, "n1"), successor))).isEqualTo(successor);
   }

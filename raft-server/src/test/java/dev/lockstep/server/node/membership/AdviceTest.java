@@ -2,10 +2,10 @@ package dev.lockstep.server.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.History;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.node.directory.Identity;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,12 +15,12 @@ final class AdviceTest {
   private static final Identity OWN =
       new Identity("shops", "n3", History.of("7d0c"), "c", false, false, false);
 
-  private static ServerMessage.Members said(String... ids) {
+  private static AdminResponse.Members said(String... ids) {
     List<ClusterMember> members =
         Stream.of(ids)
             .map(id -> new ClusterMember(id, "db", 7410, 7400, Role.VOTER, "other " + id))
             .toList();
-    return new ServerMessage.Members("shops", "7d0c", "shop", 9, "n1", true, members);
+    return new AdminResponse.Members("shops", "7d0c", "shop", 9, "n1", true, members);
   }
 
   @Test

@@ -2,9 +2,9 @@ package dev.lockstep.server.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.History;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.node.membership.Claims.Verdict;
 import java.util.List;
@@ -18,7 +18,7 @@ final class ClaimsTest {
         new ClusterMember("n1", "db1", 7410, 7400, ClusterMember.Role.VOTER, listedIncarnation);
     return Claims.verdict(
         new Identity("shop", "n1", own, "disk", false, false, false),
-        new ServerMessage.Members("shop", "living", "shop", 9, leader, true, List.of(row), LIVING));
+        new AdminResponse.Members("shop", "living", "shop", 9, leader, true, List.of(row), LIVING));
   }
 
   @Test

@@ -539,7 +539,8 @@ final class TransactionClient {
                   unanswered();
                   return;
                 }
-                SessionState state = group.replicas.get(leader).session(session).orElseThrow();
+                SessionState state =
+                    group.replicas.get(leader).sessions().find(session).orElseThrow();
                 if (state.lastSequence() == writeSequence) {
                   group.guard(() -> committed(state.lastResult()));
                 } else {

@@ -1,9 +1,9 @@
 package dev.lockstep.testkit.soak;
 
 import dev.lockstep.protocol.ClientMessage.Hello;
-import dev.lockstep.protocol.ClientMessage.ReadState;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.StateRequest.ReadState;
 import dev.lockstep.testkit.soak.ClientFault.Stalled;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,6 +3,7 @@ package dev.lockstep.testkit.soak;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Message;
+import dev.lockstep.protocol.TransactionRequest;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,7 @@ final class Stall {
   /** Tells the write or its commit from the requests with which the driver prepares them. */
   boolean isAimedAt(byte[] request) {
     Message message = Frame.decodeFromClient(request).message();
-    return message instanceof ClientMessage.Commit
+    return message instanceof TransactionRequest.Commit
         || (message instanceof ClientMessage.Execute
             && new String(request, StandardCharsets.ISO_8859_1).contains(token));
   }

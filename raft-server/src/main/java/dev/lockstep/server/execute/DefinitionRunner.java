@@ -1,0 +1,173 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.feed.FeedReconciliation;
+import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.runtime.feed.ReplacedTables;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
+import dev.lockstep.sql.runtime.stored.IndexGuard;
+import dev.lockstep.sql.runtime.stored.TemporaryObjects;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Runs the statements that define something: DDL, and changes of feeds, users, databases and
+ * settings. Refuses those that would lose rows or lock everybody out.
+ */
+final class DefinitionRunner {
+  private final StateConnection connection;
+  private final StatementRunner statements;
+  private final ChangeRunner changes;
+
+  /**
+   * Holds the table definitions from before the running DDL statement, and updates the change feeds
+   * once that statement is done. Null if no feed is affected.
+   */
+  private FeedReconciliation reconciliation;
+
+  DefinitionRunner(StateConnection connection, StatementRunner statements, ChangeRunner changes) {
+    this.connection = connection;
+    this.statements = statements;
+    this.changes = changes;
+  }
+
+  /** Runs a DDL statement, and adapts the change feeds to the new schema. */
+  StatementResult defineAndReconcile(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
+    if (!connection.hasAgreedOn(Feed.FORMAT)) {
+      return define(statement, run);
+    }
+    String sql = statement.call().sql();
+    connection.defining();
+    if (reconciliation == null) {
+      ReplacedTables replaced =
+          connection.hasAgreedOn(Feed.MIGRATION_FORMAT) ? run.script().watchReplacedTables() : null;
+      reconciliation = connection.feeds().beforeDefinition(sql, replaced);
+    } else {
+      reconciliation.continueWith(sql);
+    }
+    StatementResult result =
+        FeedStatement.isMeantBy(sql) ? defineFeed(sql, run) : define(statement, run);
+    if (reconciliation != null && reconciliation.endsWith(sql)) {
+      reconciliation.finish(run.script().clockMillis());
+      reconciliation = null;
+      statements.schemaMayHaveChanged();
+      try {
+        connection.feeds().checkSequenceTriggers();
+      } catch (StatementException e) {
+        // Throw StatementRefused instead. On a StatementException the caller advances the statement
+        // index, which has already been advanced here, so the error would name the wrong statement.
+        throw new StatementRefused(e.error());
+      }
+    }
+    return result;
+  }
+
+  private StatementResult defineFeed(String sql, StatementRunner.Run run)
+      throws SQLException, StatementException {
+    ScriptContext script = run.script();
+    connection.writer().beginStatement(script.clockMillis(), script.seed(), script.nextStatement());
+    FeedStatement.parse(sql)
+        .define(connection.writer().connection(), connection.hasAgreedOn(Feed.MIGRATION_FORMAT));
+    run.advance();
+    return StatementResult.ofCounts(0);
+  }
+
+  private StatementResult define(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
+    String sql = statement.call().sql();
+    if (IndexGuard.isStale(sql, connection.writer().connection())) {
+      throw SchemaGuard.stale();
+    }
+    run.script().hasTemporaryObjects |= TemporaryObjects.createsMarker(sql);
+    if (AccessTable.mustRemove(sql)) {
+      return removeUser(statement, run);
+    }
+    if (DatabaseCatalog.isChange(sql) && connection.hasAgreedOn(DatabaseCatalog.FORMAT)) {
+      DatabaseCatalog.createTable(connection.writer());
+    }
+    if (DatabaseSettings.isChange(sql) && connection.hasAgreedOn(DatabaseSettings.FORMAT)) {
+      connection.defining();
+      DatabaseSettings.createTable(connection.writer());
+    }
+    if (connection.hasAgreedOn(DatabaseSettings.CASCADING_DROP_FORMAT)) {
+      if (DatabaseSettings.isSwitch(sql)) {
+        DatabaseSettings.storeDefaultsIfNew(connection.writer());
+      }
+      return defineGuarded(statement, run);
+    }
+    RebuildGuard guard = run.script().rebuilds();
+    RebuildGuard.Before before = guard.before(connection, sql, run.script().statementsRun());
+    StatementResult result = changes.runCaptured(statement, run);
+    if (before != null) {
+      guard.check(connection, before, run.totalChangesBefore());
+    }
+    return result;
+  }
+
+  private StatementResult defineGuarded(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
+    if (!connection.writer().enforcesForeignKeys()) {
+      return changes.runCaptured(statement, run);
+    }
+    DropGuard guard = run.script().guardDrops(connection.writer());
+    DropGuard.Change change = guard.beforeDefinition(statement.call().sql());
+    StatementResult result = changes.runCaptured(statement, run);
+    if (change != null) {
+      run.warn(guard.afterDefinition(change));
+    }
+    return result;
+  }
+
+  private StatementResult removeUser(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementRefused, RowidCheckNeeded {
+    int before = connection.cluster().readUsers().entries().size();
+    StatementResult result = statements.run(statement, run);
+    if (connection.cluster().readUsers().entries().size() == before) {
+      throw StatementRefused.noSuchUser();
+    }
+    return result;
+  }
+
+  /**
+   * Rejects a change of users that would leave the cluster without an administrator. The check must
+   * run at apply time, when the resulting set of users is known.
+   */
+  void checkAdministrator(List<StatementCommand> list) throws SQLException, StatementRefused {
+    for (StatementCommand statement : list) {
+      if (statement.kind() == Kind.DEFINITION && AccessTable.isChange(statement.call().sql())) {
+        if (!connection.cluster().readUsers().hasAdministrator()) {
+          throw StatementRefused.noAdministrator();
+        }
+        return;
+      }
+    }
+  }
+
+  /** Turns the reports for AFTER triggers off before a series of definitions, and on after it. */
+  void reportRowEvents(boolean on) throws SQLException {
+    if (!connection.hasAgreedOn(RoutineProgram.FORMAT)) {
+      return;
+    }
+    connection.writer().checkTransaction();
+    connection.defining();
+    if (on) {
+      connection.rowEvents().install();
+    } else {
+      connection.rowEvents().remove();
+    }
+  }
+
+  /** Forgets an unfinished definition. Call after each list of statements, also a failed one. */
+  void reset() {
+    reconciliation = null;
+  }
+}
