@@ -70,6 +70,11 @@ public final class CheckCommand implements Callable<Integer> {
       description = "SQL mode of the database. Default: ${DEFAULT-VALUE}.")
   private SqlModeFlag sqlMode;
 
+  @Option(
+      names = "--no-dialect",
+      description = "Runs the migrations as a connection without dialect=postgresql does.")
+  private boolean noDialect;
+
   @Override
   public Integer call() {
     // The report has every error, so the node's log would only repeat them.
@@ -116,8 +121,9 @@ public final class CheckCommand implements Callable<Integer> {
       throws IOException, NodeStartException, SQLException {
     ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
     progress.at("Starting a throwaway node", "");
+    String dialect = sqlMode == SqlModeFlag.STANDARD && !noDialect ? "&dialect=postgresql" : "";
     try (ThrowawayNode node = new ThrowawayNode();
-        Connection connection = DriverManager.getConnection(node.start(sqlMode))) {
+        Connection connection = DriverManager.getConnection(node.start(sqlMode) + dialect)) {
       for (int i = 0; i < migrations.size(); i++) {
         progress.at("Running file ", (i + 1) + " of " + migrations.size());
         new MigrationTrial(connection, report).run(migrations.get(i));

@@ -57,6 +57,15 @@ final class CheckCommandIT {
   }
 
   @Test
+  void judgesAsTheDialectDoesUnlessToldOtherwise() throws IOException {
+    write("V1__a.sql", "CREATE TABLE sale (sold TIMESTAMPTZ); CREATE INDEX ON sale ((sold::date))");
+
+    assertThat(check()).isOne();
+    assertThat(output.toString()).contains("42P17");
+    assertThat(check("--no-dialect")).as("%s", output).isZero();
+  }
+
+  @Test
   void passesWithPlaceholdersAndUtf16() throws IOException {
     Files.writeString(
         folder.resolve("V1__a.sql"), "CREATE TABLE ${Name} (n INT)", StandardCharsets.UTF_16);
