@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.cli.check.CheckCommand;
 import dev.lockstep.cli.dev.DevCommand;
+import dev.lockstep.cli.dump.DumpCommand;
 import dev.lockstep.cli.feed.FeedCommand;
 import dev.lockstep.cli.importer.ImportCommand;
 import dev.lockstep.cli.init.InitCommand;
@@ -16,6 +17,7 @@ public final class Main {
     InitCommand.class,
     new SqlCommand(),
     CheckCommand.class,
+    DumpCommand.class,
     ImportCommand.class,
     FeedCommand.class
   };

@@ -1,10 +1,13 @@
 package dev.lockstep.cli.importer;
 
+import dev.lockstep.cli.dump.format.DumpFrame;
+import dev.lockstep.cli.importer.core.DialectConnection;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportOptions;
 import dev.lockstep.cli.importer.csv.CsvFlags;
 import dev.lockstep.cli.importer.csv.RowImport;
+import dev.lockstep.cli.importer.own.OwnDumpImport;
 import dev.lockstep.cli.importer.script.DumpFlags;
 import dev.lockstep.cli.importer.script.StatementImport;
 import dev.lockstep.cli.importer.sqlite.TableImport;
@@ -44,7 +47,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description = {
-      "Imports a SQLite file, a dump of sqlite3, pg_dump or mysqldump, or a CSV file.",
+      "Imports a SQLite file, a script of 'lockstep dump', pg_dump, mysqldump or sqlite3, or a CSV file.",
       "",
       "With --data, --cluster, --node and --address, a SQLite file becomes the database of a new"
           + " cluster. That is the fastest way. Without them, everything goes through the log of a"
@@ -219,7 +222,7 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private String send(ProgressLine progress) throws IOException, SQLException, ImportException {
-    Import source = source();
+    requireFile();
     Properties properties = login.properties();
     if (DatabaseUrl.hasPostgresDialect(url)) {
       // The rows must not depend on this machine's time zone, nor their names on the dialect.
@@ -230,10 +233,17 @@ public final class ImportCommand implements Callable<Integer> {
       // Without this property, the driver rejects numbers that SQLite would round.
       properties.setProperty("decimals", "rounded");
     }
-    try (Connection connection =
-        DriverManager.getConnection(
-            DatabaseUrl.resolve(url, node.database(), properties, spec.commandLine().getErr()),
-            properties)) {
+    String resolved =
+        DatabaseUrl.resolve(url, node.database(), properties, spec.commandLine().getErr());
+    try (DialectConnection dialect = new DialectConnection(resolved, properties)) {
+      return send(source(dialect), resolved, properties, progress);
+    }
+  }
+
+  private static String send(
+      Import source, String resolved, Properties properties, ProgressLine progress)
+      throws IOException, SQLException, ImportException {
+    try (Connection connection = DriverManager.getConnection(resolved, properties)) {
       // Report progress only after QUIET_NANOS, so that a short import prints none.
       long begin = System.nanoTime();
       return source.run(
@@ -246,8 +256,14 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private Import source() throws IOException {
-    requireFile();
+  private Import source(DialectConnection dialect) throws IOException {
+    if (DumpFrame.isDump(file)) {
+      if (dump.isGiven() || table != null || csv.fromLine > 1) {
+        throw wrong(
+            file + " is a script of 'lockstep dump', which is imported as a whole and as it is");
+      }
+      return new OwnDumpImport(file, dialect);
+    }
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
     boolean isCsv = table != null || name.endsWith(".csv") || name.endsWith(".tsv");
     if (dump.isGiven() && (isCsv || isDatabase())) {
@@ -273,7 +289,7 @@ public final class ImportCommand implements Callable<Integer> {
       return new RowImport(
           file, options, csv, table == null ? name.substring(0, name.length() - 4) : table);
     }
-    return new StatementImport(file, options, dump, csv.fromLine);
+    return new StatementImport(file, options, dump, csv.fromLine, dialect);
   }
 
   private void requireFile() throws BackupException {

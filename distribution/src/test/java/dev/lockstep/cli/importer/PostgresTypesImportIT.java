@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.cli.importer.ImportCluster.Run;
 import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.testkit.FreePorts;
+import dev.lockstep.cli.importer.core.FirstColumn;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -86,6 +90,38 @@ high {low,"it's from hell"} Ann@example.org {"n": 1.50, "kind": "bug"} {"a" :1} 
                 "SELECT to_char(seen AT TIME ZONE 'America/New_York', 'HH24:MI')"
                     + " || to_char(ends AT TIME ZONE 'Asia/Tokyo', ' HH24:MI') FROM visit"))
         .isEqualTo("08:00 21:00|08:00 21:00");
+  }
+
+  @Test
+  void viewsAndDefaultsUseTheTimeZoneOfTheSession() throws Exception {
+    String report =
+        succeeded(
+            load(
+                "a.sql",
+                """
+                -- PostgreSQL database dump
+                CREATE TABLE public.sale (sold timestamp with time zone,
+                    noted timestamp without time zone DEFAULT now(), day date DEFAULT CURRENT_DATE,
+                    old date DEFAULT ('now'::text)::date);
+                CREATE VIEW public.daily AS SELECT (sale.sold)::date AS day FROM public.sale
+                  WHERE (sale.sold = '2026-02-01 00:30:00+01'::timestamp with time zone);
+                """));
+
+    assertThat(report).doesNotContain("Left out", "Changed");
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?dialect=postgresql");
+        Statement statement = connection.createStatement()) {
+      statement.execute("SET TIME ZONE 'Pacific/Kiritimati'");
+      connection.setAutoCommit(false);
+      statement.execute("INSERT INTO sale (sold) VALUES ('2026-01-31 23:30+00')");
+      assertThat(FirstColumn.of(connection, "SELECT day FROM daily")).containsExactly("2026-02-01");
+      assertThat(
+              FirstColumn.of(
+                  connection,
+                  "SELECT noted = localtimestamp AND day = current_date AND old = day FROM sale"))
+          .containsExactly("t");
+      connection.rollback();
+    }
   }
 
   @Test

@@ -43,7 +43,7 @@ public final class BackslashEscapes {
   }
 
   /** Decodes the escape sequences in a COPY field or in a string such as {@code E'a\tb'}. */
-  static String postgresText(String escaped) throws ImportException {
+  public static String postgresText(String escaped) throws ImportException {
     if (escaped.indexOf('\\') < 0) {
       return escaped;
     }

@@ -2,6 +2,7 @@ package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.Counts;
+import dev.lockstep.cli.importer.core.DialectConnection;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportReport;
@@ -154,7 +155,10 @@ public final class ForeignDump implements AutoCloseable {
    *
    * @return lines for the import's summary; empty if nothing was created
    */
-  public String finish() throws ImportException {
+  public String finish(DialectConnection withDialect) throws ImportException {
+    if (context.keepsTypes()) {
+      late.useDialect(withDialect);
+    }
     try {
       return created(routines.createRoutines(late::execute), "routine")
           + created(late.create(), "view")

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import dev.lockstep.cli.importer.core.DialectConnection;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.sql.text.SqlNames;
@@ -23,13 +24,22 @@ final class LateDefinitions {
   private record Addition(String description, Supplier<String> statement, DumpTable table) {}
 
   private final DumpContext context;
-  private final Connection target;
+  private Connection target;
   private final List<Addition> additions = new ArrayList<>();
   private final Map<DumpName, ViewWriter.Imported> imported = new HashMap<>();
 
   LateDefinitions(DumpContext context, Connection target) {
     this.context = context;
     this.target = target;
+  }
+
+  /** Lets the definitions use each session's time zone, unless the nodes are too old for that. */
+  void useDialect(DialectConnection withDialect) {
+    try {
+      target = withDialect.get();
+    } catch (SQLException e) {
+      context.report().changed("views and defaults compute in UTC", e.getMessage());
+    }
   }
 
   /**

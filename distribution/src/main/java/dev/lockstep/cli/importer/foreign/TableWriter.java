@@ -5,6 +5,7 @@ import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
 import dev.lockstep.sql.runtime.value.CitextType;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -97,10 +98,12 @@ final class TableWriter {
         column.defaultLiteral != null || column.type.isSubstitute()
             ? null
             : TargetSql.of(column.defaultValue, table, context);
-    return value == null
-        ? null
-        : "ALTER TABLE %s ALTER COLUMN %s SET DEFAULT (%s)"
-            .formatted(table.quotedName(), ImportSql.quoted(column.name), value);
+    return value == null ? null : setDefault(column, value);
+  }
+
+  private String setDefault(DumpColumn column, String value) {
+    return "ALTER TABLE %s ALTER COLUMN %s SET DEFAULT (%s)"
+        .formatted(table.quotedName(), ImportSql.quoted(column.name), value);
   }
 
   /** Returns a column's type and collation, which its values may change until all are read. */
@@ -206,7 +209,28 @@ final class TableWriter {
           () -> defaultForTarget(column));
       return "";
     }
+    if (context.keepsTypes() && readsLocalTime(column)) {
+      defer("the time zone in the default of " + table.nameOf(column), () -> localDefault(column));
+    }
     return column.translatedDefault.equals("NULL") ? "" : "DEFAULT " + column.translatedDefault;
+  }
+
+  /** Whether a default depends on the session's time zone, of which plain SQLite knows nothing. */
+  private static boolean readsLocalTime(DumpColumn column) {
+    boolean isInstant =
+        column.translatedDefault.equals("CURRENT_TIMESTAMP")
+            && column.type.standardType().variant() == ColumnType.Variant.WITH_ZONE;
+    return column.sequence == null
+        && column.defaultLiteral == null
+        && column.translatedDefault.contains("CURRENT_")
+        && !isInstant;
+  }
+
+  private String localDefault(DumpColumn column) {
+    // Old versions of PostgreSQL dump CURRENT_DATE as ('now'::text)::date.
+    return column.defaultValue.text().contains("'now'")
+        ? setDefault(column, column.translatedDefault)
+        : defaultForTarget(column);
   }
 
   private String generated(DumpColumn column, DefinitionProbe probe) throws SQLException {

@@ -4,6 +4,7 @@ import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -159,6 +160,10 @@ class TargetSql extends TreeWalker<NotImportable> {
                 new DumpToken(DumpToken.Type.STRING, operand.name(), false), type, context)
             : current(node.operand(0));
     require(value != null, node);
+    if (isString && type.standardType().variant() == ColumnType.Variant.WITH_ZONE) {
+      // The constant is in UTC. Without an offset, each session would read it in its own zone.
+      value = value.replaceFirst("'$", "+00'");
+    }
     // pg_dump gives every string its type. Patterns and formats must stay plain literals.
     if (isString && type.declaration().matches("TEXT|VARCHAR")) {
       return value;

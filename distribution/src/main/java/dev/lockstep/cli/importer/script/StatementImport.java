@@ -1,6 +1,7 @@
 package dev.lockstep.cli.importer.script;
 
 import dev.lockstep.cli.importer.core.Counter;
+import dev.lockstep.cli.importer.core.DialectConnection;
 import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportBatch;
@@ -74,6 +75,7 @@ public final class StatementImport implements Import {
   private final ImportOptions options;
   private final DumpFlags flags;
   private final long fromLine;
+  private final DialectConnection withDialect;
   private final ImportReport report = new ImportReport();
 
   /** Whether the file has switched foreign keys off. */
@@ -84,11 +86,12 @@ public final class StatementImport implements Import {
    *
    * @param fromLine the line at which to start; earlier statements are skipped
    */
-  public StatementImport(Path file, ImportOptions options, DumpFlags flags, long fromLine) {
+  public StatementImport(Path file, ImportOptions options, DumpFlags flags, long fromLine, DialectConnection withDialect) {
     this.file = file;
     this.options = options;
     this.flags = flags;
     this.fromLine = fromLine;
+    this.withDialect = withDialect;
   }
 
   @Override
@@ -104,7 +107,7 @@ public final class StatementImport implements Import {
     try (ForeignDump foreign = new ForeignDump(file, charset, dialect, connection, report)) {
       foreign.readSchema(flags.largeObjectColumns, progress);
       return run(new DumpFile(file, charset, foreign), connection, progress)
-          + foreign.finish()
+          + foreign.finish(withDialect)
           + report.text()
           + (recommendsMode ? STANDARD_MODE_ADVICE : "");
     } catch (ImportException e) {

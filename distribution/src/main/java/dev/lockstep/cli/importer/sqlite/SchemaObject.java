@@ -28,7 +28,7 @@ import java.util.Set;
  * @param sql the definition, without IF NOT EXISTS and without a schema name
  * @param tree the parsed definition
  */
-record SchemaObject(String type, String name, String table, String sql, StatementTree tree) {
+public record SchemaObject(String type, String name, String table, String sql, StatementTree tree) {
   private static final Set<String> SEARCHES = Set.of("fts3", "fts4", "fts5");
 
   /**
@@ -38,7 +38,7 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
   private static final Set<String> MIRRORS =
       Set.of("fts5vocab", "fts4aux", "fts3tokenize", "dbstat");
 
-  static SchemaObject of(String type, String name, String table, String sql) throws SQLException {
+  public static SchemaObject of(String type, String name, String table, String sql) throws SQLException {
     StatementTree tree = SqlParser.tryParse(sql);
     if (tree == null) {
       throw new SQLException("cannot read the definition of " + type + " " + name);
@@ -137,7 +137,7 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
   }
 
   /** Whether this schema object is a full-text search table. */
-  boolean isSearch() {
+  public boolean isSearch() {
     return SEARCHES.contains(module());
   }
 
@@ -145,12 +145,12 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
    * Whether this schema object is a table that stores its own rows, rather than deriving them from
    * another table.
    */
-  boolean hasRows() {
+  public boolean hasRows() {
     return isTable() && !MIRRORS.contains(module()) && !(isSearch() && content() != null);
   }
 
   /** Whether this is a contentless full-text table, whose rows cannot be read back. */
-  boolean isWithoutTexts() {
+  public boolean isWithoutTexts() {
     return isSearch() && "".equals(content());
   }
 

@@ -70,6 +70,13 @@ public final class PostgresServer implements AutoCloseable {
     return DriverManager.getConnection(jdbcUrl());
   }
 
+  /** Runs a script in a database with {@code psql}, and fails at its first error. */
+  public void psql(String database, Path script) throws IOException {
+    Path copy = Files.write(directory.resolve("script.sql"), Files.readAllBytes(script));
+    Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--"));
+    run("psql", "-Xq", "-vON_ERROR_STOP=1", "-h127.0.0.1", "-p" + port, "-Utest", "-fscript.sql", database);
+  }
+
   @Override
   public void close() throws IOException {
     run("pg_ctl", "-Ddata", "-mimmediate", "-t600", "stop");

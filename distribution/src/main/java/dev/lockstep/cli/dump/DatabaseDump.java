@@ -1,0 +1,129 @@
+package dev.lockstep.cli.dump;
+
+import dev.lockstep.cli.dump.DumpedObject.Kind;
+import dev.lockstep.cli.dump.format.Audience;
+import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.cli.importer.core.Counter;
+import dev.lockstep.cli.importer.core.Import;
+import java.io.IOException;
+import java.io.Writer;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Writes the parts of a dump in the order in which they are loaded. Indexes, foreign keys and
+ * triggers follow the rows, so the order of the rows does not matter, and no trigger fires again.
+ */
+final class DatabaseDump {
+  private final Snapshot snapshot;
+  private final DumpReport report = new DumpReport();
+  private final DumpedSchema schema;
+  private final DumpWriter out;
+  private final TableRows rows;
+
+  private DatabaseDump(Snapshot snapshot, Writer writer, Import.Progress progress)
+      throws IOException, SQLException {
+    this.snapshot = snapshot;
+    this.schema = new DumpedSchema(snapshot, report);
+    this.out = new DumpWriter(writer, snapshot.isStandardMode());
+    this.rows = new TableRows(snapshot, out, report, progress);
+  }
+
+  /** Writes a dump, and returns the report for the user. */
+  static String write(Snapshot snapshot, Writer writer, Import.Progress progress)
+      throws IOException, SQLException {
+    DatabaseDump dump = new DatabaseDump(snapshot, writer, progress);
+    if (snapshot.isStandardMode()) {
+      dump.writeStandardMode();
+    } else {
+      dump.writeSqliteMode();
+    }
+    dump.out.finish();
+    return dump.report.text(snapshot.isStandardMode());
+  }
+
+  private void writeStandardMode() throws IOException, SQLException {
+    PostgresText text = new PostgresText(schema);
+    Sequences sequences = new Sequences(snapshot, schema, out);
+    Tables tables = new Tables(snapshot, schema, text, sequences, out, report);
+    Preamble.write(schema, text, out);
+    sequences.writeDefinitions(tables.all());
+    tables.writeDefinitions();
+    for (DumpedTable table : tables.all()) {
+      rows.write(table);
+    }
+    sequences.writeNextNumbers();
+    writeVirtualTables(Audience.LOCKSTEP);
+    new Indexes(snapshot, text, out, report).write(schema.all(Kind.INDEX), tables);
+    new LateConstraints(snapshot, text, tables, out, report).write();
+    writeCommon(Audience.LOCKSTEP);
+    ViewsAndRoutines views = new ViewsAndRoutines(snapshot, schema, text, out, report);
+    views.write();
+    writeRebuilds(Audience.LOCKSTEP);
+    Comments.write(snapshot, schema, views, out);
+    Triggers.write(schema, views, out, report);
+    out.gap();
+    out.statement(Audience.POSTGRESQL, "COMMIT");
+  }
+
+  /** Definitions stay as they are. The import switches foreign keys off while it loads the rows. */
+  private void writeSqliteMode() throws IOException, SQLException {
+    List<DumpedObject> tables = schema.all(Kind.TABLE, Kind.SEQUENCE);
+    for (DumpedObject table : tables) {
+      out.gap();
+      out.statement(Audience.BOTH, table.stored());
+      rows.write(DumpedTable.read(table, snapshot));
+    }
+    writeVirtualTables(Audience.BOTH);
+    out.gap();
+    for (Counter counter : Sequences.counters(snapshot)) {
+      for (String sql : schema.relation(counter.table()) == null ? List.<String>of() : counter.statements()) {
+        out.statement(Audience.BOTH, sql);
+      }
+    }
+    writeStored(schema.all(Kind.INDEX));
+    writeCommon(Audience.BOTH);
+    writeStored(schema.all(Kind.VIEW));
+    writeRebuilds(Audience.BOTH);
+    writeStored(schema.inOrderOfCreation(Kind.SQLITE_TRIGGER));
+  }
+
+  private void writeStored(List<DumpedObject> objects) throws IOException {
+    for (DumpedObject object : objects) {
+      out.statement(Audience.BOTH, PostgresText.withoutLastComment(object.stored()));
+    }
+  }
+
+  private void writeVirtualTables(Audience audience) throws IOException, SQLException {
+    for (DumpedObject table : schema.all(Kind.VIRTUAL_TABLE)) {
+      out.gap();
+      out.statement(audience, table.stored());
+      rows.writeVirtual(table, audience);
+      report.onlyLockstep("virtual table " + table.name());
+    }
+  }
+
+  private void writeRebuilds(Audience audience) throws IOException, SQLException {
+    for (DumpedObject table : schema.all(Kind.VIRTUAL_TABLE)) {
+      rows.writeRebuild(table, audience);
+    }
+  }
+
+  /** Writes what only Lockstep has, in both SQL modes. */
+  private void writeCommon(Audience audience) throws IOException, SQLException {
+    for (DumpedObject feed : schema.all(Kind.FEED)) {
+      out.statement(audience, feed.feedDefinition());
+      report.onlyLockstep("feed " + feed.name());
+      report.leftOut("the changes in feed " + feed.name());
+    }
+    for (String pragma : List.of("user_version", "application_id")) {
+      String number = snapshot.texts("PRAGMA " + pragma).get(0);
+      if (!number.equals("0")) {
+        out.statement(audience, "PRAGMA " + pragma + " = " + number);
+      }
+    }
+    if (!snapshot.texts("SELECT 1 FROM lockstep.users LIMIT 1").isEmpty()) {
+      report.leftOut("users and their rights");
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package dev.lockstep.cli.dump;
+
+import dev.lockstep.cli.dump.DumpedObject.Kind;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.text.ClientTokens;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.Words;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Prepares the expressions and queries of definitions for PostgreSQL. */
+final class PostgresText {
+  /** The functions that are common in schemas for SQLite, and that PostgreSQL lacks. */
+  private static final Set<String> SQLITES_FUNCTIONS =
+      Set.of(
+          ("datetime group_concat hex ifnull iif instr json_extract json_group_array"
+                  + " json_group_object json_valid julianday printf randomblob strftime total"
+                  + " typeof unixepoch zeroblob")
+              .split(" "));
+
+  /** The names with capitals that PostgreSQL folds, because they were defined without quotes. */
+  private final Set<String> foldedNames = new HashSet<>();
+
+  private final Set<String> routines = new HashSet<>();
+
+  PostgresText(DumpedSchema schema) throws SQLException {
+    for (DumpedObject each : schema.all(Kind.TABLE, Kind.VIEW, Kind.INDEX)) {
+      if (!each.postgresName().equals(each.name())) {
+        foldedNames.add(each.name());
+      }
+      if (each.tree() instanceof Definition.CreateTable table) {
+        table.columns().stream()
+            .filter(column -> !folded(column.span().in(each.written())).equals(column.name()))
+            .forEach(column -> foldedNames.add(column.name()));
+      }
+    }
+    schema.all(Kind.ROUTINE).forEach(each -> routines.add(each.routineView().routineName()));
+  }
+
+  /** Returns the name with which a text begins: in lower case, unless it is in quotes. */
+  static String folded(String sql) {
+    Words words = Words.of(sql);
+    return words.is(0, SqlToken.Type.WORD) ? SqlNames.lower(words.unquoted(0)) : words.unquoted(0);
+  }
+
+  /** Cuts a definition after its last token, since a comment would swallow the semicolon. */
+  static String withoutLastComment(String sql) {
+    Words words = Words.of(sql);
+    return words.text(0, words.size());
+  }
+
+  /** Replaces SQLite's quotes, and comments that begin with two slashes. */
+  String respelled(String sql) {
+    String standard = ClientTokens.withStandardComments(sql);
+    Words words = new Words(standard, ClientTokens.of(standard));
+    return words.replaceEach(
+        i -> {
+          if (!words.is(i, SqlToken.Type.QUOTED) || words.text(i, i + 1).startsWith("\"")) {
+            return null;
+          }
+          String name = words.unquoted(i);
+          return SqlNames.quoted(foldedNames.contains(name) ? SqlNames.lower(name) : name);
+        });
+  }
+
+  /** Returns a function or collation in the text that PostgreSQL is known to lack, or null. */
+  String obstacleIn(String sql) {
+    Words words = new Words(sql, ClientTokens.of(sql));
+    for (int i = 0; i < words.size(); i++) {
+      String word = SqlNames.lower(words.unquoted(i));
+      if (words.is(i, SqlToken.Type.WORD)
+          && words.isSymbol(i + 1, '(')
+          && (SQLITES_FUNCTIONS.contains(word) || word.startsWith("lockstep_"))
+          && !routines.contains(word)) {
+        return word + "()";
+      } else if (i > 0 && words.are(i - 1, "COLLATE") && word.matches("nocase|rtrim|binary")) {
+        return "COLLATE " + SqlNames.upper(word);
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,69 @@
+package dev.lockstep.cli.dump;
+
+import dev.lockstep.cli.dump.DumpedObject.Kind;
+import dev.lockstep.cli.dump.format.Audience;
+import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Writes what tables need: PostgreSQL's settings and extensions, the schema's name, and types. */
+final class Preamble {
+  /** The transaction keeps a dump that fails or is cut off from loading in part. */
+  private static final List<String> SETTINGS =
+      List.of(
+          "SET client_encoding = 'UTF8'",
+          "SET standard_conforming_strings = on",
+          "SET check_function_bodies = off",
+          "SET TIME ZONE 'UTC'",
+          "BEGIN");
+
+  /** What Lockstep has built in, by the extension that PostgreSQL needs for it. */
+  private static final Map<String, String> EXTENSIONS =
+      new TreeMap<>(
+          Map.of(
+              "citext", "citext\\b",
+              "pg_trgm", "(?:word_)?similarity\\s*\\(",
+              "pgcrypto", "(?:digest|hmac|crypt|gen_salt|gen_random_bytes)\\s*\\(",
+              "unaccent", "unaccent\\s*\\(",
+              "uuid-ossp", "uuid_(?:generate_v\\w+|nil|ns_\\w+)\\s*\\("));
+
+  private Preamble() {}
+
+  static void write(DumpedSchema schema, PostgresText text, DumpWriter out) throws IOException {
+    out.gap();
+    for (String sql : SETTINGS) {
+      out.statement(Audience.POSTGRESQL, sql);
+    }
+    List<DumpedObject> objects = schema.all(Kind.values());
+    for (Map.Entry<String, String> extension : EXTENSIONS.entrySet()) {
+      Pattern use = Pattern.compile("(?i)(?:\\b|LOCKSTEP_TEXT_)" + extension.getValue());
+      if (objects.stream().anyMatch(each -> use.matcher(each.written()).find())) {
+        out.statement(
+            Audience.POSTGRESQL,
+            "CREATE EXTENSION IF NOT EXISTS " + SqlNames.quoted(extension.getKey()));
+      }
+    }
+    for (DumpedObject view : schema.all(Kind.SCHEMA_NAME)) {
+      Words words = Words.of(view.stored());
+      String name = SqlNames.quoted(words.unquoted(words.size() - 3));
+      out.statement(Audience.BOTH, "CREATE SCHEMA IF NOT EXISTS " + name);
+      out.statement(Audience.POSTGRESQL, "SET search_path = " + name + ", public");
+    }
+    out.gap();
+    // A domain may be based on an enum.
+    for (String start : List.of("CREATE TYPE", "CREATE DOMAIN")) {
+      for (DumpedObject type : schema.all(Kind.TYPE)) {
+        String definition = UserTypes.definitionIn(type.stored());
+        if (definition.startsWith(start)) {
+          out.statement(Audience.BOTH, text.respelled(definition));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,244 @@
+package dev.lockstep.cli.dump;
+
+import dev.lockstep.cli.dump.format.Audience;
+import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.cli.importer.core.Counter;
+import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Writes the sequences of a database in the standard mode. That of an identity column or a serial
+ * primary key comes with its table. Any other is a statement of its own, as in {@code pg_dump}.
+ */
+final class Sequences {
+  private static final String OWNERS =
+      "SELECT objid, refobjid, refobjsubid FROM pg_depend WHERE deptype IN ('a', 'i')";
+
+  /**
+   * A sequence, with PostgreSQL's name.
+   *
+   * @param isCounter whether it is the AUTOINCREMENT counter of its table
+   * @param identity null unless an identity column owns the sequence
+   */
+  record Sequence(
+      String name,
+      long start,
+      long increment,
+      long next,
+      boolean isCounter,
+      Constraint.Identity identity) {
+    boolean isSerial() {
+      return isCounter && identity == null;
+    }
+
+    boolean comesWithTable() {
+      return isCounter || identity != null;
+    }
+
+    String identityClause() {
+      return "GENERATED %s AS IDENTITY%s"
+          .formatted(
+              identity.generation() == Constraint.Generation.ALWAYS ? "ALWAYS" : "BY DEFAULT",
+              options().isEmpty() ? "" : " (" + options().strip() + ")");
+    }
+
+    String options() {
+      return (start == 1 && increment > 0 ? "" : " START WITH " + start)
+          + (increment == 1 ? "" : " INCREMENT BY " + increment);
+    }
+
+    /** Returns the option that PostgreSQL needs for numbers beyond its usual range, if any. */
+    String range() {
+      if (increment > 0) {
+        return Math.min(start, next) < 1 ? " MINVALUE " + Math.min(start, next) : "";
+      }
+      return Math.max(start, next) > -1 ? " MAXVALUE " + Math.max(start, next) : "";
+    }
+  }
+
+  private record Owner(String table, int position) {}
+
+  private final Snapshot snapshot;
+  private final DumpedSchema schema;
+  private final DumpWriter out;
+  private final Map<String, Sequence> sequences = new TreeMap<>(SqlNames.ORDER);
+  private final Map<Owner, Sequence> owned = new HashMap<>();
+
+  /** The names of the sequences that exist at this point of the script. */
+  private final Set<String> existing = new TreeSet<>(SqlNames.ORDER);
+
+  Sequences(Snapshot snapshot, DumpedSchema schema, DumpWriter out) {
+    this.snapshot = snapshot;
+    this.schema = schema;
+    this.out = out;
+  }
+
+  /** Returns the AUTOINCREMENT counters, in either SQL mode. */
+  static List<Counter> counters(Snapshot snapshot) throws SQLException {
+    return snapshot.texts("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'").isEmpty()
+        ? List.of()
+        : snapshot.list(
+            "SELECT name, CAST(seq AS BIGINT) FROM sqlite_sequence ORDER BY name",
+            row -> new Counter(row.getString(1), row.getLong(2)));
+  }
+
+  /** Returns the column's clause GENERATED AS IDENTITY, or null. */
+  static Constraint.Identity identityOf(DumpedTable.Column column) {
+    return column.written().constraints().stream()
+        .map(Constraint::rule)
+        .filter(Constraint.Identity.class::isInstance)
+        .map(Constraint.Identity.class::cast)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the sequence that a column owns, or null. */
+  Sequence ownedBy(DumpedTable table, DumpedTable.Column column) {
+    return owned.get(new Owner(SqlNames.lower(table.name()), table.columns().indexOf(column) + 1));
+  }
+
+  /** Gives the sequence in a stored default such as {@code nextval('s')} its name in the dump. */
+  String inPostgres(String storedDefault) {
+    Words words = Words.of(storedDefault);
+    Sequence sequence =
+        words.are(0, "nextval") && words.size() == 4
+            ? sequences.get(NextValueFunction.sequence(words.unquoted(2)))
+            : null;
+    return sequence == null ? "(" + storedDefault + ")" : "nextval(" + literal(sequence) + ")";
+  }
+
+  /** Reads all sequences, and writes those that come with no table. */
+  void writeDefinitions(Collection<DumpedTable> tables) throws IOException, SQLException {
+    read(tables);
+    for (Sequence sequence : sequences.values()) {
+      if (!sequence.comesWithTable()) {
+        String create = "CREATE SEQUENCE " + SqlNames.quoted(sequence.name()) + sequence.options();
+        if (sequence.range().isEmpty()) {
+          out.statement(Audience.BOTH, create);
+        } else {
+          out.statement(Audience.POSTGRESQL, create + sequence.range());
+          out.statement(Audience.LOCKSTEP, create);
+        }
+        existing.add(sequence.name());
+      }
+    }
+  }
+
+  private void read(Collection<DumpedTable> tables) throws SQLException {
+    Map<String, Owner> owners = new TreeMap<>(SqlNames.ORDER);
+    snapshot
+        .list(
+            OWNERS,
+            row ->
+                Map.entry(
+                    PostgresText.folded(row.getString(1)),
+                    new Owner(SqlNames.lower(PostgresText.folded(row.getString(2))), row.getInt(3))))
+        .forEach(entry -> owners.put(entry.getKey(), entry.getValue()));
+    Map<String, Long> counters = new TreeMap<>(SqlNames.ORDER);
+    counters(snapshot).forEach(counter -> counters.put(counter.table(), counter.last()));
+    Map<String, DumpedTable> byName = new TreeMap<>(SqlNames.ORDER);
+    tables.forEach(table -> byName.put(table.name(), table));
+    for (Map.Entry<String, Long> each :
+        snapshot.list(
+            "SELECT sequencename, start_value FROM pg_sequences",
+            row -> Map.entry(row.getString(1), row.getLong(2)))) {
+      Owner owner = owners.get(each.getKey());
+      DumpedTable table = owner == null ? null : byName.get(owner.table());
+      DumpedTable.Column column = table == null ? null : table.columns().get(owner.position() - 1);
+      DumpedObject object = schema.relation(each.getKey());
+      Sequence sequence = null;
+      if (object != null && object.kind() == DumpedObject.Kind.SEQUENCE) {
+        sequence = readTable(object, each.getValue(), column == null ? null : identityOf(column));
+      } else if (table != null) {
+        long last = Math.max(counters.getOrDefault(table.name(), 0L), greatestKey(table, column));
+        String usual = usualName(table, column, 0);
+        String name = SqlNames.same(usual, each.getKey()) ? usual : each.getKey();
+        sequence = new Sequence(name, each.getValue(), 1, last + 1, true, identityOf(column));
+      }
+      if (sequence != null) {
+        sequences.put(sequence.name(), sequence);
+        owned.put(owner, sequence);
+      }
+    }
+  }
+
+  private Sequence readTable(DumpedObject table, long start, Constraint.Identity identity)
+      throws SQLException {
+    List<Sequence> rows =
+        snapshot.list(
+            "SELECT increment_by, next_val FROM " + table.quotedName() + " LIMIT 2",
+            row -> new Sequence(table.postgresName(), start, row.getLong(1), row.getLong(2), false, identity));
+    if (rows.size() != 1) {
+      throw new SQLException("the table of sequence " + table.name() + " must have exactly one row");
+    }
+    return rows.get(0);
+  }
+
+  /** An UPDATE can give a row a key beyond the counter, and the next key follows that one. */
+  private long greatestKey(DumpedTable table, DumpedTable.Column key) throws SQLException {
+    return snapshot
+        .list("SELECT max(" + key.quotedName() + ") FROM " + table.quotedName(), row -> row.getLong(1))
+        .get(0);
+  }
+
+  private static String usualName(DumpedTable table, DumpedTable.Column column, int attempt) {
+    return GeneratedNames.of(table.name(), List.of(column.name()), "seq", attempt);
+  }
+
+  /** Gives the sequences of a table that was just created their names and owners. */
+  void writeOwnership(DumpedTable table) throws IOException {
+    for (DumpedTable.Column column : table.columns()) {
+      Sequence sequence = ownedBy(table, column);
+      if (sequence == null) {
+        continue;
+      }
+      String alter = "ALTER SEQUENCE " + SqlNames.quoted(sequence.name());
+      if (!sequence.comesWithTable()) {
+        out.statement(
+            Audience.BOTH, alter + " OWNED BY " + table.quotedName() + "." + column.quotedName());
+        continue;
+      }
+      String given = usualName(table, column, 0);
+      for (int attempt = 1; existing.contains(given); attempt++) {
+        given = usualName(table, column, attempt);
+      }
+      if (!given.equals(sequence.name())) {
+        out.statement(
+            SqlNames.same(given, sequence.name()) ? Audience.POSTGRESQL : Audience.BOTH,
+            "ALTER SEQUENCE %s RENAME TO %s"
+                .formatted(SqlNames.quoted(given), SqlNames.quoted(sequence.name())));
+      }
+      existing.add(sequence.name());
+      if (!sequence.range().isEmpty()) {
+        out.statement(Audience.POSTGRESQL, alter + sequence.range());
+      }
+      if (sequence.isSerial() && sequence.start() != 1) {
+        out.statement(Audience.BOTH, alter + sequence.options());
+      }
+    }
+  }
+
+  void writeNextNumbers() throws IOException {
+    out.gap();
+    for (Sequence sequence : sequences.values()) {
+      out.statement(
+          Audience.BOTH, "SELECT setval(" + literal(sequence) + ", " + sequence.next() + ", false)");
+    }
+  }
+
+  private static String literal(Sequence sequence) {
+    return dev.lockstep.sql.catalog.Sequence.literal(sequence.name());
+  }
+}

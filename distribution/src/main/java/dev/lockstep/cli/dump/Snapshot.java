@@ -1,0 +1,91 @@
+package dev.lockstep.cli.dump;
+
+import dev.lockstep.cli.importer.core.TargetSettings;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+
+/**
+ * The read-only transaction from which a dump reads everything. If its node is lost, the driver
+ * repeats the queries on another node, and fails with 40001 unless they return the same rows.
+ */
+final class Snapshot implements AutoCloseable {
+  /** Converts the current row of a result. */
+  interface Row<T> {
+    T read(ResultSet row) throws SQLException;
+  }
+
+  private final Connection connection;
+  private final boolean isStandardMode;
+
+  private Snapshot(Connection connection, boolean isStandardMode) {
+    this.connection = connection;
+    this.isStandardMode = isStandardMode;
+  }
+
+  /** Connects. In the standard mode, values then have PostgreSQL's spelling, in UTC. */
+  static Snapshot open(String url, Properties login) throws SQLException {
+    boolean isStandardMode;
+    try (Connection probe = DriverManager.getConnection(url, login)) {
+      isStandardMode = TargetSettings.of(probe).isStandardMode();
+    }
+    Properties properties = new Properties();
+    properties.putAll(login);
+    properties.setProperty("isolation", "serializable");
+    properties.setProperty("readOnly", "true");
+    properties.setProperty("transactionTimeout", "1440m");
+    if (isStandardMode) {
+      properties.setProperty("dialect", "postgresql");
+      properties.setProperty("options", "-c TimeZone=UTC");
+    }
+    Connection connection = DriverManager.getConnection(url, properties);
+    try {
+      connection.setAutoCommit(false);
+      return new Snapshot(connection, isStandardMode);
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  boolean isStandardMode() {
+    return isStandardMode;
+  }
+
+  /** Returns all rows of a small result. */
+  <T> List<T> list(String sql, Row<T> row, String... parameters) throws SQLException {
+    try (PreparedStatement query = connection.prepareStatement(sql)) {
+      for (int i = 0; i < parameters.length; i++) {
+        query.setString(i + 1, parameters[i]);
+      }
+      List<T> all = new ArrayList<>();
+      try (ResultSet rows = query.executeQuery()) {
+        while (rows.next()) {
+          all.add(row.read(rows));
+        }
+      }
+      return all;
+    }
+  }
+
+  /** Returns the first column of a small result. */
+  List<String> texts(String sql, String... parameters) throws SQLException {
+    return list(sql, row -> row.getString(1), parameters);
+  }
+
+  /** Returns a statement for a large result, which the caller closes. */
+  Statement statement() throws SQLException {
+    return connection.createStatement();
+  }
+
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}

@@ -1,0 +1,152 @@
+package dev.lockstep.cli.dump;
+
+import dev.lockstep.cli.dump.DumpedObject.Kind;
+import dev.lockstep.cli.dump.format.Audience;
+import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.cli.dump.format.RoutineSignature;
+import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.UnquotedNames;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Writes the views and routines, each after those that it uses. */
+final class ViewsAndRoutines {
+  private final Snapshot snapshot;
+  private final DumpedSchema schema;
+  private final Dependencies dependencies;
+  private final PostgresText text;
+  private final DumpWriter out;
+  private final DumpReport report;
+  private final Set<DumpedObject> visited = new HashSet<>();
+
+  /** Who gets each object that is in the dump. */
+  private final Map<DumpedObject, Audience> audiences = new HashMap<>();
+
+  ViewsAndRoutines(
+      Snapshot snapshot, DumpedSchema schema, PostgresText text, DumpWriter out, DumpReport report) {
+    this.snapshot = snapshot;
+    this.schema = schema;
+    this.dependencies = new Dependencies(schema);
+    this.text = text;
+    this.out = out;
+    this.report = report;
+  }
+
+  /** Returns who gets a view or routine, or null if it is left out. Call {@link #write} first. */
+  Audience audienceOf(DumpedObject object) {
+    return audiences.get(object);
+  }
+
+  void write() throws IOException, SQLException {
+    for (DumpedObject object : schema.all(Kind.VIEW, Kind.ROUTINE)) {
+      write(object);
+    }
+  }
+
+  private void write(DumpedObject object) throws IOException, SQLException {
+    if (!visited.add(object)) {
+      return;
+    }
+    String obstacle = null;
+    for (DumpedObject used : dependencies.of(object)) {
+      if (used.kind() == Kind.VIEW || used.kind() == Kind.ROUTINE) {
+        write(used);
+      }
+      if (used.kind() == Kind.FEED
+          || used.kind() == Kind.VIRTUAL_TABLE
+          || audiences.get(used) == Audience.LOCKSTEP) {
+        obstacle = nameOf(used);
+      }
+    }
+    if (object.kind() == Kind.VIEW) {
+      writeView(object, obstacle);
+    } else {
+      writeRoutine(object, obstacle);
+    }
+  }
+
+  private void writeView(DumpedObject view, String usedObstacle) throws IOException, SQLException {
+    List<String> columns = columnsOf(view);
+    if (columns.isEmpty()) {
+      return;
+    }
+    Definition.CreateView tree = (Definition.CreateView) view.tree();
+    String query = tree.query().span().in(view.written());
+    Words words = Words.of(view.written());
+    int open = tree.head().name().span().endToken(words.tokens());
+    String rest =
+        (tree.columns().isEmpty() ? "" : " " + words.text(open, words.close(open) + 1))
+            + " AS "
+            + query;
+    String sql = "CREATE VIEW " + view.quotedName() + text.respelled(rest);
+    out.gap();
+    Audience audience =
+        choose(view, "view", usedObstacle == null ? text.obstacleIn(query) : usedObstacle);
+    if (hasNamesOfSqlite(view, columns)) {
+      if (audience == Audience.BOTH) {
+        out.statement(Audience.POSTGRESQL, sql);
+      }
+      String name = view.name().equals(view.postgresName()) ? view.quotedName() : view.name();
+      out.statement(Audience.LOCKSTEP_WITHOUT_DIALECT, "CREATE VIEW " + name + rest);
+    } else {
+      out.statement(audience, sql);
+    }
+  }
+
+  /** Returns no columns for a view that has lost a table, and reports it. */
+  private List<String> columnsOf(DumpedObject view) throws SQLException {
+    try {
+      return snapshot.texts("SELECT name FROM pragma_table_info(?) ORDER BY cid", view.name());
+    } catch (SQLException e) {
+      if (!Set.of("42P01", "42703", "42883").contains(String.valueOf(e.getSQLState()))) {
+        throw e;
+      }
+      report.leftOut("view " + view.name() + ", which is invalid: " + e.getMessage());
+      return List.of();
+    }
+  }
+
+  /** Whether the dialect would give the view or its columns other names than they have. */
+  private static boolean hasNamesOfSqlite(DumpedObject view, List<String> columns) {
+    String sql = view.written();
+    String folded = UnquotedNames.folded(sql);
+    return !view.name().equals(view.postgresName())
+        || columns.stream()
+            .filter(name -> sql.contains(name) && !sql.contains(SqlNames.quoted(name)))
+            .anyMatch(name -> !folded.contains(name) || !name.matches("(?U)[\\w$]+"));
+  }
+
+  private void writeRoutine(DumpedObject object, String obstacle) throws IOException {
+    RoutineView view = object.routineView();
+    String signature = RoutineSignature.of(view.routine());
+    out.gap();
+    Audience audience = choose(object, "routine", obstacle);
+    out.statement(audience, view.definition());
+    if (view.comment() != null) {
+      out.statement(audience, "COMMENT ON " + signature + " IS " + Words.string(view.comment()));
+    }
+    if (!view.isEnabled()) {
+      out.statement(audience, "REVOKE EXECUTE ON " + signature + " FROM PUBLIC");
+    }
+  }
+
+  private Audience choose(DumpedObject object, String noun, String obstacle) {
+    if (obstacle != null) {
+      report.onlyLockstep(noun + " " + nameOf(object) + ", which uses " + obstacle);
+    }
+    audiences.put(object, obstacle == null ? Audience.BOTH : Audience.LOCKSTEP);
+    return audiences.get(object);
+  }
+
+  private static String nameOf(DumpedObject object) {
+    return object.kind() == Kind.ROUTINE ? object.routineView().routineName() : object.name();
+  }
+}
