@@ -27,7 +27,9 @@ final class Comments {
     for (Comment comment :
         snapshot.list(
             COMMENTS,
-            row -> new Comment(PostgresText.folded(row.getString(1)), row.getString(2), row.getString(3)))) {
+            row ->
+                new Comment(
+                    PostgresText.folded(row.getString(1)), row.getString(2), row.getString(3)))) {
       DumpedObject relation = schema.relation(comment.relation());
       if (relation == null) {
         continue;

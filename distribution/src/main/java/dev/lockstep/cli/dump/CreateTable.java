@@ -1,6 +1,7 @@
 package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.dump.DumpedTable.Column;
+import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
@@ -8,8 +9,8 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -143,7 +144,7 @@ final class CreateTable {
     if (obstacle != null && clause.kind() == TableModel.Kind.GENERATED) {
       report.refused("generated column " + place + ", which uses " + obstacle);
     } else if (obstacle != null) {
-      report.onlyLockstep(asWritten.replaceAll("\\s+", " ") + " of " + place);
+      report.onlyLockstep(ImportReport.shortened(asWritten) + " of " + place);
       if (clause.kind() != TableModel.Kind.PRIMARY_KEY && clause.kind() != TableModel.Kind.UNIQUE) {
         return "";
       }

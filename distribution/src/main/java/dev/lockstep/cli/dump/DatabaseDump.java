@@ -77,7 +77,8 @@ final class DatabaseDump {
     writeVirtualTables(Audience.BOTH);
     out.gap();
     for (Counter counter : Sequences.counters(snapshot)) {
-      for (String sql : schema.relation(counter.table()) == null ? List.<String>of() : counter.statements()) {
+      for (String sql :
+          schema.relation(counter.table()) == null ? List.<String>of() : counter.statements()) {
         out.statement(Audience.BOTH, sql);
       }
     }

@@ -95,7 +95,8 @@ final class Dependencies {
           || (isInFrom && words.isSymbol(i - 1, ','))
           || words.isSymbol(i + 1, '%')
           || (words.isSymbol(i + 1, '.') && words.isSymbol(i + 3, '%'))) {
-        relations.add(words.unquoted(words.isSymbol(i + 1, '.') && !words.isSymbol(i + 3, '%') ? i + 2 : i));
+        relations.add(
+            words.unquoted(words.isSymbol(i + 1, '.') && !words.isSymbol(i + 3, '%') ? i + 2 : i));
       }
     }
   }

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.cli.login.LoginFlags;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.ProgressLine;
 import dev.lockstep.server.disk.AtomicFile;
+import dev.lockstep.sql.error.SqlState;
 import java.io.BufferedWriter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -181,7 +181,9 @@ public final class DumpCommand implements Callable<Integer> {
 
   private static String advice(Exception failure) {
     if (has(failure, SqlState.INSUFFICIENT_PRIVILEGE)) {
-      return "\nA dump needs the right to read every table and sequence: GRANT SELECT ON ALL TABLES.";
+      return "\n"
+                 + "A dump needs the right to read every table and sequence: GRANT SELECT ON ALL"
+                 + " TABLES.";
     } else if (has(failure, SqlState.TRANSACTION_TIMEOUT)) {
       return "\nA dump is one transaction. Raise transaction-total-millis-max of the nodes.";
     }

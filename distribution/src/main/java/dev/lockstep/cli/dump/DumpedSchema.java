@@ -30,14 +30,18 @@ final class DumpedSchema {
   DumpedSchema(Snapshot snapshot, DumpReport report) throws SQLException {
     Set<String> shadows = new TreeSet<>(SqlNames.ORDER);
     shadows.addAll(snapshot.texts(SHADOW_TABLES));
-    List<String> stored = snapshot.list(OBJECTS.formatted("stored_schema"), row -> row.getString(4));
+    List<String> stored =
+        snapshot.list(OBJECTS.formatted("stored_schema"), row -> row.getString(4));
     List<List<String>> written =
         snapshot.list(
             OBJECTS.formatted("written_schema"),
             row -> List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4)));
     for (int i = 0; i < written.size(); i++) {
       List<String> row = written.get(i);
-      add(DumpedObject.of(row.get(0), row.get(1), row.get(2), row.get(3), stored.get(i)), shadows, report);
+      add(
+          DumpedObject.of(row.get(0), row.get(1), row.get(2), row.get(3), stored.get(i)),
+          shadows,
+          report);
     }
   }
 

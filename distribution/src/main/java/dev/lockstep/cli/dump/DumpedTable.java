@@ -34,7 +34,9 @@ record DumpedTable(String name, TableModel written, TableModel stored, List<Colu
     List<Stored> stored =
         snapshot.list(
             COLUMNS,
-            row -> new Stored(row.getString(1), row.getInt(2) != 0, row.getString(3), row.getInt(4) != 0),
+            row ->
+                new Stored(
+                    row.getString(1), row.getInt(2) != 0, row.getString(3), row.getInt(4) != 0),
             object.name());
     List<Column> columns = new ArrayList<>();
     for (Definition.Column column : written.columns()) {

@@ -53,7 +53,10 @@ final class Indexes {
                   .formatted(table.quotedName(), index.quotedName(), table.list(columnsOf(tree)))
               : "CREATE %sINDEX %s ON %s %s"
                   .formatted(
-                      tree.unique() ? "UNIQUE " : "", index.quotedName(), table.quotedName(), keys));
+                      tree.unique() ? "UNIQUE " : "",
+                      index.quotedName(),
+                      table.quotedName(),
+                      keys));
     }
   }
 

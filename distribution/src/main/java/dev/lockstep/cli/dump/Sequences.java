@@ -144,7 +144,8 @@ final class Sequences {
             row ->
                 Map.entry(
                     PostgresText.folded(row.getString(1)),
-                    new Owner(SqlNames.lower(PostgresText.folded(row.getString(2))), row.getInt(3))))
+                    new Owner(
+                        SqlNames.lower(PostgresText.folded(row.getString(2))), row.getInt(3))))
         .forEach(entry -> owners.put(entry.getKey(), entry.getValue()));
     Map<String, Long> counters = new TreeMap<>(SqlNames.ORDER);
     counters(snapshot).forEach(counter -> counters.put(counter.table(), counter.last()));
@@ -179,9 +180,12 @@ final class Sequences {
     List<Sequence> rows =
         snapshot.list(
             "SELECT increment_by, next_val FROM " + table.quotedName() + " LIMIT 2",
-            row -> new Sequence(table.postgresName(), start, row.getLong(1), row.getLong(2), false, identity));
+            row ->
+                new Sequence(
+                    table.postgresName(), start, row.getLong(1), row.getLong(2), false, identity));
     if (rows.size() != 1) {
-      throw new SQLException("the table of sequence " + table.name() + " must have exactly one row");
+      throw new SQLException(
+          "the table of sequence " + table.name() + " must have exactly one row");
     }
     return rows.get(0);
   }
@@ -189,7 +193,9 @@ final class Sequences {
   /** An UPDATE can give a row a key beyond the counter, and the next key follows that one. */
   private long greatestKey(DumpedTable table, DumpedTable.Column key) throws SQLException {
     return snapshot
-        .list("SELECT max(" + key.quotedName() + ") FROM " + table.quotedName(), row -> row.getLong(1))
+        .list(
+            "SELECT max(" + key.quotedName() + ") FROM " + table.quotedName(),
+            row -> row.getLong(1))
         .get(0);
   }
 
@@ -234,7 +240,8 @@ final class Sequences {
     out.gap();
     for (Sequence sequence : sequences.values()) {
       out.statement(
-          Audience.BOTH, "SELECT setval(" + literal(sequence) + ", " + sequence.next() + ", false)");
+          Audience.BOTH,
+          "SELECT setval(" + literal(sequence) + ", " + sequence.next() + ", false)");
     }
   }
 

@@ -85,7 +85,8 @@ final class TableRows {
   private void copy(String table, List<Column> columns, Audience audience)
       throws IOException, SQLException {
     String name = SqlNames.quoted(table);
-    out.beginRows(audience, name, columns.stream().map(each -> SqlNames.quoted(each.name())).toList());
+    out.beginRows(
+        audience, name, columns.stream().map(each -> SqlNames.quoted(each.name())).toList());
     String selected = columns.stream().map(this::selected).collect(Collectors.joining(", "));
     ValueCheck check = new ValueCheck(table, report);
     long count = 0;

@@ -55,7 +55,8 @@ final class Tables {
 
   void writeDefinitions() throws IOException, SQLException {
     for (DumpedTable table : tables.values()) {
-      CreateTable create = new CreateTable(table, hasWideKey(table), types, text, sequences, report);
+      CreateTable create =
+          new CreateTable(table, hasWideKey(table), types, text, sequences, report);
       String forLockstep = create.sql(false);
       String forPostgres = create.sql(true);
       out.gap();

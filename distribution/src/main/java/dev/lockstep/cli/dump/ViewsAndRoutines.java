@@ -31,7 +31,11 @@ final class ViewsAndRoutines {
   private final Map<DumpedObject, Audience> audiences = new HashMap<>();
 
   ViewsAndRoutines(
-      Snapshot snapshot, DumpedSchema schema, PostgresText text, DumpWriter out, DumpReport report) {
+      Snapshot snapshot,
+      DumpedSchema schema,
+      PostgresText text,
+      DumpWriter out,
+      DumpReport report) {
     this.snapshot = snapshot;
     this.schema = schema;
     this.dependencies = new Dependencies(schema);

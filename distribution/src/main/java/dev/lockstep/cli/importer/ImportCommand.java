@@ -47,7 +47,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description = {
-      "Imports a SQLite file, a script of 'lockstep dump', pg_dump, mysqldump or sqlite3, or a CSV file.",
+      "Imports a SQLite file, a script of 'lockstep dump', pg_dump, mysqldump or sqlite3, or a CSV"
+          + " file.",
       "",
       "With --data, --cluster, --node and --address, a SQLite file becomes the database of a new"
           + " cluster. That is the fastest way. Without them, everything goes through the log of a"

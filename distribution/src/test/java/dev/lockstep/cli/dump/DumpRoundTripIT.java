@@ -213,10 +213,12 @@ final class DumpRoundTripIT {
     assertThat(failedImport(dump.replace(commit, "CREATE TABLE mine (m INT);\n" + commit), target))
         .containsPattern("failing.sql:\\d+:1: .*mine.*; nothing was imported");
     assertThat(failedImport(dump.substring(0, dump.indexOf(commit)), target)).contains("cut off");
-    assertThat(failedImport(dump.replace("format 1", "format 2"), target)).contains("later version");
+    assertThat(failedImport(dump.replace("format 1", "format 2"), target))
+        .contains("later version");
     assertThat(failedImport(dump, cluster.jdbcUrl())).contains("add sqlMode=standard");
 
-    assertThat(answers(target, schema + "; SELECT * FROM mine")).containsExactly("name=mine", "n=1");
+    assertThat(answers(target, schema + "; SELECT * FROM mine"))
+        .containsExactly("name=mine", "n=1");
   }
 
   @Test
@@ -235,7 +237,8 @@ final class DumpRoundTripIT {
       String admin = url + "&user=admin&password=admin-password";
       String reader = url + "&user=reader&password=reader-password";
       execute(
-          admin, "CREATE USER reader PASSWORD 'reader-password'; GRANT SELECT ON open, ticket TO reader");
+          admin,
+          "CREATE USER reader PASSWORD 'reader-password'; GRANT SELECT ON open, ticket TO reader");
       String file = directory.resolve("shop.sql").toString();
 
       Run refused = run("dump", reader, file);
@@ -257,7 +260,8 @@ final class DumpRoundTripIT {
     execute(url, "CREATE TABLE a (n INT); CREATE TABLE b (n INT); INSERT INTO b VALUES (1)");
     String before = dump(url);
 
-    String during = dumpWhile(url, "COPY \"a\"", () -> answers(url, "INSERT INTO a VALUES (2); DROP TABLE b"));
+    String during =
+        dumpWhile(url, "COPY \"a\"", () -> answers(url, "INSERT INTO a VALUES (2); DROP TABLE b"));
 
     assertThat(during).isEqualTo(before).isNotEqualTo(dump(url));
   }
@@ -399,7 +403,8 @@ final class DumpRoundTripIT {
   }
 
   private String failedImport(String dump, String url) throws IOException {
-    Run run = run("import", Files.writeString(directory.resolve("failing.sql"), dump).toString(), url);
+    Run run =
+        run("import", Files.writeString(directory.resolve("failing.sql"), dump).toString(), url);
     assertThat(run.exitCode()).isEqualTo(1);
     return run.err();
   }

@@ -7,7 +7,9 @@ public enum Audience {
   BOTH,
   POSTGRESQL,
   LOCKSTEP,
-  /** Lockstep, on a connection without {@code dialect=postgresql}, which keeps capitals in names. */
+  /**
+   * Lockstep, on a connection without {@code dialect=postgresql}, which keeps capitals in names.
+   */
   LOCKSTEP_WITHOUT_DIALECT;
 
   /** Returns the name of the {@code psql} variable that says whether the statement runs. */

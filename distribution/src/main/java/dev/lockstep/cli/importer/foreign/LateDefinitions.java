@@ -64,7 +64,10 @@ final class LateDefinitions {
         // SQLite looks for the functions of a default or check only when it compiles an INSERT.
         execute(
             List.of(
-                sql, "EXPLAIN INSERT INTO " + addition.table().quotedName() + " DEFAULT VALUES"));
+                sql,
+                "EXPLAIN QUERY PLAN INSERT INTO "
+                    + addition.table().quotedName()
+                    + " DEFAULT VALUES"));
       } catch (NotImportable e) {
         context.report().leftOut(addition.description() + ": " + e.getMessage());
       }
@@ -112,7 +115,7 @@ final class LateDefinitions {
     }
     statements.add(writer.write(name));
     // SQLite looks for the columns and functions of a view only when the view is read.
-    statements.add("EXPLAIN SELECT * FROM " + ImportSql.quoted(name));
+    statements.add("EXPLAIN QUERY PLAN SELECT * FROM " + ImportSql.quoted(name));
     execute(statements);
     imported.put(view.name(), new ViewWriter.Imported(name, writer.substituted));
     if (!name.equals(view.name().name())) {

@@ -41,6 +41,8 @@ final class CreatedObjects {
 
   /** Drops the objects, and returns the end of the message that says what is left. */
   String dropAll(Connection connection) {
+    // Clear the interrupt flag temporarily, so that the cleanup also works after Ctrl-C.
+    boolean interrupted = Thread.interrupted();
     try {
       while (!drops.isEmpty()) {
         OwnDumpImport.execute(connection, drops.peek());
@@ -50,6 +52,10 @@ final class CreatedObjects {
     } catch (SQLException e) {
       return "\nThe import could not be undone: %s\nTo undo it, run:\n  PRAGMA foreign_keys = OFF;\n  %s;"
           .formatted(e.getMessage(), String.join(";\n  ", drops));
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }

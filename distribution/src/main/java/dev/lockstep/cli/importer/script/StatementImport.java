@@ -86,7 +86,12 @@ public final class StatementImport implements Import {
    *
    * @param fromLine the line at which to start; earlier statements are skipped
    */
-  public StatementImport(Path file, ImportOptions options, DumpFlags flags, long fromLine, DialectConnection withDialect) {
+  public StatementImport(
+      Path file,
+      ImportOptions options,
+      DumpFlags flags,
+      long fromLine,
+      DialectConnection withDialect) {
     this.file = file;
     this.options = options;
     this.flags = flags;

@@ -38,7 +38,8 @@ public record SchemaObject(String type, String name, String table, String sql, S
   private static final Set<String> MIRRORS =
       Set.of("fts5vocab", "fts4aux", "fts3tokenize", "dbstat");
 
-  public static SchemaObject of(String type, String name, String table, String sql) throws SQLException {
+  public static SchemaObject of(String type, String name, String table, String sql)
+      throws SQLException {
     StatementTree tree = SqlParser.tryParse(sql);
     if (tree == null) {
       throw new SQLException("cannot read the definition of " + type + " " + name);

@@ -74,7 +74,15 @@ public final class PostgresServer implements AutoCloseable {
   public void psql(String database, Path script) throws IOException {
     Path copy = Files.write(directory.resolve("script.sql"), Files.readAllBytes(script));
     Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--"));
-    run("psql", "-Xq", "-vON_ERROR_STOP=1", "-h127.0.0.1", "-p" + port, "-Utest", "-fscript.sql", database);
+    run(
+        "psql",
+        "-Xq",
+        "-vON_ERROR_STOP=1",
+        "-h127.0.0.1",
+        "-p" + port,
+        "-Utest",
+        "-fscript.sql",
+        database);
   }
 
   @Override
