@@ -60,9 +60,11 @@ record ComparisonBinder(ExpressionBinder expressions) {
     return comparison;
   }
 
-  /** Released programs get the result of {@code x > ALL (…)} as the integer 0 or 1. */
-  private static SqlType typeOf(Expression node) {
-    return isQuantified(node) && !isMembership(node) ? NumberTypes.of(1L) : SqlType.BOOLEAN;
+  /** Without the dialect, released programs get {@code x > ALL (…)} as the integer 0 or 1. */
+  private SqlType typeOf(Expression node) {
+    return isQuantified(node) && !isMembership(node) && !expressions.site().dialect().isPostgresql()
+        ? NumberTypes.of(1L)
+        : SqlType.BOOLEAN;
   }
 
   private static boolean isMembership(Expression node) {
