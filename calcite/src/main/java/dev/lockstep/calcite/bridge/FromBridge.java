@@ -84,7 +84,24 @@ final class FromBridge {
     } else if (words.contains("CROSS")) {
       return JoinType.CROSS;
     }
-    return words.isEmpty() && !hasCondition(join) ? JoinType.COMMA : JoinType.INNER;
+    return words.isEmpty() && !hasCondition(join) && !needsParentheses(join)
+        ? JoinType.COMMA
+        : JoinType.INNER;
+  }
+
+  /**
+   * Whether the entry is a group of joins that must not see the sources before it. After a comma,
+   * Calcite would leave out its parentheses, and SQLite would then join from left to right.
+   */
+  private static boolean needsParentheses(Join join) {
+    return join.source() instanceof QueryTree.Nested group
+        && group.joins().stream()
+            .anyMatch(
+                each ->
+                    each.isRightOuter()
+                        || each.natural()
+                        || !each.using().isEmpty()
+                        || needsParentheses(each));
   }
 
   private static boolean hasCondition(Join join) {
