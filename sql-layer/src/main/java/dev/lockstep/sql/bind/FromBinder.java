@@ -21,6 +21,7 @@ import dev.lockstep.sql.type.CommonTypes;
 import dev.lockstep.sql.type.Site;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -58,13 +59,53 @@ final class FromBinder {
       throws StatementException, SQLException {
     List<BoundJoin> bound = new ArrayList<>();
     boolean hasRightJoin = from.stream().anyMatch(Join::isRightOuter);
+    Site site = queries.expressions().site();
+    int start = 0;
     for (Join join : from) {
-      bound.add(join(join, hasRightJoin || join.isLeftOuter(), into));
+      if (join.words().isEmpty()) {
+        start = into.slots(null).size();
+      }
+      BoundJoin entry = join(join, hasRightJoin || join.isLeftOuter(), into);
+      bound.add(entry);
+      if (!entry.merged().isEmpty() && !site.isStored() && site.dialect().isPostgresql()) {
+        arrange(entry, start, into);
+      }
       if (join.on() != null) {
         pending.add(join.on());
       }
     }
     return bound;
+  }
+
+  /**
+   * Gives the columns of USING or NATURAL their places in PostgreSQL. SQLite leaves them where the
+   * left table has them, and also seeks them before a comma.
+   *
+   * @param start the index of the first column after the last comma
+   */
+  private void arrange(BoundJoin join, int start, Scope into) throws StatementException {
+    List<Scope.Slot> all = into.slots(null);
+    List<Scope.Slot> merged = new ArrayList<>();
+    for (BoundJoin.Match match : join.merged()) {
+      String name = match.left().name();
+      Scope.Slot slot = Objects.requireNonNull(into.slot(null, name));
+      if (all.indexOf(slot) < start) {
+        throw queries
+            .expressions()
+            .located(
+                Refusal.unsupported(
+                    "USING and NATURAL cannot join on "
+                        + name
+                        + ", because a table before the comma has such a column too; write ON"),
+                join.tree().span());
+      } else if (!merged.contains(slot)) {
+        merged.add(slot);
+      }
+    }
+    if (join.tree().natural()) {
+      merged.sort(Comparator.comparingInt(all::indexOf));
+    }
+    into.moveToFront(merged, start);
   }
 
   /** The rows of an entry. */

@@ -12,10 +12,13 @@ import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Binds the list of a SELECT, of a row of VALUES, or of RETURNING. */
 record ResultBinder(QueryBinder queries, Scope scope) {
@@ -35,7 +38,11 @@ record ResultBinder(QueryBinder queries, Scope scope) {
       Expression node = output.expression();
       if (node.form() == Form.STAR) {
         complete &= scope.isComplete(node.qualifier());
-        items.add(new Results.Item(output, star(node, columns), ""));
+        List<Bound> references = star(node, columns);
+        if (scope.listsStars()) {
+          requireNames(node, references);
+        }
+        items.add(new Results.Item(output, references, "", scope.listsStars()));
         continue;
       }
       // A column that only ties a subquery to the present row need not be grouped.
@@ -76,7 +83,9 @@ record ResultBinder(QueryBinder queries, Scope scope) {
       Relation.Column column = slot.column();
       if (!column.hidden()) {
         boolean needsTable =
-            table == null && scope.sources().size() > 1 && scope.isAmbiguous(null, column.name());
+            table == null
+                && scope.sources().size() > 1
+                && (scope.listsStars() || scope.isAmbiguous(null, column.name()));
         String qualifier = needsTable ? slot.source().alias() : table;
         boolean notNull = scope.isNotNull(table, column);
         references.add(
@@ -92,6 +101,27 @@ record ResultBinder(QueryBinder queries, Scope scope) {
       }
     }
     return references;
+  }
+
+  /** Refuses a star that no list of names can replace. */
+  private void requireNames(Expression star, List<Bound> references) throws StatementException {
+    Set<String> names = new HashSet<>();
+    boolean hasNames = scope.isComplete(star.qualifier());
+    for (Bound column : references) {
+      String table = column.syntax().qualifier();
+      hasNames &=
+          names.add(SqlNames.lower(table + "." + column.name()))
+              && (table != null || !scope.isAmbiguous(null, column.name()));
+    }
+    if (!hasNames) {
+      throw queries
+          .expressions()
+          .located(
+              Refusal.unsupported(
+                  "beside USING or NATURAL, * needs columns whose names tell them apart; list the"
+                      + " columns, or write ON"),
+              star.span());
+    }
   }
 
   /** Refuses a result such as {@code tags [1]}, in which SQLite takes {@code [1]} for an alias. */

@@ -33,6 +33,7 @@ final class Scope {
 
   private boolean hasGroupingSets;
   private boolean complete = true;
+  private boolean listsStars;
   private Source results = new Source(null, Relation.UNKNOWN);
   private @Nullable Expression where;
 
@@ -77,6 +78,7 @@ final class Scope {
     }
     sources.add(group);
     complete &= nested.complete;
+    listsStars |= nested.listsStars;
     for (int i = 0; i < nested.slots.size(); i++) {
       Source source = nullable.getOrDefault(nested.slots.get(i).source(), group);
       addSlot(source, group.relation().columns().get(i), merged);
@@ -92,6 +94,25 @@ final class Scope {
   /** Changes the type or the source of a column that a join merges. */
   void replace(Slot old, Slot merged) {
     slots.set(slots.indexOf(old), merged);
+  }
+
+  /**
+   * Moves the columns that a join has merged to the front of that join, where PostgreSQL has them.
+   *
+   * @param start the index of the join's first column among the {@link #slots}
+   */
+  void moveToFront(List<Slot> merged, int start) {
+    List<Slot> join = slots.subList(start, slots.size());
+    if (!join.subList(0, merged.size()).equals(merged)) {
+      merged.forEach(join::remove);
+      join.addAll(0, merged);
+      listsStars = true;
+    }
+  }
+
+  /** Whether a star must become a list, because SQLite has the columns in another order. */
+  boolean listsStars() {
+    return listsStars;
   }
 
   /** Lets the later clauses use the labels of the results. */

@@ -220,6 +220,10 @@ final class ExpressionLowering {
       return Words.name(table) + "." + Words.name(node.name());
     }
     String sql = node.syntax().span().in(node.source());
+    if (sql.endsWith("*")) {
+      // A column of a star has no text of its own.
+      return ResultList.columnOfStar(node).sql();
+    }
     return node.syntax().qualifier() == null && sql.startsWith("\"") && !context.site().isTable()
         ? "`" + node.name().replace("`", "``") + "`"
         : sql;

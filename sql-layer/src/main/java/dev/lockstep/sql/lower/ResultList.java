@@ -42,7 +42,7 @@ final class ResultList {
     queries.context().setComputesResults(false);
   }
 
-  private static Operand columnOfStar(Bound column) {
+  static Operand columnOfStar(Bound column) {
     String table = column.syntax().qualifier();
     String sql = (table == null ? "" : Words.name(table) + ".") + Words.name(column.name());
     return new Operand(column, sql, column.type(), null, column.column(), null, null);
@@ -68,7 +68,7 @@ final class ResultList {
         String sql = own.get(0).sql();
         boolean needsAlias = keepsLabels && item.tree().alias() == null && !hasItsLabel(item, sql);
         text.replace(span, needsAlias ? sql + " AS " + SqlNames.quoted(item.label()) : sql);
-      } else if (hasChanged(item, own)) {
+      } else if (item.isListed() || hasChanged(item, own)) {
         StringJoiner list = new StringJoiner(", ");
         for (int i = 0; i < own.size(); i++) {
           list.add(own.get(i).sql() + " AS " + Words.name(item.values().get(i).name()));

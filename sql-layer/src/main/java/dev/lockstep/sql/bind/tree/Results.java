@@ -12,8 +12,14 @@ public record Results(List<Item> items, Relation relation) {
    *
    * @param values the entry's value, or a reference to each column of {@code *}
    * @param label the name of the result; empty for {@code *} and in VALUES
+   * @param isListed whether a star must be written as a list, since SQLite would expand it
+   *     otherwise
    */
-  public record Item(Output tree, List<Bound> values, String label) {
+  public record Item(Output tree, List<Bound> values, String label, boolean isListed) {
+    public Item(Output tree, List<Bound> values, String label) {
+      this(tree, values, label, false);
+    }
+
     public boolean isStar() {
       return tree.expression().form() == Form.STAR;
     }
