@@ -66,6 +66,7 @@ public final class LockstepExtension
   private final List<Connection> connections = new ArrayList<>();
   private boolean keepsData;
   private boolean standardMode;
+  private String urlProperties = "";
   private UnaryOperator<NodeConfig> settings = UnaryOperator.identity();
 
   /** The nesting depth of the test classes that are running. */
@@ -73,7 +74,7 @@ public final class LockstepExtension
 
   private Path directory;
   private LocalCluster cluster;
-  private LockstepDataSource dataSource;
+  private DataSource dataSource;
 
   /** Creates the tables and rows that every test starts with. */
   @FunctionalInterface
@@ -123,6 +124,15 @@ public final class LockstepExtension
   }
 
   /**
+   * Gives all URLs and connections the property {@code dialect=postgresql}. That includes the
+   * standard mode. Append further properties to a URL with {@code &}.
+   */
+  public LockstepExtension withPostgresDialect() {
+    urlProperties = "?dialect=postgresql";
+    return inStandardMode();
+  }
+
+  /**
    * Sets how long followers wait without hearing from the leader before they start an election. A
    * longer timeout avoids needless elections on a busy machine.
    */
@@ -134,12 +144,12 @@ public final class LockstepExtension
 
   /** A URL with the addresses of all nodes. */
   public String jdbcUrl() {
-    return started().jdbcUrl();
+    return started().jdbcUrl() + urlProperties;
   }
 
   /** A URL of the named database, with the addresses of all nodes. */
   public String jdbcUrlOf(String database) {
-    return started().jdbcUrlOf(database);
+    return started().jdbcUrlOf(database) + urlProperties;
   }
 
   /** Returns an unpooled data source. Wrap it in a pool if your application uses one. */
@@ -150,8 +160,12 @@ public final class LockstepExtension
 
   /** Returns an unpooled data source for the named database. */
   public DataSource dataSourceOf(String database) {
+    return dataSourceAt(jdbcUrlOf(database));
+  }
+
+  private static DataSource dataSourceAt(String url) {
     LockstepDataSource source = new LockstepDataSource();
-    source.setUrl(jdbcUrlOf(database));
+    source.setUrl(url);
     return source;
   }
 
@@ -205,8 +219,7 @@ public final class LockstepExtension
       directory = Files.createTempDirectory("lockstep-test-");
       cluster = LocalCluster.start(directory, nodeCount, settings);
       cluster.awaitLeader(TIMEOUT);
-      dataSource = new LockstepDataSource();
-      dataSource.setUrl(cluster.jdbcUrl());
+      dataSource = dataSourceAt(jdbcUrl());
       if (standardMode) {
         DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard").close();
       }
@@ -233,9 +246,10 @@ public final class LockstepExtension
         .filter(node -> !running.contains(node))
         .forEach(this::start);
     if (!keepsData) {
-      DatabaseReset.run(dataSource);
+      // The reset speaks Lockstep's own dialect.
+      DatabaseReset.run(dataSourceAt(cluster.jdbcUrl()));
       for (String database : otherDatabases.keySet()) {
-        DatabaseReset.run(dataSourceOf(database));
+        DatabaseReset.run(dataSourceAt(cluster.jdbcUrlOf(database)));
       }
       createSchema();
     }
