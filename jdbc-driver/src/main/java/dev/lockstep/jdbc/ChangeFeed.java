@@ -70,7 +70,7 @@ public final class ChangeFeed implements AutoCloseable {
   /**
    * Returns the feed's current end. A consumer that starts there receives only future changes. A
    * consumer that first copies the tables should read the tables and call this method in the same
-   * read-only transaction.
+   * read-only, serializable transaction.
    */
   public static long endPosition(Connection connection, String feed) throws SQLException {
     return firstPosition(connection, feed, "DESC");

@@ -48,9 +48,10 @@ final class InitialCopyReader implements RecordReader {
    */
   InitialCopyReader(SourceConfig config, Connection connection, SourceOffset interrupted)
       throws SQLException {
-    // Set read-only again in case the URL has overridden it. Only a read-only transaction reads
-    // from a single snapshot.
+    // Only a read-only, serializable transaction reads from a single snapshot. The URL may have
+    // asked for another kind.
     connection.setReadOnly(true);
+    connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
     connection.setAutoCommit(false);
     long end = ChangeFeed.endPosition(connection, config.feed());
     this.config = config;

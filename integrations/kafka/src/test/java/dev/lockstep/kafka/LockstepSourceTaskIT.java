@@ -86,7 +86,7 @@ final class LockstepSourceTaskIT {
   @AfterEach
   void dropTable() throws SQLException {
     task.stop();
-    execute("DROP FEED IF EXISTS f", "DROP TABLE IF EXISTS T");
+    execute("DROP FEED IF EXISTS f", "DROP TABLE IF EXISTS T", "DROP TABLE IF EXISTS U");
   }
 
   @Test
@@ -201,6 +201,23 @@ final class LockstepSourceTaskIT {
     assertThat(summaries(startAndRead(first, 4)))
         .containsExactly(
             "{id=2} r null {id=2}", "ready", "{id=1} d {id=1} null", "{id=1} tombstone");
+  }
+
+  @Test
+  void copyHasOneSnapshotAlthoughTheUrlAsksForReadCommitted() throws Exception {
+    settings.put("database.url", url + "&isolation=readCommitted");
+    settings.put("max.batch.size", "1");
+    execute(
+        "CREATE TABLE T (id INTEGER PRIMARY KEY)",
+        "CREATE TABLE U (id INTEGER PRIMARY KEY)",
+        "INSERT INTO T VALUES (1)",
+        "INSERT INTO U VALUES (1)",
+        "CREATE FEED f ON t, u KEEP 1 DAY",
+        "GRANT SELECT ON T, U, f TO kafka");
+    startAndRead(null, 1);
+    execute("INSERT INTO T VALUES (2)", "INSERT INTO U VALUES (2)");
+
+    assertThat(summaries(read(2))).containsExactly("{id=1} r null {id=1}", "ready");
   }
 
   @Test
