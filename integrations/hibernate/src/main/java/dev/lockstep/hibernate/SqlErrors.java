@@ -3,16 +3,18 @@ package dev.lockstep.hibernate;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hibernate.JDBCException;
 import org.hibernate.PessimisticLockException;
 import org.hibernate.exception.DataException;
 import org.hibernate.exception.LockTimeoutException;
-import org.hibernate.exception.spi.TemplatedViolatedConstraintNameExtractor;
 import org.hibernate.internal.util.JdbcExceptionHelper;
 
 /** Converts the errors that Hibernate does not recognize by their SQLSTATE. */
 final class SqlErrors {
-  private static final String BEFORE_CONSTRAINT = "constraint failed: ";
+  /** Ends with its line. Hibernate 7's templates would take the message's further lines too. */
+  private static final Pattern CONSTRAINT = Pattern.compile("constraint failed: ([^\n]*)");
 
   private SqlErrors() {}
 
@@ -32,7 +34,7 @@ final class SqlErrors {
 
   /** Returns the violated constraint's name or columns, or null if the error has neither. */
   static String constraintName(SQLException error) {
-    return TemplatedViolatedConstraintNameExtractor.extractUsingTemplate(
-        BEFORE_CONSTRAINT, "\n", String.valueOf(error.getMessage()));
+    Matcher constraint = CONSTRAINT.matcher(String.valueOf(error.getMessage()));
+    return constraint.find() ? constraint.group(1) : null;
   }
 }
