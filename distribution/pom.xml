@@ -15,7 +15,6 @@
   <description>The program lockstep, and the archive that operators install.</description>
 
   <properties>
-    <bouncycastle.version>1.87</bouncycastle.version>
     <test.jvms.perCore>1.5</test.jvms.perCore>
     <!-- Operators download the archive; nobody depends on this. -->
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -132,12 +131,6 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-    </dependency>
-    <!-- For the certificates of "lockstep init". -->
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-      <version>${bouncycastle.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>
@@ -334,8 +327,8 @@
             </configuration>
           </execution>
           <!--
-            They are copied, since the archive has files of directories in the order of their names, and dependencies in any. Native libraries
-            are those for Linux and macOS on x86-64 and ARM64, and for Windows on x86-64: each of RocksDB's takes 6 MB.
+            SQLite keeps its native libraries for Linux and macOS on x86-64 and ARM64, and for Windows on x86-64. Each of
+            RocksDB's takes 6 MB and serves only the upgrade from 0.1.0, so it keeps the two for Linux with glibc.
           -->
           <execution>
             <id>libraries</id>
@@ -363,10 +356,10 @@
                 <mkdir dir="${project.build.directory}/archive/upgrade"/>
                 <zip destfile="${project.build.directory}/archive/upgrade/rocksdbjni-${rocksdb.version}.jar" encoding="UTF-8">
                   <zipfileset src="${org.rocksdb:rocksdbjni:jar}">
-                    <exclude name="librocksdbjni-linux32*"/>
-                    <exclude name="librocksdbjni-linux-ppc64le*"/>
-                    <exclude name="librocksdbjni-linux-riscv64*"/>
-                    <exclude name="librocksdbjni-linux-s390x*"/>
+                    <include name="META-INF/**"/>
+                    <include name="org/**"/>
+                    <include name="librocksdbjni-linux64.so"/>
+                    <include name="librocksdbjni-linux-aarch64.so"/>
                   </zipfileset>
                 </zip>
                 <zip destfile="${project.build.directory}/archive/lib/sqlite-jdbc-${sqlite-jdbc.version}.jar" encoding="UTF-8">
@@ -382,31 +375,40 @@
               </target>
             </configuration>
           </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
           <execution>
             <id>archive</id>
             <phase>package</phase>
             <goals>
-              <goal>single</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <finalName>lockstep-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <descriptors>
-                <descriptor>src/main/assembly/archive.xml</descriptor>
-              </descriptors>
-              <tarLongFileMode>posix</tarLongFileMode>
-              <!-- The same bytes, whoever builds it. -->
-              <overrideUid>0</overrideUid>
-              <overrideGid>0</overrideGid>
-              <overrideUserName>root</overrideUserName>
-              <overrideGroupName>root</overrideGroupName>
+              <target>
+                <property name="archive" location="${project.build.directory}/archive"/>
+                <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${archive}/lib" overwrite="true"/>
+                <copy todir="${archive}" overwrite="true">
+                  <fileset dir="${project.basedir}/.." includes="LICENSE NOTICE"/>
+                </copy>
+                <sync todir="${archive}/bin" overwrite="true">
+                  <fileset dir="src/main/sh"/>
+                </sync>
+                <sync todir="${archive}/deploy" overwrite="true">
+                  <fileset dir="src/main/deploy"/>
+                </sync>
+                <sync todir="${archive}/licenses" overwrite="true">
+                  <fileset dir="src/main/licenses"/>
+                </sync>
+                <delete>
+                  <fileset dir="${project.build.directory}" includes="lockstep-*.tar.gz"/>
+                </delete>
+                <java sourcefile="${project.basedir}/src/main/assembly/Pack.java" classpathref="maven.plugin.classpath"
+                      fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <arg value="${archive}"/>
+                  <arg value="lockstep-${project.version}"/>
+                  <arg value="${project.build.outputTimestamp}"/>
+                  <arg value="${project.build.directory}/lockstep-${project.version}.tar.gz"/>
+                </java>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -42,14 +42,7 @@ final class ProgramIT {
   @Test
   void archiveHasTheNativeLibrariesOfTheDocumentedPlatformsAndNoOthers() throws Exception {
     assertThat(nativeLibraries("upgrade", "rocksdbjni-"))
-        .containsExactlyInAnyOrder(
-            "librocksdbjni-linux64.so",
-            "librocksdbjni-linux64-musl.so",
-            "librocksdbjni-linux-aarch64.so",
-            "librocksdbjni-linux-aarch64-musl.so",
-            "librocksdbjni-osx-x86_64.jnilib",
-            "librocksdbjni-osx-arm64.jnilib",
-            "librocksdbjni-win64.dll");
+        .containsExactlyInAnyOrder("librocksdbjni-linux64.so", "librocksdbjni-linux-aarch64.so");
     assertThat(nativeLibraries("lib", "sqlite-jdbc-"))
         .containsExactlyInAnyOrder(
             "org/sqlite/native/Linux/x86_64/libsqlitejdbc.so",
@@ -59,6 +52,21 @@ final class ProgramIT {
             "org/sqlite/native/Mac/x86_64/libsqlitejdbc.dylib",
             "org/sqlite/native/Mac/aarch64/libsqlitejdbc.dylib",
             "org/sqlite/native/Windows/x86_64/sqlitejdbc.dll");
+  }
+
+  @Test
+  void repeatedJarsAreHardLinks() throws Exception {
+    Path repository = installation.home().resolve("repository");
+    try (Stream<Path> files = Files.walk(repository)) {
+      assertThat(files.filter(file -> file.toString().matches(".*lockstep-(sql|jdbc)-.*\\.jar")))
+          .hasSize(2)
+          .allSatisfy(
+              jar -> {
+                Path library = installation.home().resolve("lib").resolve(jar.getFileName());
+                assertThat(Files.isSymbolicLink(jar)).isFalse();
+                assertThat(Files.isSameFile(jar, library)).isTrue();
+              });
+    }
   }
 
   /** They are found by name when the program runs. */

@@ -3,6 +3,7 @@ package dev.lockstep.server.log.rocksdb;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
+import org.rocksdb.util.Environment;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -13,13 +14,26 @@ import org.slf4j.LoggerFactory;
 public final class RocksDbLibrary {
   private RocksDbLibrary() {}
 
-  /** Loads the library once per JVM. Call before using any RocksDB class. */
-  public static void load(Path directory) {
+  /**
+   * Loads the library once per JVM. Call before using any RocksDB class.
+   *
+   * @throws IOException if the jar lacks this platform's library, as the archive's does except on
+   *     Linux with glibc
+   */
+  public static void load(Path directory) throws IOException {
     try {
       NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
     } catch (IOException | RuntimeException | UnsatisfiedLinkError e) {
-      // Loading can fail, for example on a noexec mount. RocksDB then falls back to its default
-      // location.
+      String library = Environment.getJniLibraryFileName("rocksdb");
+      if (NativeLibraryLoader.class.getClassLoader().getResource(library) == null) {
+        throw new IOException(
+            "RocksDB's jar lacks "
+                + library
+                + "; replace the jar in the installation's directory 'upgrade' by the same version"
+                + " of org.rocksdb:rocksdbjni from Maven Central",
+            e);
+      }
+      // Loading can also fail on a noexec mount. RocksDB then falls back to its default location.
       LoggerFactory.getLogger(RocksDbLibrary.class)
           .debug("RocksDB is not loaded from {}", directory, e);
     }
