@@ -42,7 +42,7 @@ final class Der {
     for (int arc : others) {
       // Seven bits go into each byte, and all bytes but the last have the highest bit set.
       for (int shift = 28; shift > 0; shift -= 7) {
-        if (arc >> shift != 0) {
+        if ((arc >> shift) != 0) {
           content.write(0x80 | (arc >> shift));
         }
       }
