@@ -71,6 +71,13 @@ SELECT * FROM sale JOIN generate_series(2, 3) AS n (shop) USING (shop)
 SELECT * FROM sale JOIN visit USING (shop, day), LATERAL (SELECT guests + 1 AS more) AS l
 > shop int4 | day date | amount numeric | note text | guests int4 | more int4
 > 1 | 2026-01-01 | 1.50 | first | 10 | 11
+SELECT * FROM visit JOIN sale USING (day), LATERAL (SELECT guests + 1 AS more) AS l
+> day date | guests int4 | shop int4 | amount numeric | shop int4 | note text | more int4
+> 2026-01-01 | 10 | 1 | 1.50 | 1 | first | 11
+SELECT * FROM visit JOIN sale USING (day), generate_series(9, guests) AS n ORDER BY n
+> day date | guests int4 | shop int4 | amount numeric | shop int4 | note text | n int4
+> 2026-01-01 | 10 | 1 | 1.50 | 1 | first | 9
+> 2026-01-01 | 10 | 1 | 1.50 | 1 | first | 10
 SELECT * FROM sale JOIN visit USING (shop, day) FOR UPDATE
 > shop int4 | day date | amount numeric | note text | guests int4
 > 1 | 2026-01-01 | 1.50 | first | 10

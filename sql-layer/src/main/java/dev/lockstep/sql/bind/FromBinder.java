@@ -60,6 +60,7 @@ final class FromBinder {
     List<BoundJoin> bound = new ArrayList<>();
     boolean hasRightJoin = from.stream().anyMatch(Join::isRightOuter);
     Site site = queries.expressions().site();
+    boolean followsPostgres = !site.isStored() && site.dialect().isPostgresql();
     int start = 0;
     for (Join join : from) {
       if (join.words().isEmpty()) {
@@ -67,14 +68,26 @@ final class FromBinder {
       }
       BoundJoin entry = join(join, hasRightJoin || join.isLeftOuter(), into);
       bound.add(entry);
-      if (!entry.merged().isEmpty() && !site.isStored() && site.dialect().isPostgresql()) {
+      if (followsPostgres && !entry.merged().isEmpty()) {
         arrange(entry, start, into);
       }
       if (join.on() != null) {
         pending.add(join.on());
       }
     }
+    if (followsPostgres
+        && bound.stream().anyMatch(entry -> !entry.merged().isEmpty())
+        && bound.stream().anyMatch(FromBinder::isLateral)) {
+      // Beside LATERAL, Calcite writes a star for each table, which repeats the merged columns.
+      into.listStars();
+    }
     return bound;
+  }
+
+  private static boolean isLateral(BoundJoin entry) {
+    return entry.origin() instanceof BoundJoin.Inlined function
+        ? function.isLateral()
+        : entry.tree().source() instanceof QueryTree.Derived derived && derived.lateral();
   }
 
   /**

@@ -110,7 +110,11 @@ final class Scope {
     }
   }
 
-  /** Whether a star must become a list, because SQLite has the columns in another order. */
+  void listStars() {
+    listsStars = true;
+  }
+
+  /** Whether a star must become a list, because it would not expand to the {@link #slots}. */
   boolean listsStars() {
     return listsStars;
   }
