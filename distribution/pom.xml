@@ -15,6 +15,7 @@
   <description>The program lockstep, and the archive that operators install.</description>
 
   <properties>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <test.jvms.perCore>1.5</test.jvms.perCore>
     <!-- Operators download the archive; nobody depends on this. -->
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -131,6 +132,12 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
+    </dependency>
+    <!-- For the certificates of "lockstep init". -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>
@@ -345,12 +352,25 @@
                     <name name="**/*.jar"/>
                     <not>
                       <or>
+                        <name name="**/bcprov-*"/>
                         <name name="**/rocksdbjni-*"/>
                         <name name="**/sqlite-jdbc-*"/>
                       </or>
                     </not>
                   </restrict>
                 </copy>
+                <!-- Bouncy Castle only encodes certificates, so its ciphers stay out. -->
+                <zip destfile="${project.build.directory}/archive/lib/bcprov-jdk18on-${bouncycastle.version}.jar" encoding="UTF-8">
+                  <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}">
+                    <include name="META-INF/LICENSE.md"/>
+                    <include name="org/bouncycastle/asn1/**"/>
+                    <include name="org/bouncycastle/crypto/*"/>
+                    <include name="org/bouncycastle/internal/**"/>
+                    <include name="org/bouncycastle/jcajce/**"/>
+                    <include name="org/bouncycastle/util/**"/>
+                    <exclude name="org/bouncycastle/jcajce/provider/**"/>
+                  </zipfileset>
+                </zip>
                 <!-- Only the converter of old logs has it on its class path. -->
                 <delete dir="${project.build.directory}/archive/upgrade"/>
                 <mkdir dir="${project.build.directory}/archive/upgrade"/>

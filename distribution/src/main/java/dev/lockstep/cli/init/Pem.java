@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -13,29 +15,29 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.bouncycastle.util.encoders.DecoderException;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
+import org.bouncycastle.util.io.pem.PemWriter;
 
 /** Reads and writes certificates and private keys in the PEM format (RFC 7468). */
 final class Pem {
-  private static final int LINE_LENGTH = 64;
-  private static final Pattern KEY =
-      Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
-
   private Pem() {}
 
-  static String of(X509Certificate certificate) throws GeneralSecurityException {
-    return text("CERTIFICATE", certificate.getEncoded());
+  static String of(X509Certificate certificate) throws IOException, GeneralSecurityException {
+    return text(new PemObject("CERTIFICATE", certificate.getEncoded()));
   }
 
-  static String of(PrivateKey key) {
-    return text("PRIVATE KEY", key.getEncoded());
+  static String of(PrivateKey key) throws IOException {
+    return text(new PemObject("PRIVATE KEY", key.getEncoded()));
   }
 
-  private static String text(String label, byte[] content) {
-    String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(content);
-    return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
+  private static String text(PemObject block) throws IOException {
+    StringWriter text = new StringWriter();
+    try (PemWriter writer = new PemWriter(text)) {
+      writer.writeObject(block);
+    }
+    return text.toString();
   }
 
   static X509Certificate readCertificate(Path file) throws IOException {
@@ -48,11 +50,12 @@ final class Pem {
 
   /** Reads an unencrypted elliptic-curve key in the format PKCS#8. */
   static PrivateKey readKey(Path file) throws IOException {
-    Matcher block = KEY.matcher(Files.readString(file, ISO_8859_1));
-    try {
-      byte[] encoded = Base64.getMimeDecoder().decode(block.find() ? block.group(1) : "");
+    String text = Files.readString(file, ISO_8859_1);
+    try (PemReader reader = new PemReader(new StringReader(text))) {
+      PemObject block = reader.readPemObject();
+      byte[] encoded = block == null ? new byte[0] : block.getContent();
       return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded));
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
+    } catch (IOException | GeneralSecurityException | DecoderException e) {
       throw new IOException(file + " is not a private key that 'lockstep init' has written", e);
     }
   }
