@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     footerHeading = "%nExamples:%n",
     footer = {
-      "  lockstep check src/main/resources/db/migration",
+      "  lockstep check --dialect postgresql src/main/resources/db/migration",
       "  lockstep check common postgresql --placeholder owner=shop"
     })
 public final class CheckCommand implements Callable<Integer> {
@@ -71,12 +71,21 @@ public final class CheckCommand implements Callable<Integer> {
   private SqlModeFlag sqlMode;
 
   @Option(
-      names = "--no-dialect",
-      description = "Runs the migrations as a connection without dialect=postgresql does.")
-  private boolean noDialect;
+      names = "--dialect",
+      paramLabel = "postgresql",
+      description = "Runs the migrations as a connection with dialect=postgresql does.")
+  private Dialect dialect;
+
+  /** The values of the driver's property {@code dialect}. */
+  enum Dialect {
+    POSTGRESQL
+  }
 
   @Override
   public Integer call() {
+    if (dialect != null && sqlMode != SqlModeFlag.STANDARD) {
+      return failed("--dialect needs the standard mode", ExitCodes.USAGE);
+    }
     // The report has every error, so the node's log would only repeat them.
     System.getProperties().putIfAbsent("lockstep.log.level", "ERROR");
     System.getProperties().putIfAbsent("lockstep.log.level.engine", "OFF");
@@ -121,9 +130,9 @@ public final class CheckCommand implements Callable<Integer> {
       throws IOException, NodeStartException, SQLException {
     ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
     progress.at("Starting a throwaway node", "");
-    String dialect = sqlMode == SqlModeFlag.STANDARD && !noDialect ? "&dialect=postgresql" : "";
+    String property = dialect == null ? "" : "&dialect=postgresql";
     try (ThrowawayNode node = new ThrowawayNode();
-        Connection connection = DriverManager.getConnection(node.start(sqlMode) + dialect)) {
+        Connection connection = DriverManager.getConnection(node.start(sqlMode) + property)) {
       for (int i = 0; i < migrations.size(); i++) {
         progress.at("Running file ", (i + 1) + " of " + migrations.size());
         new MigrationTrial(connection, report).run(migrations.get(i));

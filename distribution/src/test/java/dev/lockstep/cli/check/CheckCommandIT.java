@@ -57,12 +57,13 @@ final class CheckCommandIT {
   }
 
   @Test
-  void judgesAsTheDialectDoesUnlessToldOtherwise() throws IOException {
+  void judgesAsTheDialectDoesIfAsked() throws IOException {
     write("V1__a.sql", "CREATE TABLE sale (sold TIMESTAMPTZ); CREATE INDEX ON sale ((sold::date))");
 
-    assertThat(check()).isOne();
+    assertThat(check()).as("%s", output).isZero();
+    assertThat(check("--dialect", "postgresql")).isOne();
     assertThat(output.toString()).contains("42P17");
-    assertThat(check("--no-dialect")).as("%s", output).isZero();
+    assertThat(check("--dialect", "postgresql", "--sql-mode", "sqlite")).isEqualTo(2);
   }
 
   @Test
