@@ -17,6 +17,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.standard.TranslatedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ModeEffects;
 import dev.lockstep.sql.syntax.Definition;
@@ -171,9 +172,9 @@ final class DefinitionCompiler {
       throws StatementException, SQLException {
     String sql = shape.sql();
     String written = table.query().span().in(sql);
-    AnalyzedStatement query;
+    TranslatedStatement query;
     try {
-      query = new Lowering(compiler).ofStatement(parse(written));
+      query = new Lowering(compiler).ofTableQuery(parse(written));
     } catch (StatementException e) {
       throw e.within(table.query().span()).withoutProbe();
     }
@@ -188,9 +189,7 @@ final class DefinitionCompiler {
       return List.of(whole);
     }
     List<String> parts =
-        typing()
-            .fromQuery(
-                sql, table, query.sql(), query.mode().resultTypes(), query.mode().description());
+        typing().fromQuery(sql, table, query.sql(), query.resultTypes(), query.description());
     return List.of(
         compiler.compile(StatementShape.of(parts.get(0))).withPlain(whole.plain()),
         AnalyzedStatement.ofDefinition(parts.get(1), whole.usesSettings()));

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.standard.TranslatedStatement;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Variant;
@@ -15,12 +16,32 @@ record Lowering(StatementCompiler compiler) {
 
   /** Lowers a query, a change of rows, EXPLAIN, or CREATE VIEW, INDEX or TRIGGER. */
   AnalyzedStatement ofStatement(ParsedStatement statement) throws StatementException, SQLException {
-    TranslatedStatement lowered;
+    return checked(statement, translate(statement));
+  }
+
+  /**
+   * Lowers the query of CREATE TABLE … AS. It becomes part of an INSERT, so it may call {@code
+   * nextval()} where a query on its own may not.
+   */
+  TranslatedStatement ofTableQuery(ParsedStatement query) throws StatementException, SQLException {
+    TranslatedStatement lowered = translate(query);
+    if (!NextValueFunction.isCalledBy(lowered.sql())) {
+      checked(query, lowered);
+    }
+    return lowered;
+  }
+
+  private TranslatedStatement translate(ParsedStatement statement)
+      throws StatementException, SQLException {
     try {
-      lowered = compiler.mode().translate(statement);
+      return compiler.mode().translate(statement);
     } catch (SQLException e) {
       throw new StatementException(SqliteCompiler.statementError(e));
     }
+  }
+
+  private AnalyzedStatement checked(ParsedStatement statement, TranslatedStatement lowered)
+      throws StatementException, SQLException {
     try {
       return compile(statement, lowered).withVariants(variants(statement, lowered));
     } catch (StatementException e) {

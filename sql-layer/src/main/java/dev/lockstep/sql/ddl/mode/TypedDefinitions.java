@@ -93,12 +93,13 @@ public final class TypedDefinitions implements ColumnTyping {
     } catch (InvalidStatementException e) {
       throw Refusal.of(e.sqlState(), e.getMessage());
     }
+    boolean isTyped = types.size() == labels.size();
     List<String> columns = new ArrayList<>();
     for (int i = 0; i < labels.size(); i++) {
-      ColumnType type = i < types.size() ? types.get(i) : ColumnType.ANY;
+      ColumnType type = isTyped ? types.get(i) : ColumnType.ANY;
       String label = labels.get(i);
       String declaration = type.equals(ColumnType.ANY) ? "" : " " + type.sql();
-      if (described.hasLabels()) {
+      if (isTyped && described.hasLabels()) {
         label = described.columns().get(i).label();
         declaration =
             switch (described.columns().get(i).type().declaration()) {

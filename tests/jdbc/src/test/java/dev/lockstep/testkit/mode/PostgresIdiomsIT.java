@@ -121,6 +121,16 @@ final class PostgresIdiomsIT {
   }
 
   @Test
+  void tableFromQueryDrawsFromASequence() throws SQLException {
+    sql.run("CREATE SEQUENCE label START WITH 7");
+    sql.run("CREATE TABLE one AS SELECT nextval('label') AS id");
+    sql.run("CREATE TABLE labelled AS SELECT name || nextval('label') AS code FROM device");
+
+    assertThat(sql.run("SELECT id FROM one")).containsExactly("7");
+    assertThat(sql.run("SELECT code FROM labelled")).containsExactly("n8");
+  }
+
+  @Test
   void errorPointsAtItsCauseInTheWrittenText() {
     sql.assertRefused("42601", "SELECT 1::int, FROM device").hasMessageContaining("offset 15");
     sql.assertRefused("42703", "SELECT lpad(nmae, 3) FROM device")
