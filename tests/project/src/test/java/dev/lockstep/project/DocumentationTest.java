@@ -51,6 +51,9 @@ final class DocumentationTest {
       Pattern.compile("lockstep(?:-[a-z]+)*[-:](\\d+\\.\\d+\\.\\d+)");
   private static final Pattern MODULE = Pattern.compile("(?<=[|,] )`(lockstep-[a-z-]+)`");
 
+  private static final Pattern RELEASE = Pattern.compile("(?m)^## \\[?(\\d+\\.\\d+\\.\\d+)");
+  private static final Pattern DATA_FORMAT = Pattern.compile("(?i)\\b(log|data)\\s+format\\s+\\d");
+
   private static Stream<String> commands() throws IOException {
     List<String> commands = new ArrayList<>();
     for (String document : DOCUMENTS) {
@@ -162,6 +165,49 @@ final class DocumentationTest {
         versions(Files.readString(ROOT.resolve("examples").resolve(example).resolve("pom.xml")));
     assertThat(copied).isNotEmpty();
     assertThat(managed).containsAllEntriesOf(copied);
+  }
+
+  /** A reader of the other pages has today's version, and needs no history. */
+  @Test
+  void onlyUpgradingAndTheInternalsNameOldVersionsAndFormats() throws IOException {
+    Pattern oldVersion = oldVersions();
+    Path docs = ROOT.resolve("docs");
+    List<Path> pages;
+    try (Stream<Path> files = Files.walk(docs)) {
+      pages =
+          files
+              .filter(file -> file.toString().endsWith(".md"))
+              .filter(file -> !file.startsWith(docs.resolve("internals")))
+              .filter(file -> !file.endsWith("UPGRADING.md"))
+              // A measured figure names the version that it was measured with.
+              .filter(file -> !file.endsWith("BENCHMARKS.md"))
+              .toList();
+    }
+    List<String> found = new ArrayList<>();
+    for (Path page : pages) {
+      String text = Files.readString(page);
+      Stream.of(oldVersion, DATA_FORMAT)
+          .flatMap(pattern -> pattern.matcher(text).results())
+          .forEach(match -> found.add(docs.relativize(page) + ": " + match.group()));
+    }
+    assertThat(pages).hasSizeGreaterThan(20);
+    assertThat(found).isEmpty();
+  }
+
+  /** Matches the versions that the changelog lists, except the present one. */
+  private static Pattern oldVersions() throws IOException {
+    Matcher bom = ARTIFACT.matcher(Files.readString(ROOT.resolve("bom/pom.xml")));
+    assertThat(bom.find()).isTrue();
+    List<String> versions =
+        RELEASE
+            .matcher(Files.readString(ROOT.resolve("CHANGELOG.md")))
+            .results()
+            .map(heading -> heading.group(1))
+            .filter(version -> !version.equals(bom.group(3)))
+            .map(Pattern::quote)
+            .toList();
+    assertThat(versions).isNotEmpty();
+    return Pattern.compile("(?<![\\d.])(" + String.join("|", versions) + ")(?!\\.?\\d)");
   }
 
   @Test
