@@ -1,8 +1,32 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Lockstep's driver for DBeaver; docs/start/DBEAVER.md says where this file goes. -->
 <drivers>
+  <provider id="generic">
+    <driver id="lockstep-standard" name="Lockstep" description="Lockstep, a replicated SQL store" categories="sql"
+            class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
+            custom="true" embedded="false">
+      <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.4.0.jar" custom="true"/>
+      <property name="dialect" value="postgresql"/>
+      <!-- Otherwise DBeaver cannot write UUIDs, JSON, intervals and enums, and takes a typed array
+           for a single element. -->
+      <property name="otherTypes" value="text"/>
+      <!-- This model knows dollar quotes, and reads triggers, sequences and sources from the catalog. -->
+      <parameter name="meta-model" value="postgresql"/>
+      <!-- A connection sees one database. The others would appear without their tables. -->
+      <parameter name="omit-catalog" value="true"/>
+      <!-- Without an active schema, the SQL editor finds no tables, and its results are read-only. -->
+      <parameter name="active-entity-type" value="schema"/>
+      <parameter name="query-get-active-db" value="SELECT current_schema()"/>
+      <parameter name="query-set-active-db" value="SET search_path TO &quot;?&quot;"/>
+      <parameter name="supports-references" value="true"/>
+      <parameter name="supports-indexes" value="true"/>
+      <parameter name="supports-stored-code" value="true"/>
+      <parameter name="supports-truncate" value="true"/>
+    </driver>
+  </provider>
+  <!-- For databases in SQLite's mode. Saved connections refer to the two ids, so they must stay. -->
   <provider id="sqlite">
-    <driver id="lockstep" name="Lockstep" description="Lockstep, a replicated SQL store" categories="sql"
+    <driver id="lockstep" name="Lockstep (SQLite mode)" description="Lockstep, a replicated SQL store" categories="sql"
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
             custom="true" embedded="false">
       <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.4.0.jar" custom="true"/>
@@ -16,6 +40,7 @@
       <property name="typeNames" value="full"/>
       <!-- SQLite's model: tables' text, triggers, sequences, editing by rowid. -->
       <parameter name="meta-model" value="sqlite"/>
+      <parameter name="omit-catalog" value="true"/>
       <parameter name="omit-single-schema" value="true"/>
       <parameter name="supports-references" value="true"/>
       <parameter name="supports-indexes" value="true"/>

@@ -107,6 +107,7 @@ function dbeaverCard(report, { tls }, database, user) {
     Database: database,
     ...(user && { Username: user }),
   };
+  const isSqliteMode = leadingStatus(report)["setting.sqlMode"] === "sqlite";
   const actions = button([icon("download"), "Download drivers.xml"], () =>
     downloadWithTicket("api/dbeaver", "drivers.xml"),
   );
@@ -122,7 +123,7 @@ function dbeaverCard(report, { tls }, database, user) {
       h(
         "li",
         "Start DBeaver, choose ",
-        h("b", "New Database Connection → Lockstep"),
+        h("b", `New Database Connection → Lockstep${isSqliteMode ? " (SQLite mode)" : ""}`),
         ", and enter:",
         fields(settings),
         report.nodes.length > 1 && "DBeaver appends the port to the last host.",

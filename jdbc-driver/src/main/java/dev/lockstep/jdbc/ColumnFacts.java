@@ -121,6 +121,10 @@ final class ColumnFacts {
     return connection != null && connection.isStandardMode();
   }
 
+  boolean describesOtherTypesAsText() {
+    return isSet(ConnectionProperty.OTHER_TYPES);
+  }
+
   private boolean isSet(ConnectionProperty<Boolean> property) {
     return connection != null && connection.settings().get(property);
   }

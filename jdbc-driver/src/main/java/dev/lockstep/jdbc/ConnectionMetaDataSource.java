@@ -64,6 +64,11 @@ final class ConnectionMetaDataSource implements MetaDataSource {
   }
 
   @Override
+  public boolean describesOtherTypesAsText() {
+    return connection.settings().get(ConnectionProperty.OTHER_TYPES);
+  }
+
+  @Override
   public boolean isStandardMode() {
     return connection.isStandardMode();
   }

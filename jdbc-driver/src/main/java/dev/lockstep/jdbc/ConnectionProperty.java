@@ -362,6 +362,14 @@ final class ConnectionProperty<T> {
           "What getColumns() calls the type of a text: VARCHAR, or VARCHAR(200) for tools that read"
               + " the length there. The standard mode then also gives DECIMAL(10,2).");
 
+  static final ConnectionProperty<Boolean> OTHER_TYPES =
+      new ConnectionProperty<>(
+          "otherTypes",
+          "jdbc",
+          choice(Map.entry("jdbc", false), Map.entry("text", true)),
+          "How the metadata of dialect=postgresql describes arrays, UUIDs, JSON, intervals and"
+              + " enums: as pgjdbc does, or as text, for tools that cannot edit them otherwise.");
+
   static final ConnectionProperty<Boolean> DECIMALS =
       new ConnectionProperty<>(
           "decimals",
@@ -430,6 +438,7 @@ final class ConnectionProperty<T> {
           BOOLEAN_OBJECTS,
           INTEGER_OBJECTS,
           TYPE_NAMES,
+          OTHER_TYPES,
           DECIMALS,
           COLUMN_NAMES,
           BATCH_COUNTS);

@@ -7,12 +7,16 @@ import java.util.List;
 
 /** The metadata of a result under {@code dialect=postgresql}, with pgjdbc's types. */
 final class PostgresResultSetMetaData extends LockstepResultSetMetaData {
+  private final boolean otherAsText;
+
   PostgresResultSetMetaData(List<Column> columns, ColumnFacts facts) {
     super(columns, facts);
+    otherAsText = facts.describesOtherTypesAsText();
   }
 
   private PostgresType postgresType(int column) throws SQLException {
-    return PostgresType.ofResult(type(column));
+    PostgresType type = PostgresType.ofResult(type(column));
+    return otherAsText ? type.otherAsText() : type;
   }
 
   @Override
@@ -27,7 +31,7 @@ final class PostgresResultSetMetaData extends LockstepResultSetMetaData {
 
   @Override
   public String getColumnClassName(int column) throws SQLException {
-    PostgresType type = postgresType(column);
+    PostgresType type = PostgresType.ofResult(type(column));
     boolean lacksClass = type.className().startsWith("org.postgresql.") && PgObjects.find() == null;
     return lacksClass ? String.class.getName() : type.className();
   }

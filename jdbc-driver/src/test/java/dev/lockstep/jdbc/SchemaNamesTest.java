@@ -109,6 +109,11 @@ final class SchemaNamesTest {
     }
 
     @Override
+    public boolean describesOtherTypesAsText() {
+      return false;
+    }
+
+    @Override
     public boolean namesLengths() {
       return false;
     }

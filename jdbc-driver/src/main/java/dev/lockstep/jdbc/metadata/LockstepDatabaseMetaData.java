@@ -288,7 +288,10 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
   public ResultSet getImportedKeys(String catalogName, String schema, String table)
       throws SQLException {
     return foreignKeys(
-        isHere(catalogName, schema) ? catalog.foreignKeys(table) : List.of(), 2, key -> true);
+        catalogName,
+        isHere(catalogName, schema) ? catalog.foreignKeys(table) : List.of(),
+        2,
+        key -> true);
   }
 
   @Override
@@ -308,6 +311,7 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
       throws SQLException {
     boolean here = isHere(parentCatalog, parentSchema) && isHere(foreignCatalog, foreignSchema);
     return foreignKeys(
+        parentCatalog,
         here ? catalog.foreignKeys(foreignTable) : List.of(),
         6,
         key ->
@@ -316,19 +320,28 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
                 || key.parent().equalsIgnoreCase(parentTable));
   }
 
+  /**
+   * The keys name the database as their catalog only if the caller did. Such a caller has the name
+   * from {@link #getCatalogs}, and looks for the tables of a key in the key's catalog. Other
+   * callers compare it with the catalog of a table, which is null.
+   */
   private ResultSet foreignKeys(
-      List<Catalog.ForeignKey> keys, int sortColumn, Predicate<Catalog.ForeignKey> wanted)
+      String askedCatalog,
+      List<Catalog.ForeignKey> keys,
+      int sortColumn,
+      Predicate<Catalog.ForeignKey> wanted)
       throws SQLException {
+    String catalogName = source.database().equals(askedCatalog) ? askedCatalog : null;
     List<Object[]> rows = new ArrayList<>();
     for (Catalog.ForeignKey key : keys) {
       if (wanted.test(key)) {
         rows.add(
             row(
-                null,
+                catalogName,
                 SCHEMA,
                 key.parent(),
                 key.parentColumn(),
-                null,
+                catalogName,
                 SCHEMA,
                 key.table(),
                 key.column(),

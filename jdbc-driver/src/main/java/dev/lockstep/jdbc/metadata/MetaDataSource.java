@@ -32,6 +32,9 @@ public interface MetaDataSource {
   /** Returns whether {@code getColumns} includes lengths in type names, as in VARCHAR(200). */
   boolean namesLengths();
 
+  /** Returns whether {@code getColumns} applies {@link PostgresType#otherAsText}. */
+  boolean describesOtherTypesAsText();
+
   /** Returns whether the database was in the standard SQL mode at the last request. */
   boolean isStandardMode();
 

@@ -167,9 +167,10 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
         });
   }
 
-  private static Object[] columnRow(PostgresCatalog.Column column, Remarks remarks) {
-    PostgresType type =
+  private Object[] columnRow(PostgresCatalog.Column column, Remarks remarks) {
+    PostgresType declared =
         column.isSerial() ? PostgresTypeInfo.asSerial(column.type()) : column.type();
+    PostgresType type = source.describesOtherTypesAsText() ? declared.otherAsText() : declared;
     return row(
         column.table(),
         column.name(),

@@ -124,6 +124,21 @@ public record PostgresType(Kind kind, String name, int precision, int scale) {
     return new PostgresType(Kind.ARRAY, "_" + name, precision, scale);
   }
 
+  /**
+   * Returns an array, or a type that JDBC has no constant for, as a text type. Other types stay as
+   * they are. The name must differ from that in {@code pg_type}, or DBeaver would go by that entry
+   * and refuse to write the column. So it gets brackets or quotes, as SQL allows.
+   */
+  public PostgresType otherAsText() {
+    if (kind == Kind.ARRAY) {
+      return new PostgresType(Kind.TEXT, name.substring(1) + "[]", UNLIMITED, 0);
+    }
+    boolean isEnum = kind == Kind.TEXT && !name.equals("text") && !name.equals("varchar");
+    return isEnum || jdbcType() == Types.OTHER
+        ? new PostgresType(Kind.TEXT, '"' + name.replace("\"", "\"\"") + '"', UNLIMITED, 0)
+        : this;
+  }
+
   /** Returns a constant of {@link Types}. */
   public int jdbcType() {
     return kind.jdbcType;

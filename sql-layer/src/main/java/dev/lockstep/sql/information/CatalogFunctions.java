@@ -78,6 +78,10 @@ final class CatalogFunctions {
               "pg_get_function_arguments",
               (schema, count) -> ofRoutine(schema, RoutineViews::arguments),
               1),
+          entry(
+              "pg_get_functiondef",
+              (schema, count) -> ofRoutine(schema, (views, routine) -> routine.sql()),
+              1),
           entry("pg_get_indexdef", CatalogFunctions::index, 1, 3),
           entry(
               "pg_get_viewdef",

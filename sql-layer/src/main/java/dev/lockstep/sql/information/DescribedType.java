@@ -77,7 +77,10 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
       case TIMESTAMP ->
           type.variant() == ColumnType.Variant.WITH_ZONE ? "timestamptz" : "timestamp";
       case DATE, TIME, UUID -> SqlNames.lower(type.kind().name());
-      case CUSTOM, ANY -> declared.equals("blob") ? "bytea" : declared.isEmpty() ? "any" : declared;
+      case CUSTOM, ANY ->
+          declared.matches("(blob|bytea)\\s*(\\(.*)?")
+              ? "bytea"
+              : declared.isEmpty() ? "any" : declared;
     };
   }
 

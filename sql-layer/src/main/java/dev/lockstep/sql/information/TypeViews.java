@@ -31,6 +31,22 @@ final class TypeViews {
       return new Type(Sequence.spelled(name), name, View.SCHEMA, kind, category, Oids.NONE);
     }
 
+    /** Returns the size of a value in PostgreSQL, or -1 if the size varies. */
+    int bytes() {
+      if (!schema.equals(CatalogViews.NAME)) {
+        return kind.equals("e") ? 4 : -1;
+      }
+      return switch (name) {
+        case "bool" -> 1;
+        case "int2" -> 2;
+        case "int4", "float4", "date" -> 4;
+        case "macaddr" -> 6;
+        case "int8", "float8", "time", "timestamp", "timestamptz" -> 8;
+        case "interval", "uuid" -> 16;
+        default -> -1;
+      };
+    }
+
     Type array() {
       return new Type(oid + "[]", "_" + name, schema, "b", "A", oid);
     }
@@ -71,6 +87,9 @@ final class TypeViews {
         .oid("oid", Type::oid)
         .text("typname", Type::name)
         .oid("typnamespace", Type::schema)
+        .number(
+            "typlen",
+            type -> domain.apply(type).map(each -> Type.builtIn(baseOf(each))).orElse(type).bytes())
         .text("typtype", Type::kind)
         .text("typcategory", Type::category)
         .oid("typrelid", type -> type.kind().equals("c") ? type.oid() : Oids.NONE)

@@ -55,7 +55,10 @@ final class RoutineLexer {
       String quote = text.substring(start, position);
       int close = text.indexOf(quote, position);
       if (close < 0) {
-        throw unclosed("dollar quote");
+        throw Refusal.of(
+            Refusal.SYNTAX,
+            "a dollar quote is not closed; if your tool splits scripts at semicolons, select the"
+                + " whole definition and run it as one statement");
       }
       position = close + quote.length();
       return SqlToken.Type.STRING;

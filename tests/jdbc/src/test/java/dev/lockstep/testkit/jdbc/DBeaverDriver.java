@@ -1,16 +1,20 @@
 package dev.lockstep.testkit.jdbc;
 
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.Driver;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
- * The definition of the driver that DBeaver imports.
+ * One of the two definitions of the driver that DBeaver imports.
  *
+ * @param id by which saved connections refer to it, together with the provider
  * @param urlTemplate with {@code {host}}, {@code {port}} and {@code {database}}
  * @param library path of the jar
  * @param anonymous whether DBeaver asks for no user
@@ -18,7 +22,7 @@ import org.w3c.dom.NodeList;
  * @param parameters what DBeaver is to do with it
  */
 record DBeaverDriver(
-    String provider,
+    String id,
     String driverClass,
     String urlTemplate,
     int port,
@@ -28,15 +32,16 @@ record DBeaverDriver(
     Map<String, String> parameters) {
   private static final Path FILE = Path.of("../../docs/tools/dbeaver/drivers.xml");
 
-  static DBeaverDriver read() throws Exception {
+  /** Returns the definition for one of DBeaver's providers: {@code generic} or {@code sqlite}. */
+  static DBeaverDriver read(String provider) throws Exception {
     Element root =
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()
             .parse(FILE.toFile())
             .getDocumentElement();
-    Element driver = only(root, "driver");
+    Element driver = only(withId(root.getElementsByTagName("provider"), provider), "driver");
     return new DBeaverDriver(
-        only(root, "provider").getAttribute("id"),
+        driver.getAttribute("id"),
         driver.getAttribute("class"),
         driver.getAttribute("url"),
         Integer.parseInt(driver.getAttribute("port")),
@@ -56,6 +61,14 @@ record DBeaverDriver(
     return values;
   }
 
+  private static Element withId(NodeList elements, String id) {
+    return IntStream.range(0, elements.getLength())
+        .mapToObj(i -> (Element) elements.item(i))
+        .filter(element -> element.getAttribute("id").equals(id))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private static Element only(Element parent, String name) {
     NodeList found = parent.getElementsByTagName(name);
     if (found.getLength() != 1) {
@@ -67,6 +80,14 @@ record DBeaverDriver(
   /** As DBeaver creates it: by name, without the driver manager. */
   Driver load() throws ReflectiveOperationException {
     return (Driver) Class.forName(driverClass).getDeclaredConstructor().newInstance();
+  }
+
+  /** Connects to the database of a URL without properties, as if it were entered in the dialog. */
+  Connection connect(String url, Properties entered) throws Exception {
+    properties.forEach(entered::setProperty);
+    int slash = url.lastIndexOf('/');
+    String hosts = url.substring(url.indexOf("//") + 2, slash);
+    return load().connect(url(hosts, url.substring(slash + 1)), entered);
   }
 
   /** The template filled in; parts in brackets are left out if they have no value. */

@@ -6,12 +6,15 @@ import java.sql.Driver;
 import java.sql.DriverPropertyInfo;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The file that DBeaver imports names what there is. */
 final class DBeaverDriverTest {
-  @Test
-  void theDefinitionNamesTheDriverItsUrlAndItsPort() throws Exception {
-    DBeaverDriver definition = DBeaverDriver.read();
+  @ParameterizedTest
+  @ValueSource(strings = {"generic", "sqlite"})
+  void theDefinitionNamesTheDriverItsUrlAndItsPort(String provider) throws Exception {
+    DBeaverDriver definition = DBeaverDriver.read(provider);
     Driver driver = definition.load();
     assertThat(driver.acceptsURL(definition.url("db1,db2,db3", "shop"))).isTrue();
     assertThat(definition.library())
@@ -27,23 +30,35 @@ final class DBeaverDriverTest {
   }
 
   @Test
-  void dbeaverTakesItForSqliteAndAsksTableByTable() throws Exception {
-    DBeaverDriver definition = DBeaverDriver.read();
-    assertThat(definition.provider()).isEqualTo("sqlite");
+  void dbeaverTakesTheStandardModeForPostgresql() throws Exception {
+    DBeaverDriver definition = DBeaverDriver.read("generic");
+    assertThat(definition.id()).isEqualTo("lockstep-standard");
+    assertThat(definition.properties()).containsEntry("dialect", "postgresql");
+    assertThat(definition.parameters())
+        .containsEntry("meta-model", "postgresql")
+        .containsEntry("omit-catalog", "true")
+        .containsEntry("supports-stored-code", "true");
+  }
+
+  @Test
+  void connectionsSavedForSqlitesModelKeepTheirDefinition() throws Exception {
+    DBeaverDriver definition = DBeaverDriver.read("sqlite");
+    assertThat(definition.id()).isEqualTo("lockstep");
     assertThat(definition.parameters())
         .containsEntry("meta-model", "sqlite")
         .containsEntry("supports-struct-cache", "false")
         .containsEntry("supports-stored-code", "false");
   }
 
-  @Test
-  void usersCanLogIn() throws Exception {
-    assertThat(DBeaverDriver.read().anonymous()).isFalse();
+  @ParameterizedTest
+  @ValueSource(strings = {"generic", "sqlite"})
+  void usersCanLogIn(String provider) throws Exception {
+    assertThat(DBeaverDriver.read(provider).anonymous()).isFalse();
   }
 
   @Test
   void thePageOfPropertiesHasDescriptionsAndChoices() throws Exception {
-    DBeaverDriver definition = DBeaverDriver.read();
+    DBeaverDriver definition = DBeaverDriver.read("generic");
     DriverPropertyInfo[] all =
         definition.load().getPropertyInfo(definition.url("db1", "shop"), new Properties());
     assertThat(all).allSatisfy(property -> assertThat(property.description).isNotBlank());

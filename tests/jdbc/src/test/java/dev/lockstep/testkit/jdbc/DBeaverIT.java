@@ -2,693 +2,306 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
-import java.io.ByteArrayInputStream;
-import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.lockstep.testkit.junit.LockstepExtension;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.Date;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
-import java.sql.Types;
-import java.time.Duration;
+import java.sql.Time;
+import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The calls that DBeaver 24.2 makes with its model of SQLite, in their order: DBeaver itself is a
- * program with windows, so they are replayed from its sources (JDBCDataSource,
- * JDBCExecutionContext, GenericMetaModel, SQLiteMetaModel, SQLiteUtils). Columns are read by name,
- * as it does.
+ * Replays the calls that DBeaver 24.2 makes with its generic provider and that provider's model of
+ * PostgreSQL. The queries are those of its classes PostgreMetaModel and PostgreGenericTypeCache.
+ * The cluster has a second database, since DBeaver looks for keys differently then.
  */
 final class DBeaverIT {
-  private static final Path MUSIC_SHOP =
-      Path.of("../../examples/shop/src/main/resources/db/migration/V1__tables.sql");
+  @RegisterExtension
+  static final LockstepExtension LOCKSTEP =
+      LockstepExtension.oneNode().inStandardMode().withDatabase("second").keepingData();
 
-  /** The answers by which it fills its data source and its dialect. */
-  private static final List<String> FACTS =
-      List.of(
-          "isReadOnly",
-          "getDatabaseProductName",
-          "getDatabaseProductVersion",
-          "getDriverName",
-          "getDriverVersion",
-          "getDatabaseMajorVersion",
-          "getDatabaseMinorVersion",
-          "getSchemaTerm",
-          "getProcedureTerm",
-          "getCatalogTerm",
-          "supportsBatchUpdates",
-          "supportsTransactions",
-          "getIdentifierQuoteString",
-          "getSQLStateType",
-          "supportsCorrelatedSubqueries",
-          "supportsSubqueriesInComparisons",
-          "supportsSubqueriesInExists",
-          "supportsSubqueriesInIns",
-          "supportsSubqueriesInQuantifieds",
-          "supportsMixedCaseIdentifiers",
-          "supportsMixedCaseQuotedIdentifiers",
-          "storesUpperCaseIdentifiers",
-          "storesLowerCaseIdentifiers",
-          "storesUpperCaseQuotedIdentifiers",
-          "storesLowerCaseQuotedIdentifiers",
-          "getSearchStringEscape",
-          "getCatalogSeparator",
-          "supportsCatalogsInDataManipulation",
-          "supportsCatalogsInTableDefinitions",
-          "supportsCatalogsInProcedureCalls",
-          "supportsCatalogsInIndexDefinitions",
-          "supportsCatalogsInPrivilegeDefinitions",
-          "supportsSchemasInDataManipulation",
-          "supportsSchemasInTableDefinitions",
-          "supportsSchemasInProcedureCalls",
-          "supportsSchemasInIndexDefinitions",
-          "supportsSchemasInPrivilegeDefinitions",
-          "getExtraNameCharacters",
-          "isCatalogAtStart",
-          "getSQLKeywords",
-          "getNumericFunctions",
-          "getStringFunctions",
-          "getSystemFunctions",
-          "getTimeDateFunctions");
+  private static final String SCHEMA =
+      """
+      CREATE TYPE mood AS ENUM ('sad', 'ok', 'happy');
+      CREATE TABLE customer (id serial PRIMARY KEY, name varchar(40) NOT NULL UNIQUE,
+        active boolean, born date, wake time, seen timestamptz, photo bytea, scores int[],
+        doc jsonb, feel mood, uid uuid, span interval);
+      COMMENT ON TABLE customer IS 'People who buy';
+      CREATE TABLE purchase (id bigint PRIMARY KEY, customer_id int REFERENCES customer, note text);
+      CREATE SEQUENCE ticket START 5 INCREMENT 2;
+      CREATE VIEW buyer AS SELECT customer_id FROM purchase;
+      CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RETURN NEW; END $$;
+      CREATE TRIGGER customer_touch BEFORE UPDATE ON customer FOR EACH ROW EXECUTE FUNCTION touch();
+      CREATE PROCEDURE forget(who int) LANGUAGE sql AS $$ DELETE FROM customer WHERE id = who $$;
+      INSERT INTO customer (name) VALUES ('Ann');
+      INSERT INTO purchase VALUES (1, 1, 'first');
+      """;
 
-  @TempDir static Path directory;
-
-  private static LocalCluster nodes;
   private static DBeaverDriver definition;
-
-  /** It opens one for the editor, one for metadata and one for each script. */
-  private final List<Connection> connections = new ArrayList<>();
-
-  private Connection main;
-  private Connection metadata;
+  private static Connection connection;
+  private static DatabaseMetaData meta;
 
   @BeforeAll
-  static void startNodes() throws Exception {
-    definition = DBeaverDriver.read();
-    nodes = LocalCluster.start(directory, 3);
-    nodes.awaitLeader(Duration.ofSeconds(60));
-    TestedMode.selected().applyTo(nodes.jdbcUrl());
-    try (Connection connection = open(new Properties());
-        Statement statement = connection.createStatement()) {
-      statement.execute(Files.readString(MUSIC_SHOP));
-      statement.execute("CREATE VIEW Rock AS SELECT * FROM Genre WHERE Name LIKE '%rock%'");
-      statement.execute(
-          "CREATE TRIGGER renamed AFTER UPDATE ON Genre BEGIN UPDATE Genre SET Name = new.Name ||"
-              + " '!' WHERE GenreId = -1; END");
-      statement.execute("INSERT INTO Genre(Name) VALUES ('Rock'), ('Jazz'), ('Metal')");
-    }
+  static void connect() throws Exception {
+    definition = DBeaverDriver.read("generic");
+    connection = definition.connect(LOCKSTEP.jdbcUrl(), new Properties());
+    meta = connection.getMetaData();
+    execute(SCHEMA);
   }
 
   @AfterAll
-  static void stopNodes() {
-    nodes.close();
-  }
-
-  private static Connection open(Properties properties) throws Exception {
-    return open(nodes, properties);
-  }
-
-  private static Connection open(LocalCluster cluster, Properties properties) throws Exception {
-    definition.properties().forEach(properties::setProperty);
-    String url = cluster.jdbcUrl();
-    String hosts = url.substring(url.indexOf("//") + 2, url.lastIndexOf('/'));
-    return definition
-        .load()
-        .connect(definition.url(hosts, url.substring(url.lastIndexOf('/') + 1)), properties);
-  }
-
-  private Connection connect(boolean autoCommit) throws Exception {
-    Properties properties = new Properties();
-    properties.setProperty("user", "");
-    properties.setProperty("password", "");
-    properties.setProperty("enable_load_extension", "true");
-    Connection connection = open(properties);
-    connections.add(connection);
-    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    connection.setAutoCommit(autoCommit);
-    assertThat(connection.getAutoCommit()).isEqualTo(autoCommit);
-    if (!autoCommit) {
-      connection.commit();
-    }
-    return connection;
-  }
-
-  @BeforeEach
-  void connectThrice() throws Exception {
-    main = connect(true);
-    metadata = connect(true);
-    connect(false);
-  }
-
-  @AfterEach
-  void closeAll() throws SQLException {
-    for (Connection connection : connections) {
-      if (!connection.getAutoCommit()) {
-        connection.rollback();
-      }
-      connection.close();
-      assertThat(connection.isClosed()).isTrue();
-    }
-  }
-
-  /** What the dialog's fields hold comes as properties; an empty field is left out. */
-  @Test
-  void aUserLogsIn(@TempDir Path other) throws Exception {
-    try (LocalCluster guarded = LocalCluster.start(other, 1)) {
-      guarded.awaitLeader(Duration.ofSeconds(60));
-      try (Connection first = open(guarded, new Properties());
-          Statement statement = first.createStatement()) {
-        statement.execute("CREATE USER ann SUPERUSER PASSWORD 'secret'");
-      }
-      assertThatThrownBy(() -> open(guarded, new Properties()))
-          .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("28000"));
-      Properties login = new Properties();
-      login.setProperty("user", "ann");
-      login.setProperty("password", "secret");
-      try (Connection ann = open(guarded, login)) {
-        assertThat(ann.getMetaData().getUserName()).isEqualTo("ann");
-        assertThat(read(ann.getMetaData().getTables(null, null, "%", null), "TABLE_NAME"))
-            .isNotNull();
-      }
-    }
+  static void disconnect() throws SQLException {
+    connection.close();
   }
 
   @Test
-  void theDataSourceIsFilled() throws Exception {
-    DatabaseMetaData meta = metadata.getMetaData();
-    for (String fact : FACTS) {
-      assertThat(DatabaseMetaData.class.getMethod(fact).invoke(meta)).as(fact).isNotNull();
-    }
-    for (int level = Connection.TRANSACTION_NONE; level <= 8; level++) {
-      meta.supportsTransactionIsolationLevel(level);
-    }
+  void theNavigatorShowsTheUsersObjectsAndNoStorage() throws Exception {
+    assertThat(read(meta.getSchemas(null, "%"), "TABLE_SCHEM")).contains("public");
+    assertThat(
+            read(meta.getTables(null, "public", "%", null), "TABLE_TYPE", "TABLE_NAME", "REMARKS"))
+        .containsExactly(
+            "INDEX customer_name_key null",
+            "INDEX customer_pkey null",
+            "INDEX purchase_pkey null",
+            "SEQUENCE customer_id_seq null",
+            "SEQUENCE ticket null",
+            "TABLE customer People who buy",
+            "TABLE purchase null",
+            "VIEW buyer null");
+    assertThat(read(meta.getFunctions(null, "public", "%"), "FUNCTION_NAME"))
+        .containsExactly("touch");
+    assertThat(read(meta.getProcedures(null, "public", "%"), "PROCEDURE_NAME"))
+        .containsExactly("forget");
     assertThat(
             read(
-                meta.getTypeInfo(),
-                "TYPE_NAME",
-                "DATA_TYPE",
-                "LOCAL_TYPE_NAME",
-                "UNSIGNED_ATTRIBUTE",
-                "SEARCHABLE",
-                "PRECISION",
-                "MINIMUM_SCALE",
-                "MAXIMUM_SCALE"))
-        .isNotEmpty();
-    assertThat(read(meta.getCatalogs(), "TABLE_CAT")).isEmpty();
-    assertThat(read(meta.getSchemas(null, "%"), "TABLE_SCHEM", "TABLE_CATALOG"))
-        .containsExactly("main null");
-    assertThat(metadata.getCatalog()).isNull();
-    assertThat(metadata.getSchema()).isEqualTo("main");
-    assertThat(read(meta.getTableTypes(), "TABLE_TYPE")).contains("TABLE", "VIEW");
-    // It makes types of these names, whatever the driver lists.
-    assertThat(read(meta.getTypeInfo(), "TYPE_NAME"))
-        .contains("INTEGER", "REAL", "TEXT", "BLOB", "NUMERIC");
-  }
-
-  @Test
-  void theNavigatorShowsTablesColumnsKeysAndIndexes() throws Exception {
-    DatabaseMetaData meta = metadata.getMetaData();
-    for (String schema : new String[] {null, "main"}) {
-      List<String> tables =
-          read(
-              meta.getTables(null, schema, "%", null),
-              "TABLE_TYPE",
-              "TABLE_NAME",
-              "TABLE_SCHEM",
-              "REMARKS",
-              "TYPE_NAME",
-              "TYPE_CAT",
-              "TYPE_SCHEM");
-      assertThat(tables).hasSize(11 + 1 + 1).contains("VIEW Rock main null null null null");
-      assertThat(
-              read(
-                  meta.getColumns(null, schema, "Track", "%"),
-                  "COLUMN_NAME",
-                  "DATA_TYPE",
-                  "TYPE_NAME",
-                  "COLUMN_SIZE",
-                  "NULLABLE",
-                  "DECIMAL_DIGITS",
-                  "NUM_PREC_RADIX",
-                  "COLUMN_DEF",
-                  "REMARKS",
-                  "ORDINAL_POSITION",
-                  "IS_AUTOINCREMENT",
-                  "IS_GENERATEDCOLUMN",
-                  "SOURCE_DATA_TYPE",
-                  "CHAR_OCTET_LENGTH"))
-          .hasSize(9)
-          .startsWith(
-              "TrackId -5 INTEGER 19 0 0 10 null null 1 YES NO null null",
-              "Name 12 VARCHAR(200) 200 0 null null null null 2 NO NO null 800");
-      assertThat(
-              read(
-                  meta.getPrimaryKeys(null, schema, "PlaylistTrack"),
-                  "TABLE_NAME",
-                  "PK_NAME",
-                  "COLUMN_NAME",
-                  "KEY_SEQ"))
-          .containsExactly(
-              "PlaylistTrack PK_PlaylistTrack PlaylistId 1",
-              "PlaylistTrack PK_PlaylistTrack TrackId 2");
-      assertThat(
-              read(
-                  meta.getIndexInfo(null, schema, "Customer", false, true),
-                  "TABLE_NAME",
-                  "NON_UNIQUE",
-                  "INDEX_QUALIFIER",
-                  "CARDINALITY",
-                  "INDEX_NAME",
-                  "TYPE",
-                  "ORDINAL_POSITION",
-                  "COLUMN_NAME",
-                  "ASC_OR_DESC"))
-          .containsExactly(
-              "Customer false null 0 sqlite_autoindex_Customer_1 3 1 Email A",
-              "Customer true null 0 CustomerSupportRep 3 1 SupportRepId A");
-    }
-  }
-
-  /** It looks a key's parent up by the names given here, so they must be those of the lists. */
-  @Test
-  void foreignKeysLeadToTablesAndKeysThatAreListed() throws Exception {
-    DatabaseMetaData meta = metadata.getMetaData();
-    List<String> tables = read(meta.getTables(null, "main", "%", null), "TABLE_NAME");
-    List<String> names = new ArrayList<>();
-    for (String table : tables) {
-      try (ResultSet keys = meta.getImportedKeys(null, "main", table)) {
-        while (keys.next()) {
-          names.add(keys.getString("FK_NAME"));
-          assertThat(keys.getString("FKTABLE_NAME")).isEqualTo(table);
-          assertThat(keys.getString("PKTABLE_CAT")).isNull();
-          assertThat(keys.getString("PKTABLE_SCHEM")).isEqualTo("main");
-          assertThat(keys.getString("FKTABLE_SCHEM")).isEqualTo("main");
-          assertThat(keys.getInt("UPDATE_RULE")).isEqualTo(DatabaseMetaData.importedKeyNoAction);
-          assertThat(keys.getInt("DELETE_RULE")).isEqualTo(DatabaseMetaData.importedKeyNoAction);
-          assertThat(keys.getInt("DEFERRABILITY"))
-              .isBetween(
-                  DatabaseMetaData.importedKeyInitiallyDeferred,
-                  DatabaseMetaData.importedKeyNotDeferrable);
-          String parent = keys.getString("PKTABLE_NAME");
-          assertThat(tables).contains(parent);
-          assertThat(read(meta.getPrimaryKeys(null, "main", parent), "PK_NAME", "COLUMN_NAME"))
-              .contains(keys.getString("PK_NAME") + " " + keys.getString("PKCOLUMN_NAME"));
-          assertThat(read(meta.getColumns(null, "main", table, "%"), "COLUMN_NAME"))
-              .contains(keys.getString("FKCOLUMN_NAME"));
-          assertThat(
-                  read(
-                      meta.getExportedKeys(null, "main", parent),
-                      "FKTABLE_NAME",
-                      "FK_NAME",
-                      "KEY_SEQ"))
-              .contains(table + " " + keys.getString("FK_NAME") + " 1");
-        }
-      }
-    }
-    assertThat(names).hasSize(11).doesNotHaveDuplicates();
-  }
-
-  @Test
-  void definitionsTriggersAndSequencesComeFromTheCatalog() throws Exception {
-    assertThat(source("", "table", "Genre", null)).singleElement().asString().contains("UNIQUE");
-    assertThat(source("\"main\".", "view", "Rock", "Rock")).hasSize(1);
-    assertThat(source("", "index", "Track", null)).hasSize(3);
-    assertThat(source("", "trigger", "Genre", "renamed")).hasSize(1);
-    assertThat(query("SELECT name FROM sqlite_master WHERE type='trigger' AND tbl_name=?", "Genre"))
-        .containsExactly("renamed");
-    try (Statement statement = metadata.createStatement()) {
-      String all =
-          "SELECT name as TRIGGER_NAME, tbl_name as OWNER FROM sqlite_master WHERE type='trigger'";
-      assertThat(read(statement.executeQuery(all), "TRIGGER_NAME", "OWNER"))
-          .containsExactly("renamed Genre");
-    }
-    // There is no such table yet; it expects an error, and goes on.
-    assertThatThrownBy(() -> query("SELECT 1 FROM sqlite_sequence"))
-        .isInstanceOf(SQLSyntaxErrorException.class)
-        .hasMessageContaining("no such table");
-    assertThat(query("SELECT name FROM pragma_index_info(?)", "TrackAlbum"))
-        .containsExactly("AlbumId");
-    assertThat(metadata.isValid(5)).isTrue();
-  }
-
-  /** As SQLiteUtils.readMasterDefinition does. */
-  private List<String> source(String schema, String type, String table, String name)
-      throws SQLException {
-    String and = " WHERE type=? AND tbl_name=?" + (name != null ? " AND name=?" : "") + "\n";
-    List<String> parameters = new ArrayList<>(List.of(type, table));
-    if (name != null) {
-      parameters.add(name);
-    }
-    parameters.addAll(List.copyOf(parameters));
-    List<String> sql =
-        query(
-            "SELECT sql FROM "
-                + schema
-                + "sqlite_master"
-                + and
-                + "UNION ALL\nSELECT sql FROM sqlite_temp_master"
-                + and,
-            parameters.toArray(new String[0]));
-    sql.removeIf(text -> text.equals("null"));
-    return sql;
-  }
-
-  private List<String> query(String sql, String... parameters) throws SQLException {
-    try (PreparedStatement statement = metadata.prepareStatement(sql)) {
-      for (int i = 0; i < parameters.length; i++) {
-        statement.setString(i + 1, parameters[i]);
-      }
-      List<String> values = new ArrayList<>();
-      try (ResultSet rows = statement.executeQuery()) {
-        while (rows.next()) {
-          values.add(String.valueOf(rows.getString(1)));
-        }
-      }
-      return values;
-    }
-  }
-
-  @Test
-  void aTableIsShown() throws Exception {
-    // A node warns once about the order of NULL. Receive that warning here.
-    try (Statement first = main.createStatement()) {
-      first.execute("SELECT 1 AS n ORDER BY n");
-    }
-    try (Statement statement =
-        main.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY)) {
-      statement.setEscapeProcessing(false);
-      statement.setMaxRows(2);
-      statement.setQueryTimeout(20);
-      statement.setFetchSize(10_000);
-      assertThat(statement.execute("SELECT * FROM Genre ORDER BY GenreId LIMIT 0, 200")).isTrue();
-      try (ResultSet rows = statement.getResultSet()) {
-        ResultSetMetaData columns = rows.getMetaData();
-        assertThat(columns.getColumnLabel(1)).isEqualTo("GenreId");
-        assertThat(columns.getTableName(1)).isEqualTo("Genre");
-        assertThat(columns.getSchemaName(1)).isEqualTo("main");
-        assertThat(columns.getCatalogName(1)).isEmpty();
-        for (int i = 1; i <= columns.getColumnCount(); i++) {
-          columns.isNullable(i);
-          columns.getColumnDisplaySize(i);
-          columns.getColumnTypeName(i);
-          columns.getColumnType(i);
-          columns.isAutoIncrement(i);
-          columns.getPrecision(i);
-          columns.getScale(i);
-          columns.isWritable(i);
-        }
-        assertThat(rows.next()).isTrue();
-        assertThat(rows.getObject(2)).isEqualTo("Rock");
-        assertThat(rows.next()).isTrue();
-        assertThat(rows.next()).isFalse();
-      }
-      assertThat(statement.getMoreResults()).isFalse();
-      assertThat(statement.getLargeUpdateCount()).isEqualTo(-1);
-      assertThat((Throwable) statement.getWarnings()).isNull();
-    }
-  }
-
-  @Test
-  void aRowIsAddedChangedAndRemovedInTheGrid() throws Exception {
-    try (PreparedStatement insert =
-        main.prepareStatement(
-            "INSERT INTO Artist (Name) VALUES(?)", Statement.RETURN_GENERATED_KEYS)) {
-      insert.setObject(1, "Ann");
-      insert.execute();
-      assertThat(insert.getUpdateCount()).isEqualTo(1);
-      try (ResultSet keys = insert.getGeneratedKeys()) {
-        assertThat(keys.next()).isTrue();
-        // It takes the key by the name of its column.
-        assertThat(keys.getMetaData().getColumnName(1)).isEqualTo("ArtistId");
-        assertThat(keys.getLong("ArtistId")).isEqualTo(1);
-      }
-    }
-    assertThat(change("UPDATE Artist SET Name=? WHERE ArtistId=?", "Bea", 1L)).isEqualTo(1);
-    assertThatThrownBy(() -> change("UPDATE Artist SET Name=? WHERE ArtistId=?", null, 1L))
-        .isInstanceOfSatisfying(
-            SQLException.class,
-            e -> {
-              assertThat(e.getSQLState()).isEqualTo("23502");
-              // By which its SQLite model tells a violated constraint.
-              assertThat(e.getErrorCode()).isEqualTo(19);
-            });
-    assertThat(change("DELETE FROM Artist WHERE ArtistId=?", 1L)).isEqualTo(1);
-  }
-
-  /** It reads by getObject, edits a text of that, and writes it by setObject; bytes by setBytes. */
-  @Test
-  void editedValuesKeepTheirForm() throws Exception {
-    change(
-        "CREATE TABLE Cell(id INTEGER PRIMARY KEY, day DATE, hour TIME, at TIMESTAMP, price"
-            + " DECIMAL(10,2), picture BLOB)");
-    try {
-      change(
-          "INSERT INTO Cell VALUES (1, '2024-02-29', '23:59:58', '2024-02-29 23:59:58', 19.9,"
-              + " x'00ff')");
-      try (Statement statement = main.createStatement();
-          ResultSet row = statement.executeQuery("SELECT * FROM Cell")) {
-        assertThat(row.next()).isTrue();
-        assertThat(row.getObject(2)).isEqualTo("2024-02-29");
-        assertThat(row.getObject(3)).isEqualTo("23:59:58");
-        assertThat(row.getObject(4)).isEqualTo("2024-02-29 23:59:58");
-        assertThat(row.getObject(5)).isEqualTo(new BigDecimal("19.90"));
-        assertThat(row.getObject(6)).isEqualTo(new byte[] {0, -1});
-        change(
-            "UPDATE Cell SET day=?, hour=?, at=?, price=?, picture=? WHERE id=?",
-            ((String) row.getObject(2)).replace("29", "28"),
-            ((String) row.getObject(3)).replace("58", "57"),
-            row.getObject(4),
-            ((BigDecimal) row.getObject(5)).add(BigDecimal.ONE),
-            new byte[] {1, 2, 3},
-            row.getObject(1));
-      }
-      String price = TestedMode.selected().choose("20.9", "20.90");
-      assertThat(query("SELECT concat_ws('|', day, hour, at, price, hex(picture)) FROM Cell"))
-          .containsExactly("2024-02-28|23:59:57|2024-02-29 23:59:58|" + price + "|010203");
-      assertThatThrownBy(() -> change("UPDATE Cell SET price=? WHERE id=?", "99999999999999.99", 1))
-          .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22003"));
-    } finally {
-      change("DROP TABLE Cell");
-    }
-  }
-
-  /** Its editor for them takes numbers only, and makes NULL of whatever else is typed. */
-  @Test
-  void booleansAreShownAndEditedAsNumbers() throws Exception {
-    change("CREATE TABLE Flag(id INTEGER PRIMARY KEY, done BOOLEAN)");
-    try {
-      change("INSERT INTO Flag VALUES (1, true), (2, false), (3, NULL)");
-      change("UPDATE Flag SET done=? WHERE id=?", BigDecimal.ONE, 3L);
-      try (Statement statement = main.createStatement()) {
-        assertThat(read(statement.executeQuery("SELECT * FROM Flag"), "done"))
-            .containsExactly("1", "0", "1");
-      }
-    } finally {
-      change("DROP TABLE Flag");
-    }
-  }
-
-  /** It converts a typed number to the class of the cell's value, whatever bits that loses. */
-  @Test
-  void aSmallIntegerIsReplacedByALargeOne() throws Exception {
-    String typeOf64Bits = TestedMode.selected().choose("INTEGER", "BIGINT");
-    change("CREATE TABLE Tally(id INTEGER PRIMARY KEY, total " + typeOf64Bits + ")");
-    try {
-      change("INSERT INTO Tally VALUES (1, 5)");
-      try (Statement statement = main.createStatement();
-          ResultSet row = statement.executeQuery("SELECT * FROM Tally")) {
-        assertThat(row.next()).isTrue();
-        Number typed = 5_000_000_000L;
-        Object edited = row.getObject(2) instanceof Integer ? (Object) typed.intValue() : typed;
-        change("UPDATE Tally SET total=? WHERE id=?", edited, row.getObject(1));
-      }
-      assertThat(query("SELECT total FROM Tally")).containsExactly("5000000000");
-    } finally {
-      change("DROP TABLE Tally");
-    }
-  }
-
-  @Test
-  void valuesHaveTheClassesThatTheMetadataNames() throws Exception {
-    change("CREATE TABLE Kinds(day DATE, done BOOLEAN, total INT)");
-    try (Statement statement = main.createStatement()) {
-      change("INSERT INTO Kinds VALUES ('2024-02-29', true, 5)");
-      try (ResultSet row = statement.executeQuery("SELECT *, total + 1 FROM Kinds")) {
-        assertThat(row.next()).isTrue();
-        ResultSetMetaData columns = row.getMetaData();
-        for (int i = 1; i <= columns.getColumnCount(); i++) {
-          assertThat(row.getObject(i)).isInstanceOf(Class.forName(columns.getColumnClassName(i)));
-        }
-      }
-    } finally {
-      change("DROP TABLE Kinds");
-    }
-  }
-
-  /** A cell without a value is bound with its type's name, the content of a file as a stream. */
-  @Test
-  void bytesComeFromAFileAndGoAgain() throws Exception {
-    change("CREATE TABLE Picture(id INTEGER PRIMARY KEY, content BLOB)");
-    try (PreparedStatement update =
-        main.prepareStatement("UPDATE Picture SET content=? WHERE id=?")) {
-      change("INSERT INTO Picture (id) VALUES(?)", 1);
-      update.setBinaryStream(1, new ByteArrayInputStream(new byte[] {1, 2, 3}));
-      update.setObject(2, 1);
-      assertThat(update.executeUpdate()).isOne();
-      assertThat(query("SELECT hex(content) FROM Picture")).containsExactly("010203");
-      update.setNull(1, Types.BLOB, "BLOB");
-      assertThat(update.executeUpdate()).isOne();
-      assertThat(query("SELECT typeof(content) FROM Picture")).containsExactly("null");
-    } finally {
-      change("DROP TABLE Picture");
-    }
-  }
-
-  /** Where a table has no key, all columns say which row is meant, as they were read. */
-  @Test
-  void aRowWithoutAKeyIsFoundByItsValues() throws Exception {
-    change("CREATE TABLE Visit(day DATE, price DECIMAL(10,2), note TEXT)");
-    try {
-      change("INSERT INTO Visit VALUES ('2024-02-29', 19.9, NULL), ('2024-03-01', 19.9, 'x')");
-      try (Statement statement = main.createStatement();
-          ResultSet row = statement.executeQuery("SELECT * FROM Visit")) {
-        assertThat(row.next()).isTrue();
-        assertThat(
-                change(
-                    "UPDATE Visit SET note=? WHERE day=? AND price=? AND note IS NULL",
-                    "y",
-                    row.getObject(1),
-                    row.getObject(2)))
-            .isOne();
-      }
-    } finally {
-      change("DROP TABLE Visit");
-    }
-  }
-
-  @Test
-  void columnsAndTablesAreAddedAndRenamedInTheTableEditor() throws Exception {
-    change("CREATE TABLE Draft (\n\tColumn1 INTEGER NOT NULL\n)");
-    change("INSERT INTO Draft VALUES (1)");
-    change("ALTER TABLE Draft ADD Column2 VARCHAR(100) DEFAULT ('none') NOT NULL");
-    change("ALTER TABLE Draft RENAME COLUMN Column2 TO Title");
-    change("ALTER TABLE Draft RENAME TO Final");
-    assertThat(
-            read(
-                metadata.getMetaData().getColumns(null, "main", "Final", "%"),
+                meta.getProcedureColumns(null, "public", "forget", "%"),
                 "COLUMN_NAME",
-                "TYPE_NAME",
-                "COLUMN_SIZE"))
-        .containsExactly("Column1 INTEGER 10", "Title VARCHAR(100) 100");
-    change("DROP TABLE Final");
+                "TYPE_NAME"))
+        .containsExactly("who int4");
   }
 
-  private int change(String sql, Object... values) throws SQLException {
-    try (PreparedStatement statement = main.prepareStatement(sql)) {
-      for (int i = 0; i < values.length; i++) {
-        if (values[i] instanceof byte[] bytes) {
-          statement.setBytes(i + 1, bytes);
-        } else {
-          statement.setObject(i + 1, values[i]);
-        }
-      }
-      statement.execute();
-      return statement.getUpdateCount();
+  @Test
+  void eachSqlEditorSelectsTheActiveSchema() throws Exception {
+    execute(definition.parameters().get("query-set-active-db").replace("?", "public"));
+    assertThat(query(definition.parameters().get("query-get-active-db"))).containsExactly("public");
+  }
+
+  @Test
+  void keysLeadToTablesAndKeysThatAreListed() throws Exception {
+    String[] columns = {
+      "FK_NAME", "FKTABLE_SCHEM", "FKTABLE_NAME", "PKTABLE_SCHEM", "PKTABLE_NAME", "PK_NAME"
+    };
+    String key = "purchase_customer_id_fkey public purchase public customer customer_pkey";
+    assertThat(read(meta.getImportedKeys(null, "public", "purchase"), columns))
+        .containsExactly(key);
+    assertThat(read(meta.getExportedKeys(null, "public", "customer"), columns))
+        .containsExactly(key);
+    assertThat(read(meta.getPrimaryKeys(null, "public", "customer"), "PK_NAME", "COLUMN_NAME"))
+        .containsExactly("customer_pkey id");
+    assertThat(read(meta.getIndexInfo(null, "public", "customer", false, true), "INDEX_NAME"))
+        .containsExactlyInAnyOrder("customer_name_key", "customer_pkey");
+  }
+
+  /** Older definitions for SQLite's model do not omit catalogs. */
+  @Test
+  void withoutTheDialectKeysNameTheCatalogThatWasAskedFor() throws Exception {
+    try (Connection old =
+        DBeaverDriver.read("sqlite").connect(LOCKSTEP.jdbcUrl(), new Properties())) {
+      DatabaseMetaData plain = old.getMetaData();
+      String catalog = connection.getCatalog();
+      assertThat(read(plain.getCatalogs(), "TABLE_CAT"))
+          .containsExactlyInAnyOrder(catalog, "second");
+      String[] columns = {"PKTABLE_CAT", "FKTABLE_CAT"};
+      assertThat(read(plain.getImportedKeys(catalog, "main", "purchase"), columns))
+          .containsExactly(catalog + " " + catalog);
+      assertThat(read(plain.getExportedKeys(catalog, "main", "customer"), columns))
+          .containsExactly(catalog + " " + catalog);
+      assertThat(read(plain.getImportedKeys(null, "main", "purchase"), columns))
+          .containsExactly("null null");
+    }
+  }
+
+  @Test
+  void triggersSequencesAndSourcesComeFromTheCatalog() throws Exception {
+    assertThat(
+            query(
+                "SELECT trigger_name, event_object_table as OWNER, event_manipulation,action_order,"
+                    + "action_condition,action_statement,action_orientation,action_timing\n"
+                    + "FROM INFORMATION_SCHEMA.TRIGGERS\nWHERE trigger_schema=?",
+                "public"))
+        .containsExactly(
+            "customer_touch customer UPDATE 1 null EXECUTE FUNCTION touch() ROW BEFORE");
+    assertThat(
+            query(
+                "SELECT sequence_name FROM information_schema.sequences WHERE sequence_schema=?",
+                "public"))
+        .containsExactlyInAnyOrder("customer_id_seq", "ticket");
+    assertThat(
+            query(
+                "SELECT last_value, min_value, max_value, increment_by from pg_catalog.pg_sequences"
+                    + " where schemaname=? and sequencename=?",
+                "public",
+                "ticket"))
+        .containsExactly("null 1 " + Long.MAX_VALUE + " 2");
+    assertThat(
+            query(
+                "SELECT definition FROM PG_CATALOG.PG_VIEWS WHERE SchemaName=? and ViewName=?",
+                "public",
+                "buyer"))
+        .singleElement()
+        .asString()
+        .contains("SELECT customer_id FROM purchase");
+    assertThat(
+            query(
+                "SELECT pg_get_functiondef(p.oid) FROM pg_catalog.pg_proc P,"
+                    + " pg_catalog.pg_namespace NS\n"
+                    + "WHERE ns.oid=p.pronamespace AND ns.nspname=? AND p.proname=?",
+                "public",
+                "forget"))
+        .singleElement()
+        .asString()
+        .startsWith("CREATE PROCEDURE forget(who int)")
+        .endsWith("$$ DELETE FROM customer WHERE id = who $$");
+  }
+
+  /** DBeaver derives the JDBC type from the category and the length. */
+  @Test
+  void theListOfTypesHasTheRealOnes() throws Exception {
+    assertThat(listedTypes("typname", "typcategory", "typlen"))
+        .contains("bool B 1", "int4 N 4", "int8 N 8", "float8 N 8", "numeric N -1", "text S -1")
+        .contains("timestamptz D 8", "bytea U -1", "jsonb U -1", "uuid U 16", "mood E 4")
+        .noneMatch(type -> type.startsWith("customer") || type.startsWith("lockstep"));
+  }
+
+  private static List<String> listedTypes(String... columns) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      return read(
+          statement.executeQuery(
+              """
+              SELECT t.oid as typid,tn.nspname typnsname,t.*
+              FROM pg_catalog.pg_type t , pg_catalog.pg_namespace tn
+              WHERE tn.oid=t.typnamespace
+              AND t.typtype<>'c' AND t.typcategory not in ('A','P')
+              ORDER by t.oid\
+              """),
+          columns);
     }
   }
 
   /**
-   * It makes a temporary copy of the table, drops the table and makes it again; stops at an error.
+   * DBeaver cannot write a column of the type OTHER, and prefers its list to what a column says.
    */
   @Test
-  void droppingAColumnOrChangingAForeignKeyIsRefusedAtItsFirstStep() throws Exception {
-    for (String name : List.of("temp", "\"main\".temp")) {
-      assertThatThrownBy(
-              () -> change("CREATE TEMPORARY TABLE " + name + " AS SELECT Name FROM Genre"))
-          .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).doesNotStartWith("08"));
+  void arraysAndTypesThatJdbcLacksAreTextsWhoseNamesAreNotListed() throws Exception {
+    List<String> expected =
+        List.of("int4[] 12", "\"jsonb\" 12", "\"mood\" 12", "\"uuid\" 12", "\"interval\" 12");
+    assertThat(read(meta.getColumns(null, "public", "customer", "%"), "TYPE_NAME", "DATA_TYPE"))
+        .startsWith("serial 4", "varchar 12", "bool -7", "date 91", "time 92", "timestamptz 93")
+        .endsWith(expected.toArray(String[]::new));
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery("SELECT scores, doc, feel, uid, span FROM customer")) {
+      ResultSetMetaData columns = rows.getMetaData();
+      for (int i = 1; i <= expected.size(); i++) {
+        assertThat(columns.getColumnTypeName(i) + " " + columns.getColumnType(i))
+            .isEqualTo(expected.get(i - 1));
+      }
     }
-    assertThat(query("SELECT count(*) FROM Genre")).containsExactly("3");
+    assertThat(listedTypes("typname"))
+        .noneMatch(name -> name.startsWith("\"") || name.endsWith("]"));
   }
 
   @Test
-  void aQueryIsStoppedByItsButton() throws Exception {
-    try (Statement statement = main.createStatement()) {
-      CompletableFuture<SQLException> failure =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  statement.execute(
-                      "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT"
-                          + " count(*) FROM n");
-                  return null;
-                } catch (SQLException e) {
-                  return e;
-                }
-              });
-      // The button may be pressed before the query has begun, and then does nothing.
-      await()
-          .atMost(Duration.ofMinutes(5))
-          .until(
-              () -> {
-                statement.cancel();
-                return failure.isDone();
-              });
-      assertThat((Throwable) failure.get()).isNotNull();
-      assertThat(failure.get().getSQLState()).isEqualTo("57014");
-      assertThat(main.isValid(5)).isTrue();
+  void cellsOfEveryKindAreEditedInTheGrid() throws Exception {
+    Timestamp seen = Timestamp.valueOf("2024-07-01 09:00:00.123");
+    String uid = "b0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11";
+    try (PreparedStatement update =
+        connection.prepareStatement(
+            "UPDATE public.customer\n\tSET active=?,born=?,wake=?,seen=?,photo=?,scores=?,doc=?,"
+                + "feel=?,uid=?,span=?\n\tWHERE id=?")) {
+      update.setBoolean(1, false);
+      update.setDate(2, Date.valueOf("1991-03-01"));
+      update.setTime(3, Time.valueOf("08:15:00"));
+      update.setTimestamp(4, seen);
+      update.setBytes(5, new byte[] {0, -1});
+      update.setString(6, "{1, 7}");
+      update.setString(7, "{\"b\":[2]}");
+      update.setString(8, "happy");
+      update.setString(9, uid);
+      update.setString(10, "2 days");
+      update.setInt(11, 1);
+      assertThat(update.executeUpdate()).isOne();
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT * FROM public.customer LIMIT 200")) {
+      assertThat(row.next()).isTrue();
+      assertThat(row.getObject("active")).isEqualTo(false);
+      assertThat(row.getDate("born")).hasToString("1991-03-01");
+      assertThat(row.getTime("wake")).hasToString("08:15:00");
+      assertThat(row.getObject("seen")).isEqualTo(seen);
+      assertThat(row.getBytes("photo")).containsExactly(0, -1);
+      assertThat(row.getObject("scores")).hasToString("{1,7}");
+      assertThat(row.getObject("doc")).hasToString("{\"b\": [2]}");
+      assertThat(row.getObject("feel")).hasToString("happy");
+      assertThat(row.getObject("uid")).hasToString(uid);
+      assertThat(row.getString("span")).isEqualTo("2 days");
     }
   }
 
+  /** The dialog for a new column proposes a length of 100, whatever the type. */
   @Test
-  void connectionsAreKeptAlive() throws Exception {
-    for (Connection connection : connections) {
-      assertThat(connection.isClosed()).isFalse();
-      assertThat(connection.isValid(10)).isTrue();
-      // What it does where isValid is not there.
-      assertThat(
-              read(
-                  connection
-                      .getMetaData()
-                      .getTables(null, null, "DBEAVERFAKETABLENAMEFORPING", null),
-                  "TABLE_NAME"))
-          .isEmpty();
+  void theTableEditorAddsAndDropsColumns() throws Exception {
+    execute("ALTER TABLE public.purchase ADD memo text(100)");
+    execute("ALTER TABLE public.purchase ADD fee numeric(8,2) DEFAULT 0 NOT NULL");
+    execute("ALTER TABLE public.purchase ADD raw bytea(100)");
+    execute("ALTER TABLE public.purchase DROP COLUMN note");
+    assertThat(read(meta.getColumns(null, "public", "purchase", "%"), "COLUMN_NAME", "TYPE_NAME"))
+        .containsExactly("id int8", "customer_id int4", "memo text", "fee numeric", "raw bytea");
+    assertThat(query("SELECT id, fee FROM purchase")).containsExactly("1 0.00");
+  }
+
+  /** SQLite's model ends a statement at the first semicolon, even within dollar quotes. */
+  @Test
+  void theErrorForHalfADefinitionSaysWhatToDo() {
+    assertThatThrownBy(
+            () ->
+                execute(
+                    "CREATE PROCEDURE half() LANGUAGE plpgsql AS $$ BEGIN DELETE FROM purchase"))
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("42601"))
+        .hasMessageContaining("select the whole definition and run it as one statement");
+  }
+
+  private static void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
     }
   }
 
-  @Test
-  void aReadOnlyConnectionIsOneByItsProperty() throws Exception {
-    Properties properties = new Properties();
-    properties.setProperty("open_mode", "1");
-    properties.setProperty("enable_load_extension", "true");
-    try (Connection readOnly = open(properties);
-        Statement statement = readOnly.createStatement()) {
-      assertThat(readOnly.isReadOnly()).isTrue();
-      assertThat(readOnly.getMetaData().isReadOnly()).isTrue();
-      assertThatThrownBy(() -> statement.execute("DELETE FROM Genre"))
-          .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("25006"));
-      assertThat(statement.execute("SELECT count(*) FROM Genre")).isTrue();
+  /** Returns each row as its values, separated by blanks. */
+  private static List<String> query(String sql, String... parameters) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < parameters.length; i++) {
+        statement.setString(i + 1, parameters[i]);
+      }
+      ResultSet rows = statement.executeQuery();
+      String[] labels = new String[rows.getMetaData().getColumnCount()];
+      for (int i = 0; i < labels.length; i++) {
+        labels[i] = rows.getMetaData().getColumnLabel(i + 1);
+      }
+      return read(rows, labels);
     }
   }
 
@@ -698,7 +311,7 @@ final class DBeaverIT {
       while (result.next()) {
         List<String> values = new ArrayList<>();
         for (String column : columns) {
-          values.add(String.valueOf(result.getObject(column)));
+          values.add(result.getString(column));
         }
         rows.add(String.join(" ", values));
       }
