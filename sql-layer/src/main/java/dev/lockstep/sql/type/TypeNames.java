@@ -46,6 +46,9 @@ public final class TypeNames {
   private static final Pattern FULL_INTERVAL =
       Pattern.compile("(?i)INTERVAL(\\s+SECOND)?\\s*+(\\(\\s*+6\\s*+\\))?");
 
+  /** Table editors propose a length for every type. As for a BLOB, it has no effect. */
+  private static final Pattern SIZED_BYTEA = Pattern.compile("(?i)BYTEA\\s*+\\(\\s*+\\d++\\s*+\\)");
+
   private TypeNames() {}
 
   /**
@@ -55,6 +58,8 @@ public final class TypeNames {
   public static ColumnType resolve(String written, Catalog catalog) throws StatementException {
     if (FULL_INTERVAL.matcher(written).matches()) {
       return ColumnType.of(IntervalType.INTERVAL);
+    } else if (SIZED_BYTEA.matcher(written).matches()) {
+      return ColumnType.of(BytesType.BYTEA);
     }
     long dimensions = DIMENSION.matcher(written).results().count();
     String element = DIMENSION.matcher(written).replaceAll("").strip();

@@ -269,7 +269,8 @@ final class DBeaverIT {
     execute("ALTER TABLE public.purchase DROP COLUMN note");
     assertThat(read(meta.getColumns(null, "public", "purchase", "%"), "COLUMN_NAME", "TYPE_NAME"))
         .containsExactly("id int8", "customer_id int4", "memo text", "fee numeric", "raw bytea");
-    assertThat(query("SELECT id, fee FROM purchase")).containsExactly("1 0.00");
+    execute("UPDATE purchase SET raw = '\\x00ff'");
+    assertThat(query("SELECT id, fee, length(raw) FROM purchase")).containsExactly("1 0.00 2");
   }
 
   /** SQLite's model ends a statement at the first semicolon, even within dollar quotes. */
