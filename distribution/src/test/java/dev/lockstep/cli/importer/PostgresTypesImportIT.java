@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -87,6 +88,37 @@ high {low,"it's from hell"} Ann@example.org {"n": 1.50, "kind": "bug"} {"a" :1} 
                 "SELECT to_char(seen AT TIME ZONE 'America/New_York', 'HH24:MI')"
                     + " || to_char(ends AT TIME ZONE 'Asia/Tokyo', ' HH24:MI') FROM visit"))
         .isEqualTo("08:00 21:00|08:00 21:00");
+  }
+
+  @Test
+  void serialKeysKeepTheirSizeAndNextNumber() throws Exception {
+    succeeded(
+        load(
+            "a.sql",
+            """
+            -- PostgreSQL database dump
+            CREATE TABLE public.big (id bigint NOT NULL, n integer);
+            CREATE SEQUENCE public.big_id_seq;
+            ALTER TABLE ONLY public.big ALTER COLUMN id SET DEFAULT nextval('public.big_id_seq');
+            CREATE TABLE public.plain (id serial PRIMARY KEY);
+            INSERT INTO public.big VALUES (7, 0);
+            SELECT pg_catalog.setval('public.big_id_seq', 41, true);
+            ALTER TABLE ONLY public.big ADD CONSTRAINT big_pkey PRIMARY KEY (id);
+            """));
+
+    assertThat(firstNewKey("big")).isEqualTo(42L);
+    assertThat(firstNewKey("plain")).isEqualTo(1);
+  }
+
+  private static Object firstNewKey(String table) throws Exception {
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?dialect=postgresql");
+        Statement statement = connection.createStatement();
+        ResultSet key =
+            statement.executeQuery("INSERT INTO " + table + " DEFAULT VALUES RETURNING id")) {
+      key.next();
+      return key.getObject(1);
+    }
   }
 
   @Test

@@ -225,6 +225,8 @@ final class MembersIT {
   void nodeThatWasRemovedWhileItMovedLearnsOfIt() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       cluster.awaitMembers(PATIENCE, "n1", "n2", "n3");
+      // A node that has never seen itself in an agreed list is told that it is no member.
+      await().atMost(PATIENCE).until(() -> !incarnations(cluster).contains(""));
       cluster.stop("n3");
       cluster.removeNode("n3");
       cluster.awaitMembers(PATIENCE, "n1", "n2");

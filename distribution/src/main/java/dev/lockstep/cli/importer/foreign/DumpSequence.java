@@ -35,6 +35,9 @@ final class DumpSequence extends DumpRelation {
   /** The table whose AUTOINCREMENT key replaces the sequence, or null. */
   DumpTable identityOf;
 
+  /** The serial type that has the size of that key in the dump. */
+  String serialType = "SERIAL";
+
   /**
    * Whether the value in {@link #next} has already been used. For example, {@code setval('s', 5)}
    * marks 5 as used.

@@ -41,6 +41,12 @@ final class Identities {
         && sequence.increment == 1
         && sequence.next > 0) {
       sequence.identityOf = table;
+      sequence.serialType =
+          switch (column.type.declaration()) {
+            case "SMALLINT" -> "SMALLSERIAL";
+            case "INTEGER" -> "SERIAL";
+            default -> "BIGSERIAL";
+          };
       if (sequence.isDeclared && !context.keepsTypes()) {
         context
             .report()

@@ -118,12 +118,19 @@ final class TableWriter {
         + (collation.isEmpty() ? "" : " COLLATE " + collation);
   }
 
+  /** Returns the type and key of an identity column. Its size decides its values' Java class. */
+  private String keyOf(DumpColumn column, boolean forStaging) {
+    return context.keepsTypes() && !forStaging
+        ? column.sequence.serialType + " PRIMARY KEY"
+        : "INTEGER PRIMARY KEY AUTOINCREMENT";
+  }
+
   /** Returns the definition for the target, or for plain SQLite. */
   String createTable(boolean forStaging) {
     List<String> elements = new ArrayList<>();
     clauses.forEach(
         (column, rest) -> {
-          String type = isIdentity(column) ? "INTEGER" : typeOf(column, forStaging);
+          String type = isIdentity(column) ? keyOf(column, forStaging) : typeOf(column, forStaging);
           elements.add(
               (ImportSql.quoted(column.name) + " " + type + " " + String.join(" ", rest)).strip());
         });
@@ -153,7 +160,7 @@ final class TableWriter {
 
   private List<String> clauses(DumpColumn column, DefinitionProbe probe) throws SQLException {
     if (isIdentity(column)) {
-      return List.of("PRIMARY KEY AUTOINCREMENT");
+      return List.of();
     }
 
     String value = valueClause(column, probe);
