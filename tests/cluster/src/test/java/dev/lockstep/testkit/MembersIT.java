@@ -226,7 +226,9 @@ final class MembersIT {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       cluster.awaitMembers(PATIENCE, "n1", "n2", "n3");
       // A node that has never seen itself in an agreed list is told that it is no member.
-      await().atMost(PATIENCE).until(() -> !incarnations(cluster).contains(""));
+      await()
+          .atMost(PATIENCE)
+          .until(() -> !cluster.status("n3").values().get("members.version").equals("0"));
       cluster.stop("n3");
       cluster.removeNode("n3");
       cluster.awaitMembers(PATIENCE, "n1", "n2");
