@@ -49,8 +49,10 @@ final class DatabaseDump {
     Preamble.write(schema, text, out);
     sequences.writeDefinitions(tables.all());
     tables.writeDefinitions();
+    // A full-text table or an R*Tree often refers to the rows of another table by their rowids.
+    boolean keepsRowids = !schema.all(Kind.VIRTUAL_TABLE).isEmpty();
     for (DumpedTable table : tables.all()) {
-      rows.write(table);
+      rows.write(table, keepsRowids);
     }
     sequences.writeNextNumbers();
     writeVirtualTables(Audience.LOCKSTEP);
@@ -72,7 +74,7 @@ final class DatabaseDump {
     for (DumpedObject table : tables) {
       out.gap();
       out.statement(Audience.BOTH, table.stored());
-      rows.write(DumpedTable.read(table, snapshot));
+      rows.write(DumpedTable.read(table, snapshot), /* keepsRowids= */ true);
     }
     writeVirtualTables(Audience.BOTH);
     out.gap();

@@ -32,20 +32,47 @@ final class TableRows {
     this.progress = progress;
   }
 
-  /** Leaves out generated columns. In SQLite's mode, rows keep their rowids. */
-  void write(DumpedTable table) throws IOException, SQLException {
+  /**
+   * Leaves out generated columns. In the standard mode, a table whose rowids must be written has
+   * its rows twice, because PostgreSQL has no column for them.
+   *
+   * @param keepsRowids whether each row must get the same rowid again
+   */
+  void write(DumpedTable table, boolean keepsRowids) throws IOException, SQLException {
     List<Column> columns = new ArrayList<>();
-    String rowid = table.stored().rowidName();
-    if (!snapshot.isStandardMode() && rowid != null && table.stored().rowidAlias() == null) {
-      columns.add(new Column(rowid, "", CopyColumn.INTEGER));
-    }
     for (DumpedTable.Column column : table.columns()) {
       if (!column.stored().isGenerated()) {
         columns.add(column(column.name(), column.stored().declaration()));
       }
     }
     out.gap();
-    copy(table.name(), columns, Audience.BOTH);
+    String rowid = table.stored().rowidName();
+    if (!keepsRowids || rowid == null || table.stored().rowidAlias() != null) {
+      copy(table.name(), columns, "", Audience.BOTH);
+    } else if (!snapshot.isStandardMode()) {
+      copy(table.name(), withRowid(rowid, columns), "", Audience.BOTH);
+    } else if (isNumberedFromOne(table, rowid)) {
+      copy(table.name(), columns, " ORDER BY " + rowid, Audience.BOTH);
+    } else {
+      copy(table.name(), columns, "", Audience.POSTGRESQL);
+      copy(table.name(), withRowid(rowid, columns), "", Audience.LOCKSTEP);
+    }
+  }
+
+  /** Whether the rowids are those that the rows get when they are inserted in order. */
+  private boolean isNumberedFromOne(DumpedTable table, String rowid) throws SQLException {
+    String query = "SELECT count(*), min(%1$s), max(%1$s) FROM %2$s";
+    return snapshot
+        .list(
+            query.formatted(rowid, table.quotedName()),
+            row -> row.getLong(1) == 0 || (row.getLong(2) == 1 && row.getLong(3) == row.getLong(1)))
+        .get(0);
+  }
+
+  private static List<Column> withRowid(String rowid, List<Column> columns) {
+    List<Column> all = new ArrayList<>(columns);
+    all.add(0, new Column(rowid, "", CopyColumn.INTEGER));
+    return all;
   }
 
   void writeVirtual(DumpedObject table, Audience audience) throws IOException, SQLException {
@@ -65,7 +92,7 @@ final class TableRows {
               "SELECT name, type FROM pragma_table_info(?) ORDER BY cid",
               row -> column(row.getString(1), row.getString(2)),
               table.name()));
-      copy(table.name(), columns, audience);
+      copy(table.name(), columns, "", audience);
     }
   }
 
@@ -82,7 +109,7 @@ final class TableRows {
     return new Column(name, declaration, CopyColumn.of(declaration, snapshot.isStandardMode()));
   }
 
-  private void copy(String table, List<Column> columns, Audience audience)
+  private void copy(String table, List<Column> columns, String order, Audience audience)
       throws IOException, SQLException {
     String name = SqlNames.quoted(table);
     out.beginRows(
@@ -91,13 +118,13 @@ final class TableRows {
     ValueCheck check = new ValueCheck(table, report);
     long count = 0;
     try (Statement statement = snapshot.statement();
-        ResultSet rows = statement.executeQuery("SELECT " + selected + " FROM " + name)) {
+        ResultSet rows = statement.executeQuery("SELECT " + selected + " FROM " + name + order)) {
       while (rows.next()) {
         List<String> fields = new ArrayList<>(columns.size());
         int index = 1;
         for (Column column : columns) {
           Object value = value(rows, index, column.kind());
-          if (value != null && audience == Audience.BOTH) {
+          if (value != null && audience != Audience.LOCKSTEP) {
             check.examine(value, column.name(), column.declaration(), column.kind());
           }
           fields.add(column.kind().encode(value));
@@ -112,7 +139,9 @@ final class TableRows {
       throw new SQLException("table " + table + ": " + e.getMessage(), e.getSQLState(), e);
     }
     out.endRows();
-    report.dumped(count);
+    if (audience != Audience.POSTGRESQL) {
+      report.dumped(count);
+    }
   }
 
   /** In SQLite's mode, the plus sign hides the declared type, by which the driver converts. */

@@ -104,6 +104,7 @@ final class DumpRoundTripIT {
         SELECT *, typeof(Anything), hex(Cover) FROM Album WHERE Title <> 'two' ORDER BY 1;
         SELECT * FROM Titles ORDER BY 1;
         SELECT rowid FROM search('word');
+        SELECT code FROM search('word') AS s LEFT JOIN page ON page.rowid = s.rowid;
         SELECT rowid FROM titles_search('three');
         INSERT INTO Album (Title) VALUES ('New') RETURNING AlbumId, Liked;
         INSERT INTO pair VALUES ('a', 5000000000);

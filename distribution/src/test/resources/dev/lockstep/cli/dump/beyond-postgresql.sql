@@ -22,3 +22,12 @@ END;
 CREATE FEED changes ON Album KEEP 2 DAYS;
 CREATE VIEW latest AS SELECT max(position) AS position FROM changes;
 CREATE SEQUENCE countdown START WITH 5 INCREMENT BY -1;
+CREATE TABLE page (code TEXT PRIMARY KEY);
+INSERT INTO page (rowid, code) VALUES (1, 'other'), (7, 'found');
+-- To psql, brackets quote nothing, comments nest, and two slashes begin none.
+CREATE TRIGGER odd AFTER DELETE ON page BEGIN // don't
+  SELECT 1 AS [a
+\endif
+\q
+]; END;
+CREATE VIEW commented AS SELECT code /* a /* b */ FROM page;

@@ -114,6 +114,10 @@ CREATE TABLE "old_item" (
   "id" SERIAL CONSTRAINT "old_item_pkey1" PRIMARY KEY
 );
 
+CREATE TABLE "page" (
+  "code" TEXT PRIMARY KEY
+);
+
 \if :postgresql
 CREATE TABLE "pair" (
   "a" TEXT,
@@ -201,6 +205,19 @@ lines", "it's `x`") FROM stdin;
 COPY "old_item" ("id") FROM stdin;
 \.
 
+\if :postgresql
+COPY "page" ("code") FROM stdin;
+other
+found
+\.
+\endif
+\if :lockstep
+COPY "page" ("rowid", "code") FROM stdin;
+-- 1	other
+-- 7	found
+-- \.
+\endif
+
 COPY "pair" ("a", "b") FROM stdin;
 a	5000000000
 \.
@@ -275,6 +292,8 @@ LANGUAGE sql STABLE AS $$SELECT * FROM daily$$;
 
 CREATE VIEW "a_total" AS SELECT count(*)::int AS n FROM team, daily, days() AS d;
 
+CREATE VIEW "commented" AS SELECT code /* a / * b */ FROM page;
+
 \if :lockstep
 CREATE VIEW "latest" AS SELECT max(position) AS position FROM changes;
 \endif
@@ -319,6 +338,11 @@ COMMENT ON COLUMN "item"."stock" IS 'Pieces';
 CREATE TRIGGER paired AFTER INSERT ON album BEGIN
   INSERT INTO pair VALUES (new.title, 1);
 END;
+CREATE TRIGGER odd AFTER DELETE ON page BEGIN -- don't
+  SELECT 1 AS "a
+\endif
+\q
+"; END;
 \endif
 CREATE TRIGGER idle BEFORE UPDATE OF stock ON item FOR EACH ROW WHEN (NEW.stock > 0) EXECUTE FUNCTION touch();
 ALTER TABLE "item" DISABLE TRIGGER "idle";

@@ -24,6 +24,6 @@ public enum Audience {
 
   /** Returns what precedes each row. {@code psql} would read the rows of a skipped COPY as SQL. */
   String rowPrefix() {
-    return this == BOTH ? "" : "-- ";
+    return this == BOTH || this == POSTGRESQL ? "" : "-- ";
   }
 }

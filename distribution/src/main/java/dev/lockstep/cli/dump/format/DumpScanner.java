@@ -71,6 +71,15 @@ public final class DumpScanner implements AutoCloseable {
     line();
   }
 
+  /** Skips the rows of a COPY statement. */
+  public void skipRows() throws IOException, ImportException {
+    beginRows();
+    String[] row;
+    do {
+      row = nextRow();
+    } while (row != null);
+  }
+
   /** Returns the encoded fields of the next row, or null after the last row of a table. */
   public String[] nextRow() throws IOException, ImportException {
     place = in.place();

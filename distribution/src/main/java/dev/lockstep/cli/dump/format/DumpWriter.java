@@ -10,11 +10,13 @@ public final class DumpWriter {
   static final String END_OF_ROWS = "\\.";
 
   private final Writer out;
+  private final boolean isStandardMode;
   private Audience audience = Audience.BOTH;
 
   /** Writes the head of a dump. */
   public DumpWriter(Writer out, boolean isStandardMode) throws IOException {
     this.out = out;
+    this.isStandardMode = isStandardMode;
     line(DumpFrame.firstLine(isStandardMode));
     line("-- Load it with: lockstep import FILE HOST:PORT/DATABASE");
     if (isStandardMode) {
@@ -29,7 +31,7 @@ public final class DumpWriter {
   /** Writes a statement, which is given without its semicolon. */
   public void statement(Audience runners, String sql) throws IOException {
     turnTo(runners);
-    line(sql + ";");
+    line((isStandardMode ? PsqlText.of(sql) : sql) + ";");
   }
 
   /** Writes an empty line, which separates objects. */

@@ -80,7 +80,9 @@ public final class OwnDumpImport implements Import {
         throw new ImportException(dump.place() + ": interrupted");
       }
       Words words = Words.of(sql);
-      if (words.are(0, "COPY")) {
+      if (words.are(0, "COPY") && dump.audience() == Audience.POSTGRESQL) {
+        dump.skipRows();
+      } else if (words.are(0, "COPY")) {
         rows += new CopiedRows(connection, words, isStandardMode).load(dump, report);
         tables++;
       } else if (dump.audience() != Audience.POSTGRESQL && words.size() > 0) {

@@ -45,6 +45,8 @@ final class PostgresLoadsDumpIT {
       assertThat(answers(loaded, "SELECT albumid, twice, cover, anything FROM album ORDER BY 1"))
           .containsExactly(
               "2|4|\\x|1", "3|6|null|1.0", "4|8|null|\\x31", "5000000000|10000000000|\\x00ff|1");
+      assertThat(answers(loaded, "SELECT code FROM commented ORDER BY 1"))
+          .containsExactly("found", "other");
     }
   }
 
