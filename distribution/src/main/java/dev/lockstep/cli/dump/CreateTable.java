@@ -136,7 +136,8 @@ final class CreateTable {
     if (asWritten.isEmpty()
         || TypeCheck.isTypeCheck(asWritten)
         || LateConstraints.isLate(clause, written)
-        || clause.rule() instanceof Constraint.Identity) {
+        || clause.rule() instanceof Constraint.Identity
+        || (forPostgres && column != null && ignoresPadding(column, asWritten))) {
       return "";
     }
     String obstacle = forPostgres ? text.obstacleIn(asWritten) : null;
@@ -151,6 +152,12 @@ final class CreateTable {
     }
     String name = LateConstraints.nameClause(clause, written, names);
     return name + rule(clause, column, text.respelled(asWritten), forPostgres);
+  }
+
+  /** Whether the clause only makes a CHAR compare as it does anyway in PostgreSQL. */
+  private static boolean ignoresPadding(Column column, String clause) {
+    return clause.matches("(?i)COLLATE\\s+RTRIM")
+        && column.written().type().text().matches("(?i)CHAR(ACTER)?\\s*(\\(.*)?");
   }
 
   private String rule(Clause clause, Column column, String asWritten, boolean forPostgres) {

@@ -61,6 +61,17 @@ final class DumpRoundTripIT {
     cluster.close();
   }
 
+  /** An import from PostgreSQL gives each CHAR this collation. */
+  @Test
+  void paddingOfACharIsNothingThatPostgresqlLacks() throws Exception {
+    String original = create("padded", "standard");
+    execute(original, "CREATE TABLE bill (code CHAR(5) COLLATE RTRIM, note TEXT COLLATE RTRIM)");
+
+    assertThat(succeeded("dump", original, directory.resolve("padded.sql").toString()))
+        .contains("COLLATE RTRIM of bill.note")
+        .doesNotContain("bill.code");
+  }
+
   @Test
   void copyBehavesLikeTheOriginal() throws Exception {
     String original = create("original", "standard");
