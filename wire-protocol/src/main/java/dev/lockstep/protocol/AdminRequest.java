@@ -1,6 +1,5 @@
 package dev.lockstep.protocol;
 
-
 /** A request that inspects a node or changes the cluster, from an operator or another node. */
 public sealed interface AdminRequest extends ClientMessage {
 

@@ -1,6 +1,5 @@
 package dev.lockstep.protocol;
 
-
 /** A message that a node sends without a request, with the request id {@link Frame#UNASKED}. */
 public sealed interface ServerPush extends ServerMessage {
 

@@ -1,6 +1,5 @@
 package dev.lockstep.protocol;
 
-
 /**
  * A request that concerns a session. A session numbers a client's writes, so that the cluster
  * applies a retried write only once.

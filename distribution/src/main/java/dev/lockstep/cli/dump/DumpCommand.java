@@ -182,8 +182,8 @@ public final class DumpCommand implements Callable<Integer> {
   private static String advice(Exception failure) {
     if (has(failure, SqlState.INSUFFICIENT_PRIVILEGE)) {
       return "\n"
-                 + "A dump needs the right to read every table and sequence: GRANT SELECT ON ALL"
-                 + " TABLES.";
+          + "A dump needs the right to read every table and sequence: GRANT SELECT ON ALL"
+          + " TABLES.";
     } else if (has(failure, SqlState.TRANSACTION_TIMEOUT)) {
       return "\nA dump is one transaction. Raise transaction-total-millis-max of the nodes.";
     }
