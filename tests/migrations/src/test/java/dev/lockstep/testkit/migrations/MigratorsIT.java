@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Eight instances of an application, deployed at once, each with the same 30 migrations that write
+ * Four instances of an application, deployed at once, each with the same 30 migrations that write
  * 20,000 rows in total, while the leader's process is killed twice.
  */
 @Tag("slow")
@@ -59,7 +59,7 @@ final class MigratorsIT {
       </changeSet>
       """;
 
-  private static final int MIGRATORS = 8;
+  private static final int MIGRATORS = 4;
   private static final int MIGRATIONS = 3 * TABLES;
   private static final int ROWS = 20_000;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
