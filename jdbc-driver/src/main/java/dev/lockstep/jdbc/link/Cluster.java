@@ -379,6 +379,16 @@ public final class Cluster {
     }
   }
 
+  /** Returns all nodes that are known, also those that were recently unreachable. */
+  List<NodeAddress> allNodes() {
+    lock.lock();
+    try {
+      return new ArrayList<>(addresses());
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private Set<NodeAddress> addresses() {
     Set<NodeAddress> all = new LinkedHashSet<>();
     topology.members().forEach(member -> all.add(addressOf(member)));

@@ -128,7 +128,11 @@ public final class NodeFinder {
    *     is false
    */
   Optional<Link> openAny(long deadline, boolean patient) throws SQLException, InterruptedException {
-    List<NodeAddress> candidates = cluster.candidates();
+    return openAny(cluster.candidates(), deadline, patient);
+  }
+
+  private Optional<Link> openAny(List<NodeAddress> candidates, long deadline, boolean patient)
+      throws SQLException, InterruptedException {
     ProbeRound round =
         new ProbeRound(address -> open(address, deadline), link -> true, cluster::isDoubtful);
     Optional<Link> link = round.run(candidates, deadline);
@@ -139,7 +143,7 @@ public final class NodeFinder {
         throwIfUnknown(round);
       }
       if (!patient && failures.keySet().containsAll(candidates)) {
-        throw notEstablished(failures.values());
+        return openAny(allNodesAfter(failures), deadline, false);
       }
       return link;
     }
@@ -280,28 +284,47 @@ public final class NodeFinder {
       return Optional.empty();
     }
     try {
-      List<NodeAddress> candidates = cluster.candidates();
-      ProbeRound round =
-          new ProbeRound(address -> open(address, deadline), this::leads, cluster::isDoubtful);
-      Optional<Link> link = round.run(candidates, deadline);
-      Map<NodeAddress, IOException> failures = round.failures();
-      if (link.isEmpty()) {
-        if (round.wasWelcomed()) {
-          cluster.heardAll();
-        }
-        boolean allFailed = !round.wasWelcomed() && failures.keySet().containsAll(candidates);
-        throwIfFinal(failures.values(), allFailed);
-        if (!patient) {
-          throwIfUnknown(round);
-        }
-        if (!patient && allFailed && !mayPass(failures.values())) {
-          throw notEstablished(failures.values());
-        }
-      }
-      return link;
+      return searchLeader(cluster.candidates(), deadline, patient);
     } finally {
       search.unlock();
     }
+  }
+
+  private Optional<Link> searchLeader(List<NodeAddress> candidates, long deadline, boolean patient)
+      throws SQLException, InterruptedException {
+    ProbeRound round =
+        new ProbeRound(address -> open(address, deadline), this::leads, cluster::isDoubtful);
+    Optional<Link> link = round.run(candidates, deadline);
+    Map<NodeAddress, IOException> failures = round.failures();
+    if (link.isEmpty()) {
+      if (round.wasWelcomed()) {
+        cluster.heardAll();
+      }
+      boolean allFailed = !round.wasWelcomed() && failures.keySet().containsAll(candidates);
+      throwIfFinal(failures.values(), allFailed);
+      if (!patient) {
+        throwIfUnknown(round);
+      }
+      if (!patient && allFailed && !mayPass(failures.values())) {
+        return searchLeader(allNodesAfter(failures), deadline, false);
+      }
+    }
+    return link;
+  }
+
+  /**
+   * Returns the nodes for one more round, after all candidates have failed. The candidates lack the
+   * nodes that were recently unreachable, and one of those may be well again.
+   *
+   * @throws SQLException if every known node has failed
+   */
+  private List<NodeAddress> allNodesAfter(Map<NodeAddress, IOException> failures)
+      throws SQLException {
+    List<NodeAddress> all = cluster.allNodes();
+    if (failures.keySet().containsAll(all)) {
+      throw notEstablished(failures.values());
+    }
+    return all;
   }
 
   /**
