@@ -8,29 +8,29 @@ import java.util.stream.Stream;
  * Measures the CPU time of a set of processes. On a shared machine, CPU time depends less on other
  * load than throughput does.
  */
-final class CpuClock {
-  private final List<ProcessHandle> processes;
-
-  private CpuClock(List<ProcessHandle> processes) {
-    this.processes = List.copyOf(processes);
-  }
+interface CpuClock {
+  /**
+   * Returns the total CPU time in microseconds. Processes that have exited count as zero. On Linux,
+   * the time of a process advances in steps of 10 ms.
+   */
+  long micros();
 
   static CpuClock of(List<Process> processes) {
-    return new CpuClock(processes.stream().map(Process::toHandle).toList());
+    return ofHandles(processes.stream().map(Process::toHandle).toList());
   }
 
   /** Returns a clock for this process, which runs the clients, and the given processes. */
   static CpuClock ofThisAnd(List<Process> others) {
-    return new CpuClock(
+    return ofHandles(
         Stream.concat(Stream.of(ProcessHandle.current()), others.stream().map(Process::toHandle))
             .toList());
   }
 
-  /** Returns the total CPU time in microseconds. Processes that have exited count as zero. */
-  long micros() {
-    return processes.stream()
-        .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
-        .mapToLong(used -> used.toNanos() / 1_000)
-        .sum();
+  private static CpuClock ofHandles(List<ProcessHandle> processes) {
+    return () ->
+        processes.stream()
+            .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
+            .mapToLong(used -> used.toNanos() / 1_000)
+            .sum();
   }
 }

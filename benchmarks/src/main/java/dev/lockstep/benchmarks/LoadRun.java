@@ -94,6 +94,7 @@ final class LoadRun {
       long begin = System.nanoTime();
       phase.measure();
       Thread.sleep(Math.round(seconds * 1_000));
+      awaitEnoughOperations(phase, workers);
       phase.end();
       measured = (System.nanoTime() - begin) / 1e9;
       cpuMicros = cpu.micros() - cpuBefore;
@@ -106,6 +107,16 @@ final class LoadRun {
     LoadResult result = result(workers, measured, cpuMicros);
     check(workers);
     return result;
+  }
+
+  /** Returns early if all threads have given up. */
+  private static void awaitEnoughOperations(LoadPhase phase, List<LoadThread> workers)
+      throws InterruptedException {
+    while (workers.stream().anyMatch(Thread::isAlive)) {
+      if (phase.awaitEnoughOperations()) {
+        return;
+      }
+    }
   }
 
   private TimedOperation prepare(Connection connection, AtomicInteger nextId) throws SQLException {

@@ -103,6 +103,7 @@ final class LoadThread extends Thread {
     succeeded++;
     if (counts && phase.isMeasuring()) {
       micros.recordValue((System.nanoTime() - begin) / 1_000);
+      phase.countOperation();
     }
   }
 

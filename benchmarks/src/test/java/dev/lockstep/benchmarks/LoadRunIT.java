@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,20 +20,25 @@ import org.sqlite.SQLiteConfig;
 /** The load program itself, on a plain SQLite file. */
 final class LoadRunIT {
   private static final Scale SMALL = new Scale(500, 500, 2, 200, 30);
-  private static final CpuClock CPU = CpuClock.ofThisAnd(List.of());
+  private static final long CPU_STEP = 70_000;
+
+  private final AtomicLong cpuMicros = new AtomicLong();
+
+  /** Advances by one step at each reading. */
+  private final CpuClock cpu = () -> cpuMicros.addAndGet(CPU_STEP);
 
   @TempDir Path directory;
 
   @ParameterizedTest
   @EnumSource(value = Workload.class, mode = EnumSource.Mode.MATCH_NONE, names = ".*_CALL")
   void workloadRunsWithoutErrorsAndCountsWhatItDid(Workload workload) throws Exception {
-    LoadResult result = new LoadRun(this::open, workload, 2, SMALL, CPU).run(0.1, 0.3);
+    LoadResult result = new LoadRun(this::open, workload, 2, SMALL, cpu).run(0.3, 0);
 
     assertThat(result.firstError()).isEmpty();
     assertThat(result.errors()).isZero();
-    assertThat(result.operations()).isPositive();
+    assertThat(result.operations()).isGreaterThanOrEqualTo(LoadPhase.OPERATIONS_MIN);
     assertThat(result.micros().getTotalCount()).isEqualTo(result.operations());
-    assertThat(result.cpuMicrosEach()).isPositive();
+    assertThat(result.cpuMicrosEach()).isEqualTo((double) CPU_STEP / result.operations());
     assertThat(result.describe()).startsWith(workload.label() + ", 2 threads");
   }
 
@@ -51,16 +56,16 @@ final class LoadRunIT {
             Workload.READ,
             1,
             SMALL,
-            CPU);
+            cpu);
 
     assertThatThrownBy(() -> run.run(0, 0.1)).hasMessage("the server has gone");
   }
 
   @Test
   void lostRowsAreNoticed() {
-    LoadRun run = new LoadRun(this::openThatLosesRows, Workload.INSERT, 1, SMALL, CPU);
+    LoadRun run = new LoadRun(this::openThatLosesRows, Workload.INSERT, 1, SMALL, cpu);
 
-    assertThatThrownBy(() -> run.run(0, 0.3))
+    assertThatThrownBy(() -> run.run(0, 0))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("rows inserted");
   }
