@@ -5,6 +5,7 @@ import static dev.lockstep.testkit.placement.Sql.awaitReadyOn;
 import static dev.lockstep.testkit.placement.Sql.in;
 import static dev.lockstep.testkit.placement.Sql.listed;
 import static dev.lockstep.testkit.placement.Sql.run;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.request.PeerStatus;
@@ -30,16 +31,7 @@ final class ManyDatabasesIT {
       await()
           .atMost(PATIENCE)
           .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () ->
-                  cluster.nodes().stream()
-                      .allMatch(
-                          node ->
-                              cluster
-                                  .status(node)
-                                  .map(PeerStatus::parse)
-                                  .filter(status -> status.agreedFormat() == status.format())
-                                  .isPresent()));
+          .untilAsserted(() -> assertNewestFormatIsAgreed(cluster));
       run(first, "CREATE DATABASE d0 ON NODES (n2, n1, n3)");
       for (int i = 1; i < 12; i++) {
         run(first, "CREATE DATABASE d" + i);
@@ -62,5 +54,16 @@ final class ManyDatabasesIT {
         writer.close();
       }
     }
+  }
+
+  /** On failure, the leader's {@code format.waitsFor} names the members that it waits for. */
+  private static void assertNewestFormatIsAgreed(ProcessCluster cluster) {
+    List<PeerStatus> statuses =
+        cluster.nodes().stream()
+            .map(node -> cluster.status(node).map(PeerStatus::parse).orElse(PeerStatus.UNKNOWN))
+            .toList();
+    assertThat(statuses)
+        .doesNotContain(PeerStatus.UNKNOWN)
+        .allMatch(status -> status.agreedFormat() == status.format());
   }
 }
