@@ -849,6 +849,8 @@
                 <showWarnings>true</showWarnings>
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-classfile,-options,-serial,-try</arg>
+                  <!-- A broken link in a comment would fail the Javadoc of a release. -->
+                  <arg>-Xdoclint:reference</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XepDisableAllWarnings</arg>

@@ -27,7 +27,7 @@ public interface SchemaViews {
   }
 
   /**
-   * Returns the {@link Template} of a lookup such as {@code 't'::regclass}, or null for any other
+   * Returns the {@code Template} of a lookup such as {@code 't'::regclass}, or null for any other
    * node.
    */
   default @Nullable String definitionOf(Expression node) throws StatementException, SQLException {

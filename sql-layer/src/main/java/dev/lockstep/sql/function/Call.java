@@ -165,7 +165,7 @@ public final class Call {
     return new Operand(node, sql, type());
   }
 
-  /** Like {@link #result}, inside a {@link TypeMarker}. */
+  /** Like {@link #result}, inside a {@code TypeMarker}. */
   Operand marked(String sql) throws StatementException {
     return result(sql).marked();
   }

@@ -33,7 +33,7 @@ public final class RangeIndex<T> {
   static final int COMPARISONS_MAX = 2_000_000;
 
   /**
-   * What the ranges of a {@link Group} have in common.
+   * What the ranges of a {@code Group} have in common.
    *
    * @param fixed the axes on which each range has a single value
    */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The rules by which the values of one family of {@link CustomType} convert and compare. */
+/** The rules by which the values of one family of {@code CustomType} convert and compare. */
 public abstract class TypeFamily {
   private static final Set<String> ORDERING = Set.of("<", "<=", ">", ">=");
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An array is held as its {@link ArrayText}. */
+/** An array is held as its {@code ArrayText}. */
 public final class ArrayValues extends Representation {
   ArrayValues(Context context) {
     super(context);

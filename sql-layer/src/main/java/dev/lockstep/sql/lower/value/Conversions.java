@@ -17,7 +17,7 @@ import java.math.BigDecimal;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the conversions that {@link Casts} permits: assignments, casts, conditions and texts. */
+/** Writes the conversions that {@code Casts} permits: assignments, casts, conditions and texts. */
 public final class Conversions {
   private final Context context;
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Makes a program of a statement whose common tables change rows. Each of these runs as a statement
  * of its own, and those that follow read its rows from a register. The main statement is the
- * program's {@link Op.Answer}. {@link WriteOrder} refuses what this order would answer otherwise
+ * program's {@code Op.Answer}. {@link WriteOrder} refuses what this order would answer otherwise
  * than PostgreSQL.
  */
 public final class WritingCommonTables {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** PostgreSQL's order, containment and existence for {@link Json} values. */
+/** PostgreSQL's order, containment and existence for {@code Json} values. */
 final class JsonComparison {
   /** The kinds of value in ascending order. PostgreSQL sorts the document {@code []} first. */
   private enum Rank {
