@@ -336,6 +336,7 @@
           <!--
             SQLite keeps its native libraries for Linux and macOS on x86-64 and ARM64, and for Windows on x86-64. Each of
             RocksDB's takes 6 MB and serves only the upgrade from 0.1.0, so it keeps the two for Linux with glibc.
+            The slim jars hold files only, because Ant would give their directories the time of the build.
           -->
           <execution>
             <id>libraries</id>
@@ -360,7 +361,8 @@
                   </restrict>
                 </copy>
                 <!-- Bouncy Castle only encodes certificates, so its ciphers stay out. -->
-                <zip destfile="${project.build.directory}/archive/lib/bcprov-jdk18on-${bouncycastle.version}.jar" encoding="UTF-8">
+                <zip destfile="${project.build.directory}/archive/lib/bcprov-jdk18on-${bouncycastle.version}.jar"
+                     encoding="UTF-8" filesonly="true">
                   <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}">
                     <include name="META-INF/LICENSE.md"/>
                     <include name="org/bouncycastle/asn1/**"/>
@@ -374,7 +376,8 @@
                 <!-- Only the converter of old logs has it on its class path. -->
                 <delete dir="${project.build.directory}/archive/upgrade"/>
                 <mkdir dir="${project.build.directory}/archive/upgrade"/>
-                <zip destfile="${project.build.directory}/archive/upgrade/rocksdbjni-${rocksdb.version}.jar" encoding="UTF-8">
+                <zip destfile="${project.build.directory}/archive/upgrade/rocksdbjni-${rocksdb.version}.jar"
+                     encoding="UTF-8" filesonly="true">
                   <zipfileset src="${org.rocksdb:rocksdbjni:jar}">
                     <include name="META-INF/**"/>
                     <include name="org/**"/>
@@ -382,7 +385,8 @@
                     <include name="librocksdbjni-linux-aarch64.so"/>
                   </zipfileset>
                 </zip>
-                <zip destfile="${project.build.directory}/archive/lib/sqlite-jdbc-${sqlite-jdbc.version}.jar" encoding="UTF-8">
+                <zip destfile="${project.build.directory}/archive/lib/sqlite-jdbc-${sqlite-jdbc.version}.jar"
+                     encoding="UTF-8" filesonly="true">
                   <zipfileset src="${org.xerial:sqlite-jdbc:jar}">
                     <exclude name="org/sqlite/native/FreeBSD/**"/>
                     <exclude name="org/sqlite/native/*/arm*/**"/>
