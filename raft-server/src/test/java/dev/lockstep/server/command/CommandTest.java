@@ -273,11 +273,11 @@ final class CommandTest {
   @Test
   void newerVersionIsRefusedInWordsForAPerson() {
     byte[] entry = OPEN.encode();
-    entry[0] = 6;
+    entry[0] = 7;
     assertThatThrownBy(() -> Command.decode(entry))
         .isInstanceOf(ProtocolException.class)
         .hasMessage(
-            "command of format version 6; this node reads up to version 5: it needs a newer"
+            "command of format version 7; this node reads up to version 6: it needs a newer"
                 + " Lockstep");
   }
 

@@ -49,7 +49,7 @@ final class OlderVersionIT {
                     assertThat(refused.status().values().get("members.trouble"))
                         .contains("n2 runs Lockstep ")
                         .contains(
-                            ", which reads up to format 1, and the cluster has agreed on format 5:"
+                            ", which reads up to format 1, and the cluster has agreed on format 6:"
                                 + " start it with the version of the other nodes"));
       }
       assertThat(leader.status().values().get("format.waitsFor")).isEmpty();

@@ -127,12 +127,12 @@ final class StateConnectionTest {
 
   @Test
   void newerFormatIsRefused() throws SQLException {
-    change("UPDATE sqlite_lockstep_state SET format = 6");
+    change("UPDATE sqlite_lockstep_state SET format = 7");
     assertThatThrownBy(() -> StateConnection.open(file, options("c1", "shop")))
         .isInstanceOf(NewerFormatException.class)
         .hasMessage(
             file
-                + " is of format 6, and this Lockstep reads up to format 5: it needs a newer"
+                + " is of format 7, and this Lockstep reads up to format 6: it needs a newer"
                 + " version, such as the one that made it");
   }
 
