@@ -110,6 +110,16 @@ groups:
           summary: "{{ or $labels.node $labels.instance }} refuses writes, because its disk has no room."
           action: "Make room, or enlarge the disk. Nothing is lost, and it goes on by itself."
           runbook: docs/operations/runbooks/DISK-FULL.md
+      - alert: LockstepDiskFails
+        expr: |
+          max by (cluster, node, database) (lockstep_problem{kind="disk-failing"})
+            or on (cluster) lockstep_disk_failing == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ or $labels.node $labels.instance }} hangs, is very slow, or returns errors."
+          action: "Check the disk, and stop no other node. It goes on by itself when the disk works."
+          runbook: docs/operations/runbooks/DISK-FAILS.md
       - alert: LockstepDiskFillsUp
         expr: |
           max by (cluster, node, database) (lockstep_problem{kind="disk-low"})
@@ -217,7 +227,7 @@ groups:
         # All other kinds, each with its own severity.
         expr: |
           max by (cluster, kind, severity, node, database) (lockstep_problem{severity!="notice",
-            kind!~"no-leader|no-majority|copy-closed|copy-damaged|time-ahead|copy-out-of-service|copies-differ|copy-repairing|copy-diverged|writes-at-risk|disk-full|disk-low|copy-lagging|snapshot-failing|archive-failing|archive-late|clocks-differ|copy-missing|move-stalled|certificate-expiring"})
+            kind!~"no-leader|no-majority|copy-closed|copy-damaged|time-ahead|copy-out-of-service|copies-differ|copy-repairing|copy-diverged|writes-at-risk|disk-full|disk-failing|disk-low|copy-lagging|snapshot-failing|archive-failing|archive-late|clocks-differ|copy-missing|move-stalled|certificate-expiring"})
         for: 5m
         annotations:
           summary: "{{ $labels.cluster }} has a problem of the kind {{ $labels.kind }}."

@@ -102,6 +102,7 @@ tests:
       - {series: 'lockstep_rebuilding{cluster="demo", instance="b"}', values: '1x300'}
       - {series: 'lockstep_divergence_leader{cluster="demo", instance="a"}', values: '1x300'}
       - {series: 'lockstep_disk_full{cluster="demo", instance="a"}', values: '1x300'}
+      - {series: 'lockstep_disk_failing{cluster="demo", instance="a"}', values: '1x300'}
       - {series: 'lockstep_log_committed_index{cluster="demo", instance="a"}', values: '20000x300'}
       - {series: 'lockstep_log_applied_index{cluster="demo", instance="a"}', values: '1x300'}
       - {series: 'lockstep_snapshots_failed_total{cluster="demo", instance="a"}', values: '0+1x300'}
@@ -120,6 +121,7 @@ tests:
           - {labels: '{alertname="LockstepRebuilding"}', value: 1}
           - {labels: '{alertname="LockstepLeaderDiverged"}', value: 1}
           - {labels: '{alertname="LockstepDiskFull"}', value: 1}
+          - {labels: '{alertname="LockstepDiskFails"}', value: 1}
           - {labels: '{alertname="LockstepLags"}', value: 1}
           - {labels: '{alertname="LockstepSnapshotsFail"}', value: 1}
           - {labels: '{alertname="LockstepDoesNotArchive"}', value: 1}

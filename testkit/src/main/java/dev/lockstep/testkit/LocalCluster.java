@@ -277,7 +277,7 @@ public final class LocalCluster implements AutoCloseable {
         .orElseThrow(() -> new IllegalArgumentException(id + " is not one of " + members));
   }
 
-  private LockstepNode node(String id) {
+  LockstepNode node(String id) {
     LockstepNode node = running.get(member(id).id());
     if (node == null) {
       throw new IllegalStateException(id + " is not running");

@@ -285,6 +285,18 @@ enum StatusMetric {
       "bytes",
       "disk.freeBytes",
       "Room on the disk of the log or of the state, whichever has less"),
+  DISK_SYNC(
+      "lockstep.disk.sync",
+      Kind.MILLIS,
+      "seconds",
+      "disk.syncMillis",
+      "Age of the oldest unfinished sync, or duration of the last one if that is longer"),
+  DISK_FAILING(
+      "lockstep.disk.failing",
+      Kind.PRESENT,
+      "",
+      "disk.failure",
+      "1 if the disk hangs, is very slow, or returns errors"),
   DISK_FULL(
       "lockstep.disk.full",
       Kind.PRESENT,

@@ -62,7 +62,7 @@ final class ApplyLoop {
       throw e;
     } catch (ReplicaFault e) {
       if (!SqlErrors.isDamage(e.getCause())) {
-        String fault = health.stop(e.getMessage());
+        String fault = health.stop(e.getMessage(), e);
         taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, fault));
         throw e;
       }
@@ -71,7 +71,7 @@ final class ApplyLoop {
       taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, e.getMessage()));
       return;
     } catch (RuntimeException | Error e) {
-      String fault = health.stop(e.getMessage() == null ? e.toString() : e.getMessage());
+      String fault = health.stop(e.getMessage() == null ? e.toString() : e.getMessage(), e);
       taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, fault));
       throw e;
     }

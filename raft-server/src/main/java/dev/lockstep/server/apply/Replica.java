@@ -7,6 +7,7 @@ import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.confirm.ResultReport;
 import dev.lockstep.server.confirm.VoteLog;
+import dev.lockstep.server.disk.CopyDisks;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.disk.TransferThrottle;
@@ -365,6 +366,11 @@ public final class Replica implements StateMachine, AutoCloseable {
     return health.fault();
   }
 
+  /** Whether a trusted replica has stopped for a reason that may pass, such as an I/O error. */
+  public boolean hasPassingFault() {
+    return health.hasPassingFault();
+  }
+
   /**
    * Returns why this replica's data is known to be wrong and must be replaced, or empty if no
    * replacement is needed.
@@ -478,6 +484,11 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   @Override
+  public CopyDisks disks() {
+    return storage.disks();
+  }
+
+  @Override
   public boolean isTrusted() {
     return health.distrust() == null;
   }
@@ -534,6 +545,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** Adds the replica's counters and file sizes to the node's status. */
   public void describe(Map<String, String> values) {
     values.put("log.given", String.valueOf(givenIndex));
+    values.put("fault.passing", hasPassingFault() ? "true" : "");
     sessions.describe(values);
     storage.describe(values);
     snapshots.describe(values);
@@ -582,7 +594,8 @@ public final class Replica implements StateMachine, AutoCloseable {
 
   @Override
   public void stopped(String reason) {
-    String fault = health.stop(reason);
+    // Unless the replica has stopped first, the log has failed to read or write.
+    String fault = health.stop(reason, /* passing= */ true);
     listeners.tell(listener -> listener.stopped(fault));
   }
 
@@ -600,7 +613,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     if (SqlErrors.isDamage(e.getCause())) {
       condemn("the database file is damaged: " + e.getMessage());
     } else {
-      health.stop(e.getMessage());
+      health.stop(e.getMessage(), e);
     }
   }
 

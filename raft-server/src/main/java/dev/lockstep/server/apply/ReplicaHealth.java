@@ -22,6 +22,11 @@ final class ReplicaHealth {
 
   private volatile String fault;
 
+  /**
+   * Whether the cause of {@link #fault} may pass, so that opening the copy again is worth a try.
+   */
+  private volatile boolean mayPass;
+
   /** Why the replica's data is considered wrong, or null while the data is trusted. */
   private volatile String condemnation;
 
@@ -49,6 +54,10 @@ final class ReplicaHealth {
 
   boolean hasStopped() {
     return fault != null;
+  }
+
+  boolean hasPassingFault() {
+    return fault != null && mayPass && condemnation == null;
   }
 
   boolean isClosed() {
@@ -122,21 +131,26 @@ final class ReplicaHealth {
       condemn("the database file is damaged: " + message);
     } else if (SqlErrors.isInputOutput(e)) {
       LOG.error("a read failed", e);
-      stop("the database file cannot be read: " + message);
+      stop("the database file cannot be read: " + message, e);
     }
   }
 
   void checkpointFailed(ReplicaFault e) {
     LOG.error("a checkpoint of the WAL failed", e);
-    stop("a checkpoint of the WAL failed: " + e.getMessage());
+    stop("a checkpoint of the WAL failed: " + e.getMessage(), e);
   }
 
   /**
    * Stops the replica from applying entries and serving clients. Returns the reason given in the
    * first call.
    */
-  String stop(String reason) {
+  String stop(String reason, Throwable cause) {
+    return stop(reason, ReplicaFault.isInputOutput(cause));
+  }
+
+  String stop(String reason, boolean passing) {
     if (fault == null) {
+      mayPass = passing;
       fault = reason;
       LOG.error("database {} stops: {}", database, reason);
     }

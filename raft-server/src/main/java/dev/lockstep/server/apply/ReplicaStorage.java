@@ -1,6 +1,8 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.disk.CopyDisks;
 import dev.lockstep.server.disk.DiskSpace;
+import dev.lockstep.server.disk.DiskWatch;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.state.ReaderGaps;
 import dev.lockstep.server.state.WalLimit;
@@ -21,6 +23,7 @@ public final class ReplicaStorage {
   private final StateWriter writer;
   private final DiskSpace room;
   private final TransferThrottle snapshotPace;
+  private volatile CopyDisks disks = CopyDisks.of(DiskWatch.none());
 
   ReplicaStorage(StateWriter writer, DiskSpace room, TransferThrottle snapshotPace) {
     this.writer = writer;
@@ -31,6 +34,16 @@ public final class ReplicaStorage {
   /** Returns the monitor of the database's free disk space. */
   public DiskSpace room() {
     return room;
+  }
+
+  /** Returns the watches that say whether the copy's disks work. */
+  public CopyDisks disks() {
+    return disks;
+  }
+
+  /** Sets the watches of the disks. Call before the log opens. */
+  public void watch(CopyDisks watched) {
+    disks = watched;
   }
 
   /** Returns the size of the database file, excluding the WAL. */
@@ -102,5 +115,6 @@ public final class ReplicaStorage {
     values.put("file.bytes", String.valueOf(stateBytes()));
     values.put("file.walBytes", String.valueOf(walBytes()));
     values.put("disk.freeBytes", String.valueOf(room.freeBytes()));
+    disks.describe(values);
   }
 }

@@ -501,7 +501,7 @@ final class StateWriter {
       // The former state is still in use, so the caller may try again.
       throw e;
     } catch (SQLException | IOException | RuntimeException e) {
-      health.stop("the snapshot at index " + index + " cannot be installed: " + e.getMessage());
+      health.stop("the snapshot at index " + index + " cannot be installed: " + e.getMessage(), e);
       throw e;
     } finally {
       access.lock().unlock();

@@ -27,6 +27,11 @@ public interface Conversation {
   /** Called when the request's answer has been handed to the network layer. */
   void answered(Request request);
 
+  /** Whether the client is an application, not a node or a command, and waits for an answer. */
+  default boolean keepsApplicationWaiting() {
+    return false;
+  }
+
   /** Called when the client has disconnected. Releases its resources, and discards answers. */
   void disconnected();
 }

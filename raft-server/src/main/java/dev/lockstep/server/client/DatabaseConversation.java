@@ -102,6 +102,11 @@ final class DatabaseConversation implements Conversation {
         && !LoginOptions.NODE.equals(hello.properties().get("driver"));
   }
 
+  @Override
+  public boolean keepsApplicationWaiting() {
+    return isOfApplication() && (running != null || proposed > 0);
+  }
+
   Calls calls() {
     return calls;
   }

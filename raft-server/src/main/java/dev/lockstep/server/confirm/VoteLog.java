@@ -50,10 +50,10 @@ public final class VoteLog implements Votes {
     if (Files.notExists(file)) {
       return;
     }
-    // The previous process may have died before its fsync.
-    Fsync.force(file);
-    Fsync.force(file.toAbsolutePath().getParent());
+    // The last fsync may be missing, or have failed. Only writing again makes the next one count.
     ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+    write(file, 0, bytes.duplicate());
+    Fsync.force(file.toAbsolutePath().getParent());
     while (bytes.remaining() >= RECORD_BYTES) {
       long index = bytes.getLong();
       long vote = bytes.getLong();
@@ -116,7 +116,10 @@ public final class VoteLog implements Votes {
     ByteBuffer bytes = ByteBuffer.allocate(RECORD_BYTES * votes.size());
     votes.forEach(
         (index, vote) -> bytes.putLong(index).putLong(vote).putInt(checksumBefore(bytes)));
-    bytes.flip();
+    write(target, position, bytes.flip());
+  }
+
+  private static void write(Path target, long position, ByteBuffer bytes) throws IOException {
     try (FileChannel channel =
         FileChannel.open(target, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       while (bytes.hasRemaining()) {

@@ -78,7 +78,10 @@ final class CopyProblems {
           ProblemKind.COPY_OUT_OF_SERVICE,
           member,
           "is out of service: " + fault,
-          "Its log has more details." + (hasDonor(member) ? REBUILD : ""));
+          member.text("fault.passing").isEmpty()
+              ? "Its log has more details." + (hasDonor(member) ? REBUILD : "")
+              : "It opens the copy again by itself. If that does not help, check its disk and its"
+                  + " log.");
     } else if (member.serves() && !report.joins(member)) {
       progress(member);
     }
@@ -134,6 +137,9 @@ final class CopyProblems {
   }
 
   private void storage(MemberStatus member) {
+    if (!member.diskFailure().isEmpty()) {
+      failingDisk(member);
+    }
     if (!member.text("disk.full").isEmpty()) {
       scope
           .list()
@@ -173,6 +179,23 @@ final class CopyProblems {
           "does not archive: it is " + lagMillis / 1_000 + " s behind",
           ARCHIVE_GAP);
     }
+  }
+
+  private void failingDisk(MemberStatus member) {
+    long working =
+        report.voters().stream()
+            .filter(voter -> voter.canStore() && voter.diskFailure().isEmpty())
+            .count();
+    boolean stays = member.leads() && working < report.majority();
+    scope
+        .list()
+        .add(
+            ProblemKind.DISK_FAILING,
+            member.id(),
+            "The disk of %s fails: %s.".formatted(member.id(), member.diskFailure())
+                + (stays ? " It stays the leader, because no majority has working disks." : ""),
+            "Check the disk and what else uses it. The node goes on by itself when the disk"
+                + " works.");
   }
 
   private void requests(MemberStatus member) {

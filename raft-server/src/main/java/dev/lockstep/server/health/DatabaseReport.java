@@ -118,9 +118,12 @@ public record DatabaseReport(List<MemberStatus> members) {
         leader().isPresent() || answering().stream().anyMatch(m -> !m.text("leader").isEmpty()));
   }
 
-  /** Whether a member follows a leader closely, and can store its entries. */
+  /** Whether a member follows a leader closely, and can store its entries without delay. */
   boolean isCurrent(MemberStatus member) {
-    return member.canStore() && !member.knowsNoLeader() && behind(member) <= BEHIND_MAX;
+    return member.canStore()
+        && member.diskFailure().isEmpty()
+        && !member.knowsNoLeader()
+        && behind(member) <= BEHIND_MAX;
   }
 
   private static Set<String> ids(Stream<MemberStatus> members) {

@@ -1,6 +1,8 @@
 package dev.lockstep.server.health;
 
 import dev.lockstep.protocol.History;
+import dev.lockstep.server.disk.CopyDisks;
+import dev.lockstep.server.disk.DiskWatch;
 import dev.lockstep.server.request.PeerStatus;
 import java.util.Map;
 
@@ -50,7 +52,15 @@ public record MemberStatus(String id, String address, Map<String, String> values
   }
 
   boolean canStore() {
-    return serves() && text("disk.full").isEmpty() && text("stuck").isEmpty();
+    return serves()
+        && text("disk.full").isEmpty()
+        && text("stuck").isEmpty()
+        && number(CopyDisks.SYNC_MILLIS) < DiskWatch.HUNG_MILLIS;
+  }
+
+  /** Says why the member's disk counts as failed; empty if it works. A slow one still stores. */
+  String diskFailure() {
+    return text(CopyDisks.FAILURE);
   }
 
   boolean leads() {

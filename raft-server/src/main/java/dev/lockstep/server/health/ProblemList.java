@@ -7,6 +7,7 @@ import static dev.lockstep.server.health.ProblemKind.COPY_LAGGING;
 import static dev.lockstep.server.health.ProblemKind.COPY_MISSING;
 import static dev.lockstep.server.health.ProblemKind.COPY_OUT_OF_SERVICE;
 import static dev.lockstep.server.health.ProblemKind.COPY_REPAIRING;
+import static dev.lockstep.server.health.ProblemKind.DISK_FAILING;
 import static dev.lockstep.server.health.ProblemKind.DISK_FULL;
 import static dev.lockstep.server.health.ProblemKind.DISK_LOW;
 
@@ -30,7 +31,8 @@ final class ProblemList {
               COPY_MISSING,
               COPY_CUT_OFF,
               COPY_LAGGING),
-          List.of(DISK_FULL, DISK_LOW));
+          List.of(DISK_FULL, DISK_LOW),
+          List.of(DISK_FAILING));
 
   private final List<Problem> problems = new ArrayList<>();
 

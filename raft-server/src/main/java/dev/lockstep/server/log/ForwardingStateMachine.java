@@ -1,6 +1,7 @@
 package dev.lockstep.server.log;
 
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.lockstep.server.disk.CopyDisks;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
@@ -66,6 +67,11 @@ public abstract class ForwardingStateMachine implements StateMachine {
   @Override
   public boolean isDiskExhausted() {
     return delegate.isDiskExhausted();
+  }
+
+  @Override
+  public CopyDisks disks() {
+    return delegate.disks();
   }
 
   @Override

@@ -242,6 +242,11 @@ public final class RecoveringLog implements ReplicatedLog {
   }
 
   @Override
+  public void fail(String reason) {
+    current.fail(reason);
+  }
+
+  @Override
   public void close() {
     end(true);
   }
@@ -282,8 +287,10 @@ public final class RecoveringLog implements ReplicatedLog {
           looks++;
           TimeUnit.MILLISECONDS.timedWait(lifecycle, POLL_MILLIS);
         }
-        LOG.error("{} is opened again when the disk has room", group);
-        openAgain();
+        if (!closed) {
+          LOG.error("{} is opened again when the disk has room", group);
+          openAgain();
+        }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         end(reason);

@@ -137,6 +137,12 @@ public interface ReplicatedLog extends AutoCloseable {
     throw new IOException("the members at index " + index + " are not known");
   }
 
+  /**
+   * Stops this member as a failed write would, without waiting for its disk. A leader asks the
+   * voter with the longest log to take over.
+   */
+  default void fail(String reason) {}
+
   /** Whether this member has stopped because the disk was full. */
   default boolean ranOutOfRoom() {
     return false;

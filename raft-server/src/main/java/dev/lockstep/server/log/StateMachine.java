@@ -1,5 +1,7 @@
 package dev.lockstep.server.log;
 
+import dev.lockstep.server.disk.CopyDisks;
+import dev.lockstep.server.disk.DiskWatch;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
@@ -98,6 +100,11 @@ public interface StateMachine {
    */
   default boolean isDiskExhausted() {
     return false;
+  }
+
+  /** Returns the watches of this member's disks. The log passes its syncs through one of them. */
+  default CopyDisks disks() {
+    return CopyDisks.of(DiskWatch.none());
   }
 
   /**

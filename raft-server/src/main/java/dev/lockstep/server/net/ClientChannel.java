@@ -222,6 +222,16 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     replyQueue.add(reply);
   }
 
+  /** Closes the connection if an application waits on it for an answer. */
+  void closeIfWaiting() {
+    execute(
+        () -> {
+          if (conversation != null && conversation.keepsApplicationWaiting()) {
+            context.close();
+          }
+        });
+  }
+
   /** Sends the current leader and members to the client, if the handshake is complete. */
   void push(Topology topology) {
     if (replyQueue == null) {

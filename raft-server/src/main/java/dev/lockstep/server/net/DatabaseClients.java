@@ -16,6 +16,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The connections to one database, from their Hello on. Thread-safe. */
 public final class DatabaseClients implements AutoCloseable {
@@ -76,12 +77,21 @@ public final class DatabaseClients implements AutoCloseable {
 
   /** Sends the database's leader and members to its clients. */
   public void push(Topology topology) {
+    forEach(client -> client.push(topology));
+  }
+
+  private void forEach(Consumer<ClientChannel> action) {
     for (Channel channel : channels) {
       ClientChannel client = channel.pipeline().get(ClientChannel.class);
       if (client != null) {
-        client.push(topology);
+        action.accept(client);
       }
     }
+  }
+
+  /** Disconnects the applications that wait for an answer, so that they ask another node. */
+  public void disconnectWaiting() {
+    forEach(ClientChannel::closeIfWaiting);
   }
 
   /** Disconnects the clients. No event loop calls the service afterwards. Idempotent. */

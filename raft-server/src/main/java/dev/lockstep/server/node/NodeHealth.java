@@ -38,8 +38,12 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
       // A node whose database is known to be incorrect still reports itself as live. Otherwise a
       // supervisor would restart it while it downloads a replacement, or while an operator decides
       // which replica is right.
-      boolean wrongState = !replica.isTrusted();
-      return new NodeHealth(wrongState, false, reasons);
+      // A restart would not mend a disk either, and the node opens the copy again by itself.
+      return new NodeHealth(!replica.isTrusted() || replica.hasPassingFault(), false, reasons);
+    }
+    String diskFailure = replica.storage().disks().failure();
+    if (!diskFailure.isEmpty()) {
+      return new NodeHealth(true, false, List.of("the disk fails: " + diskFailure));
     }
     replica.diskFull().ifPresent(full -> reasons.add("the disk is full: " + full));
     replica.noMemory().ifPresent(reasons::add);

@@ -16,9 +16,10 @@ import java.util.stream.Collectors;
  * Which of a leader's fellow voters can store entries.
  *
  * @param majority how many voters must store an entry
- * @param withRoom the statuses of those that serve and have room
+ * @param withRoom the statuses of those that serve, and have a working disk with room
  * @param full what the others with a full disk say about it, by node
- * @param unknown how many have not answered, but still take part in Raft, and so may have room
+ * @param unknown how many others may store entries: they take part in Raft, but have not answered,
+ *     or have a slow disk
  */
 record VoterRoom(int majority, List<PeerStatus> withRoom, Map<String, String> full, int unknown) {
   /** Before anybody was asked. */
@@ -49,6 +50,8 @@ record VoterRoom(int majority, List<PeerStatus> withRoom, Map<String, String> fu
         unknown += silent.contains(voter) ? 0 : 1;
       } else if (!shortage.isEmpty()) {
         full.put(voter, shortage);
+      } else if (status.fault().isEmpty() && status.hasSlowDisk()) {
+        unknown++;
       } else if (status.fault().isEmpty()) {
         withRoom.add(status);
       }
@@ -63,7 +66,10 @@ record VoterRoom(int majority, List<PeerStatus> withRoom, Map<String, String> fu
         .map(PeerStatus::node);
   }
 
-  /** Returns who should replace a leader with a full disk: nobody, unless a majority has room. */
+  /**
+   * Returns who should replace a leader with a full or failed disk: nobody, unless a majority can
+   * store entries.
+   */
   Optional<String> successor() {
     return withRoom.size() >= majority ? fittest() : Optional.empty();
   }

@@ -1,6 +1,8 @@
 package dev.lockstep.server.request;
 
 import dev.lockstep.protocol.History;
+import dev.lockstep.server.disk.CopyDisks;
+import dev.lockstep.server.disk.DiskWatch;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -67,6 +69,15 @@ public record PeerStatus(
   public History history() {
     String text = values.get("cluster.history");
     return text == null ? History.of(clusterId) : History.parse(text);
+  }
+
+  /**
+   * Whether the node's disk has failed, or is slow just now. Disks that slow down together do not
+   * count as failed at the same moment.
+   */
+  public boolean hasSlowDisk() {
+    return !values.getOrDefault(CopyDisks.FAILURE, "").isEmpty()
+        || number(values, CopyDisks.SYNC_MILLIS).orElse(0) >= DiskWatch.SLOW_MILLIS;
   }
 
   /** Whether the node belongs to the cluster with this id. */

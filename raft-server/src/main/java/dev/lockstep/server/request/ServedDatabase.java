@@ -187,6 +187,9 @@ public final class ServedDatabase {
       String reason = replica.fault().orElse("the log is closed");
       return Failures.unavailable("node " + options.nodeId() + " is out of service: " + reason);
     }
+    if (replica.storage().disks().isHung() && !leads()) {
+      return Failures.unavailable("the disk of node " + options.nodeId() + " hangs");
+    }
     if (membership.awaitsFeedRestart() && replica.fault().isEmpty()) {
       return Failures.unavailable("node " + options.nodeId() + " is restarting its feeds");
     }

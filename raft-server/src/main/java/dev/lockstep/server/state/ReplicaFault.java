@@ -1,12 +1,18 @@
 package dev.lockstep.server.state;
 
+import com.google.common.base.Throwables;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Set;
 
 /** A failure local to this node, such as an I/O error. The node stops serving the database. */
 public final class ReplicaFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
+
+  /** SQLITE_READONLY, SQLITE_IOERR and SQLITE_CANTOPEN. A failing disk is often made read-only. */
+  private static final Set<Integer> FILE_ERRORS = Set.of(8, 10, 14);
 
   private final boolean diskFull;
 
@@ -36,6 +42,16 @@ public final class ReplicaFault extends RuntimeException {
             + "]",
         e,
         diskFull);
+  }
+
+  /** Whether a failure, or one of its causes, is an I/O error of Java or of SQLite. */
+  public static boolean isInputOutput(Throwable failure) {
+    return Throwables.getCausalChain(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof IOException
+                    || (cause instanceof SQLException sql
+                        && FILE_ERRORS.contains(sql.getErrorCode())));
   }
 
   public boolean isDiskFull() {

@@ -53,6 +53,10 @@ public final class StateDirectory {
     StateDirectory state = new StateDirectory(directory, disk, 0);
     state.generation =
         numberedIn(directory).stream().mapToLong(StateDirectory::numberOf).max().orElse(0);
+    if (state.generation > 1) {
+      // The sync of the latest rename may have failed, and its predecessor is deleted next.
+      disk.force(directory);
+    }
     state.removeRubbish(state.generation);
     if (state.generation == 0) {
       state.install(first);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -25,6 +26,17 @@ final class VoteLogTest {
     open().store(Map.of(3L, 13L));
 
     assertThat(open().between(1, 9)).isEqualTo(Map.of(1L, 11L, 2L, Votes.VOID, 3L, 13L));
+  }
+
+  /** After a failed sync, they may exist only in the page cache. */
+  @Test
+  void votesAreWrittenAgainBeforeTheyAreTrusted() throws IOException {
+    open().store(Map.of(1L, 11L));
+    Path file = Files.setLastModifiedTime(directory.resolve("state.votes"), FileTime.fromMillis(0));
+
+    assertThat(open().between(1, 9)).isEqualTo(Map.of(1L, 11L));
+
+    assertThat(Files.getLastModifiedTime(file).toMillis()).isPositive();
   }
 
   @Test

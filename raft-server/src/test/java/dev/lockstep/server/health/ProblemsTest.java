@@ -103,6 +103,26 @@ final class ProblemsTest {
   }
 
   @Test
+  void failingDiskIsOneProblemAndItsCopiesDoNotCountForTheMajority() {
+    shop.get("n3").put("disk.failure", "a sync takes 6 s");
+    billing.get("n3").put("disk.failure", "a sync takes 7 s");
+
+    assertThat(problems()).containsExactly("disk-failing n3 ");
+    assertThat(dependingOn("n2")).containsExactly("shop", "billing");
+    assertThat(dependingOn("n3")).isEmpty();
+  }
+
+  @Test
+  void slowDisksTakeWritesAndHungOnesDoNot() {
+    shop.values().forEach(status -> status.put("disk.failure", "a sync takes 2 s"));
+    assertThat(report().main().takesWrites()).isTrue();
+    assertThat(report().problems().get(0).cause()).contains("no majority has working disks");
+
+    shop.get("n1").put("disk.syncMillis", "5000");
+    assertThat(report().main().takesWrites()).isFalse();
+  }
+
+  @Test
   void databaseWithoutALeaderLacksAnElectionOrAMajority() {
     NODES.forEach(node -> copy(node, "", ""));
     assertThat(problems()).containsExactly("no-leader  billing");

@@ -1,13 +1,20 @@
 package dev.lockstep.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.disk.CopyDisks;
+import dev.lockstep.server.disk.DiskWatch;
+import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,8 +102,27 @@ final class NodeHealthTest {
   }
 
   @Test
-  void nodeWithABrokenDiskNeedsANewStart() {
+  void nodeWithAHungDiskIsLiveButNotReady() throws IOException {
+    DiskWatch disk = new DiskWatch(directory);
+    replica.storage().watch(CopyDisks.of(disk));
+
+    disk.sync(() -> disk.advance(DiskWatch.HUNG_MILLIS));
+
+    assertHealth(true, false, "the disk fails: a sync in " + directory + " takes 5 s");
+  }
+
+  @Test
+  void nodeThatCannotReadAnEntryNeedsANewStart() {
+    List<CommittedEntry> unreadable = List.of(new CommittedEntry(1, 1, new byte[] {-1, -1}, null));
+    assertThatThrownBy(() -> replica.apply(unreadable.iterator())).isInstanceOf(ReplicaFault.class);
+    replica.stopped("the state machine has failed");
+
+    assertHealth(false, false, "cannot be read");
+  }
+
+  @Test
+  void nodeWhoseLogHasFailedOpensItAgainByItself() {
     replica.stopped("the disk fails");
-    assertHealth(false, false, "out of service: the disk fails");
+    assertHealth(true, false, "out of service: the disk fails");
   }
 }

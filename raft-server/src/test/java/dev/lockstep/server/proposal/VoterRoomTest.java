@@ -18,7 +18,8 @@ final class VoterRoomTest {
     ROOM,
     FULL,
     DEAD,
-    SLOW
+    SLOW,
+    SLOW_DISK
   }
 
   @Test
@@ -30,6 +31,13 @@ final class VoterRoomTest {
       assertThat(voters.successor()).isEmpty();
       assertThat(voters.rulesOutSuccessor()).isTrue();
     }
+  }
+
+  @Test
+  void voterWithASlowDiskIsNoSuccessorButMayStoreEntries() {
+    assertThat(of(Peer.ROOM, Peer.SLOW_DISK).successor()).isEmpty();
+    assertThat(of(Peer.ROOM, Peer.ROOM, Peer.ROOM, Peer.SLOW_DISK).successor()).contains("n3");
+    assertThat(of(Peer.FULL, Peer.SLOW_DISK).blocksWrites()).isFalse();
   }
 
   @Test
@@ -65,7 +73,17 @@ final class VoterRoomTest {
         answers.put(
             id,
             PeerStatus.parse(
-                Map.of("node", id, "cluster.id", "c", "applied.index", "" + i, "disk.full", full)));
+                Map.of(
+                    "node",
+                    id,
+                    "cluster.id",
+                    "c",
+                    "applied.index",
+                    "" + i,
+                    "disk.full",
+                    full,
+                    "disk.syncMillis",
+                    peer == Peer.SLOW_DISK ? "1000" : "0")));
       }
     }
     return VoterRoom.of("n0", new MemberList("c", 1, members), answers, silent);

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
 
 /**
  * Copies pages from the WAL into the database file (sqlite.org/pragma.html#pragma_wal_checkpoint).
@@ -78,6 +79,18 @@ public final class SqliteCheckpoint {
         empty = run(connection, "TRUNCATE").walPages() == 0;
       } while (!empty && deadline - System.nanoTime() > 0);
       return empty;
+    }
+  }
+
+  /** Whether any connection, of this process or another, has the database open. */
+  public static boolean isInUse(Path file) {
+    try (Connection connection = Connections.exclusive(file);
+        Statement statement = connection.createStatement()) {
+      statement.execute("PRAGMA schema_version");
+      return false;
+    } catch (SQLException e) {
+      // Whoever opens the file next meets any other error again.
+      return e.getErrorCode() == SQLiteErrorCode.SQLITE_BUSY.code;
     }
   }
 

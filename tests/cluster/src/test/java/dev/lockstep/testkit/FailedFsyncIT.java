@@ -48,7 +48,7 @@ final class FailedFsyncIT {
   }
 
   @Test
-  void leaderWithAFailedFsyncStopsForGoodAndNothingIsLost() throws Exception {
+  void leaderWithAFailedFsyncStopsAndReopensAndNothingIsLost() throws Exception {
     Path library = compileFailingFsync();
     try (ProcessCluster cluster =
         ProcessCluster.start(
@@ -72,11 +72,14 @@ final class FailedFsyncIT {
       awaitProgress();
       assertThat(cluster.awaitLeader(PATIENCE)).isNotEqualTo(failing);
       Files.delete(trigger);
-      awaitProgress();
-      assertThat(isStopped(cluster, failing)).as("tries nothing by itself").isTrue();
-
-      cluster.kill(failing);
-      cluster.start(failing);
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  cluster
+                      .status(failing)
+                      .filter(status -> "".equals(status.get("fault")))
+                      .isPresent());
       awaitProgress();
       enough.set(true);
       long written = writer.get();

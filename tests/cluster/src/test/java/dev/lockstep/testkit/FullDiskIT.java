@@ -332,7 +332,7 @@ final class FullDiskIT {
     for (String id : List.of("n1", "n2", "n3")) {
       mount(id, id, 200);
     }
-    // Disks without a free byte can elect nobody, so a busy machine must not unseat the leader.
+    // A busy machine must not unseat the leader.
     cluster = LocalCluster.start(directory, 3, config -> config.withElectionTimeoutMillis(5_000));
     String leader = cluster.awaitLeader(PATIENCE);
     try (Connection connection = connect("")) {
@@ -380,6 +380,34 @@ final class FullDiskIT {
       int rows = 1 + (int) writes.stream().filter(CompletableFuture::join).count();
       await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> insert(connection, 1_000));
       assertThat(count(connection)).isEqualTo(rows + 1);
+    }
+  }
+
+  @Test
+  void disksWithoutAFreeByteElectALeaderThatServesReads() throws Exception {
+    for (String id : List.of("n1", "n2", "n3")) {
+      mount(id, id, 200);
+    }
+    cluster = LocalCluster.start(directory, 3);
+    try (Connection connection = connect("")) {
+      createTable(connection);
+      insert(connection, 1_000);
+    }
+    for (String id : disks.keySet()) {
+      fillIntoReserve(id);
+    }
+    for (SmallDisk disk : disks.values()) {
+      disk.fill(0);
+    }
+
+    cluster.kill(cluster.awaitLeader(PATIENCE));
+
+    cluster.awaitLeader(PATIENCE);
+    try (Connection connection = connect("")) {
+      assertThat(count(connection)).isEqualTo(1);
+    }
+    for (SmallDisk disk : disks.values()) {
+      disk.empty();
     }
   }
 

@@ -100,6 +100,10 @@ public final class EntryLog implements AutoCloseable {
     BatchHeader last = tail.batch();
     writer = SegmentWriter.at(disk, tail.segment(), last.end());
     writer.repairTail(last);
+    if (!SegmentScan.finds(tail.segment(), last)) {
+      // The batch was only in the page cache, which dropped it before it could be written again.
+      throw new IOException("the end of the log has changed while it was being opened");
+    }
     disk.syncDirectory();
     numbers.headSet(found.get(0).number()).forEach(supply::recycle);
     firstIndex = last.firstKept();

@@ -1,10 +1,13 @@
 package dev.lockstep.server.log.entries;
 
+import dev.lockstep.server.disk.DiskWatch;
 import dev.lockstep.server.disk.Fsync;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
@@ -29,25 +32,37 @@ public final class FileDisk implements Disk {
   private static final int READ_BYTES_MAX = 64 << 10;
 
   private final Path directory;
+  private final DiskWatch watch;
 
-  private FileDisk(Path directory) {
+  private FileDisk(Path directory, DiskWatch watch) {
     this.directory = directory;
+    this.watch = watch;
   }
 
   /**
    * Returns a disk for the directory, which is created if missing. The parent directory must exist.
    */
   public static FileDisk in(Path directory) throws IOException {
+    return in(directory, DiskWatch.none());
+  }
+
+  /** Like {@link #in(Path)}, and lets the watch measure the syncs. */
+  public static FileDisk in(Path directory, DiskWatch watch) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectory(directory);
     }
     Fsync.force(directory.toAbsolutePath().getParent());
-    return new FileDisk(directory);
+    return new FileDisk(directory, watch);
   }
 
   /** Whether the directory exists and has a segment. */
   public static boolean hasLog(Path directory) throws IOException {
-    return Files.isDirectory(directory) && !Segment.numbersIn(new FileDisk(directory)).isEmpty();
+    try {
+      return !Segment.numbersIn(new FileDisk(directory, DiskWatch.none())).isEmpty();
+    } catch (NoSuchFileException | NotDirectoryException e) {
+      // Any other error may pass, and does not show that the log is gone.
+      return false;
+    }
   }
 
   @Override
@@ -74,7 +89,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void syncDirectory() throws IOException {
-    Fsync.force(directory);
+    watch.sync(() -> Fsync.force(directory));
   }
 
   @Override
@@ -88,7 +103,7 @@ public final class FileDisk implements Disk {
    * A handle that reads and writes through {@link RandomAccessFile}. A {@code FileChannel} would
    * need direct memory, and interrupting one reader would close the channel for all threads.
    */
-  private static final class OpenFile implements Handle {
+  private final class OpenFile implements Handle {
     private final RandomAccessFile file;
 
     OpenFile(RandomAccessFile file) {
@@ -123,7 +138,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void sync() throws IOException {
-      file.getChannel().force(false);
+      watch.sync(() -> file.getChannel().force(false));
     }
 
     @Override

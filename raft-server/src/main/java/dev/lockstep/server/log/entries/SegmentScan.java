@@ -17,10 +17,15 @@ final class SegmentScan {
   private final Disk.Handle file;
   private final SegmentHeader segment;
   private final ByteBuffer window;
+
+  /** The position up to which the scan reads ahead. */
+  private final int limit;
+
   private int windowStart;
   private int windowEnd;
 
-  private SegmentScan(Segment scanned) {
+  private SegmentScan(Segment scanned, int limit) {
+    this.limit = limit;
     this.file = scanned.file();
     this.segment = scanned.header();
     this.window = ByteBuffer.allocate(Math.min(WINDOW_BYTES, segment.bytes()));
@@ -33,7 +38,13 @@ final class SegmentScan {
    * @throws DamagedLogException if a batch that is known to have been fsynced is corrupt
    */
   static BatchHeader run(Segment segment, OffsetTable table) throws IOException {
-    return new SegmentScan(segment).fill(table);
+    return new SegmentScan(segment, segment.header().bytes()).fill(table);
+  }
+
+  /** Whether the segment has this batch, and it is intact. */
+  static boolean finds(Segment segment, BatchHeader batch) throws IOException {
+    SegmentScan scan = new SegmentScan(segment, batch.end());
+    return batch.equals(scan.headerAt(batch.position())) && scan.slotsOf(batch) != null;
   }
 
   private BatchHeader fill(OffsetTable table) throws IOException {
@@ -103,7 +114,7 @@ final class SegmentScan {
   private ByteBuffer bytesAt(int position, int length) throws IOException {
     if (position < windowStart || position + length > windowEnd) {
       windowStart = position;
-      windowEnd = position + Math.min(WINDOW_BYTES, segment.bytes() - position);
+      windowEnd = position + Math.min(WINDOW_BYTES, Math.max(length, limit - position));
       file.read(position, window.array(), 0, windowEnd - windowStart);
     }
     return window.slice(position - windowStart, length).order(ByteOrder.LITTLE_ENDIAN);

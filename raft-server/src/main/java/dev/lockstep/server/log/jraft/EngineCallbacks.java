@@ -371,7 +371,12 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   @Override
   public void onError(RaftException e) {
     Throwable cause = failure;
-    String reason = cause == null ? e.getStatus().toString() : e.getStatus() + ": " + cause;
+    // A failed log also fails the state machine, whose error says less.
+    String reason =
+        storage
+            .log()
+            .failure()
+            .orElse(cause == null ? e.getStatus().toString() : e.getStatus() + ": " + cause);
     LOG.error("this member stops: {}", reason, cause == null ? e : cause);
     statusTracker.set(new LogStatus(Role.STOPPED, statusTracker.get().term(), ""));
     try {

@@ -2,12 +2,14 @@ package dev.lockstep.server.log.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.util.ThreadId;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.lockstep.server.disk.CopyDisks;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
@@ -90,6 +92,12 @@ public final class JRaftLog implements ReplicatedLog {
    */
   private static final int TURNS_IN_ELECTION_TIMEOUT = 3;
 
+  /** How much longer a member with a failed disk waits before it stands, so that others win. */
+  private static final int FAILED_DISK_DELAY_MILLIS = 5_000;
+
+  /** The same for a hung log. SOFAJRaft would wait for it on a timer that all groups share. */
+  private static final int HUNG_LOG_DELAY_MILLIS = 3_600_000;
+
   private final LogOptions options;
   private final Peers peers;
   private final StatusTracker statusTracker = new StatusTracker();
@@ -98,6 +106,7 @@ public final class JRaftLog implements ReplicatedLog {
   private final ScheduledThreadPoolExecutor background;
   private final ThreadPoolExecutor copier;
   private final StateMachine machine;
+  private final CopyDisks disks;
   private final TransferThrottle throttle;
   private final PeerServer server;
   private final EngineCallbacks callbacks;
@@ -130,6 +139,7 @@ public final class JRaftLog implements ReplicatedLog {
   private JRaftLog(LogOptions options, StateMachine machine, PeerAccess access) throws IOException {
     this.options = options;
     this.machine = machine;
+    this.disks = machine.disks();
     this.throttle = new TransferThrottle(options.snapshots().bytesPerSecond());
     this.peers = new Peers(options);
     this.proposals =
@@ -169,15 +179,16 @@ public final class JRaftLog implements ReplicatedLog {
             peers.self(),
             storage::term,
             options.acknowledgedIndex(),
-            options.abstains());
+            () -> options.abstains().getAsBoolean() || disks.log().isHung());
     storage.allowOwnVoteIf(node::mayStand);
+    node.declineLeadershipIf(() -> !disks.failure().isEmpty());
     storage.beforeFirstApply(() -> ApplyThread.replace(node, "lockstep-apply-" + options.group()));
     this.configuration = new ConfigurationChanges(options, node, tasks, this::replicators);
     this.leadership = new LeadershipChanges(options, node, peers, statusTracker);
     MemberOptions engine = engineOptions();
     this.watchdog = new ReplicationWatchdog(node, engine);
     start(engine);
-    engine.started();
+    engine.started(this::electionDelayMillis);
     node.forgetAssumedCommits();
     this.snapshotRepair = new SnapshotRepair(storage.snapshots(), machine, node, copier);
     ReplyThreads.endWhenIdle(node);
@@ -305,6 +316,13 @@ public final class JRaftLog implements ReplicatedLog {
     followers.poll();
     leadership.refreshStatus();
     snapshotRepair.poll();
+  }
+
+  private int electionDelayMillis() {
+    if (disks.failure().isEmpty() || node.getNodeState() != State.STATE_FOLLOWER) {
+      return 0;
+    }
+    return disks.log().isHung() ? HUNG_LOG_DELAY_MILLIS : FAILED_DISK_DELAY_MILLIS;
   }
 
   /** Starts an election, unless the log is closing or the disk is full. */
@@ -495,6 +513,11 @@ public final class JRaftLog implements ReplicatedLog {
   @Override
   public boolean ranOutOfRoom() {
     return storage.isDiskFull();
+  }
+
+  @Override
+  public void fail(String reason) {
+    storage.log().fail(reason);
   }
 
   @Override

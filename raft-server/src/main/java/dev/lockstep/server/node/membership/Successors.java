@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.membership;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.disk.CopyDisks;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.MemberChangeException;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Hands the leadership to a member that can serve at once. Raft asks only for a complete log, but a
@@ -92,6 +94,10 @@ public final class Successors {
   }
 
   private static String obstacle(PeerStatus peer) {
-    return peer.fault().isEmpty() ? peer.values().getOrDefault("disk.full", "") : peer.fault();
+    return Stream.of("fault", "disk.full", CopyDisks.FAILURE)
+        .map(key -> peer.values().getOrDefault(key, ""))
+        .filter(text -> !text.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 }

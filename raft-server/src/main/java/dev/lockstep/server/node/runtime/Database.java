@@ -32,6 +32,7 @@ import dev.lockstep.server.node.repair.LeaderStepDown;
 import dev.lockstep.server.node.repair.LeadershipHistory;
 import dev.lockstep.server.node.repair.StateOrigin;
 import dev.lockstep.server.node.repair.VoidingPeers;
+import dev.lockstep.server.proposal.FailedDiskGuard;
 import dev.lockstep.server.request.DatabasePools;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceOptions;
@@ -185,6 +186,12 @@ public final class Database {
     replica.storage().limitWal(config.limits().work().walBytesMax());
     replica.shareWith(node.shares, node.snapshotRate);
     replica.storage().room().watch(directory.logOf(config.database()));
+    replica
+        .storage()
+        .watch(
+            storage.push(
+                node.disks.watch(
+                    directory.logOf(config.database()), directory.stateOf(config.database()))));
     analyzer = storage.push(StatementAnalyzer.open(replica.currentFile()));
     events =
         new TopologyPush(
@@ -310,6 +317,8 @@ public final class Database {
 
     divergence.start();
     reconciler.start();
+    resources.push(
+        new FailedDiskGuard(served, statuses, clients::disconnectWaiting, node.disks.timer()));
     RepeatedTask.schedule(
         pools.timer(),
         FileCheck.INTERVAL_MILLIS,

@@ -22,6 +22,7 @@ import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.sql.file.SqliteCheckpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
@@ -34,8 +35,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This node's copy of one database. It owns the directory, the identity and the member list, and
- * closes and reopens the {@link Database} to repair it. A copy whose log is lost stays open with a
- * {@link StoppedLog} until it is replaced, so that it can say why it waits. Thread-safe.
+ * closes and reopens the {@link Database} to repair it, or after an I/O error. A copy whose log is
+ * lost stays open with a {@link StoppedLog} until it is replaced, so that it can say why it waits.
+ * Thread-safe.
  */
 public final class HostedDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(HostedDatabase.class);
@@ -57,6 +59,7 @@ public final class HostedDatabase {
   private final DatabaseOpener opener;
   private final LostCopy lost;
   private final Rebuild rebuild;
+  private final Reopening reopening;
   private final ClusterHistory history = new ClusterHistory();
 
   /** The components that were opened last, or null. Replaced under this object's lock. */
@@ -117,6 +120,7 @@ public final class HostedDatabase {
                 new StateOrigin(directory.originOf(config.database()), config.node())),
             mark,
             new Repairs());
+    this.reopening = new Reopening(config.database(), new PassingFaults());
   }
 
   private final class Repairs implements Rebuild.Installation {
@@ -133,6 +137,40 @@ public final class HostedDatabase {
     @Override
     public void rejoin(Runnable whenClosed) throws IOException {
       replaceCopy(awaitRemoval(), whenClosed);
+    }
+  }
+
+  private final class PassingFaults implements Reopening.Copy {
+    @Override
+    public boolean hasPassingFault() {
+      return loss == null && current().filter(open -> open.replica().hasPassingFault()).isPresent();
+    }
+
+    @Override
+    public boolean awaitsDisk() {
+      return current().filter(open -> !open.replica().storage().disks().takesWrites()).isPresent();
+    }
+
+    @Override
+    public boolean tryReopen() {
+      synchronized (HostedDatabase.this) {
+        if (stopping || fenced || (problem.isEmpty() && !hasPassingFault())) {
+          return true;
+        }
+        if (problem.isEmpty()) {
+          String fault = latest.replica().fault().orElseThrow();
+          LOG.warn("database {} is opened again after this fault: {}", name(), fault);
+          closeParts("it is being opened again after this fault: " + fault, Database::stop);
+        }
+        // SQLite copies the whole WAL again only after all connections have forgotten how far it
+        // was copied, perhaps before a failed sync.
+        if (SqliteCheckpoint.isInUse(latest.replica().currentFile())) {
+          problem =
+              "it is opened again when nothing has " + latest.replica().currentFile() + " open";
+          return false;
+        }
+        return tryOpen();
+      }
     }
   }
 
@@ -255,6 +293,7 @@ public final class HostedDatabase {
       node.first.opened(latest);
     }
     problem = "";
+    reopening.start(node.disks.timer());
     if (loss != null) {
       rebuild.begin(loss);
     }
@@ -342,7 +381,7 @@ public final class HostedDatabase {
     if (stopping) {
       throw new IOException("the node stops");
     }
-    closeParts(Database::stop);
+    closeParts(REPLACING, Database::stop);
     whenClosed.run();
     try {
       lost.beginAnew(loss, removal);
@@ -412,7 +451,7 @@ public final class HostedDatabase {
     }
     LOG.info("installing another node's state at index {}", copy.state().index());
     long bytes = Files.size(copy.file());
-    closeParts(Database::stop);
+    closeParts(REPLACING, Database::stop);
     try {
       // The order matters in case of a crash. Replace the Raft snapshot before moving the incorrect
       // database aside, because a node that starts without a database loads that snapshot. Remove
@@ -451,9 +490,9 @@ public final class HostedDatabase {
     }
   }
 
-  private void closeParts(Consumer<Database> how) {
+  private void closeParts(String why, Consumer<Database> how) {
     if (problem.isEmpty()) {
-      problem = stopping ? "it is stopping" : REPLACING;
+      problem = why;
       how.accept(latest);
     }
   }
@@ -461,11 +500,12 @@ public final class HostedDatabase {
   /** Closes the database for good, but keeps its directory locked. Idempotent. */
   void stop(Consumer<Database> how) {
     stopping = true;
-    // First wait for the thread that replaces a damaged state, because it may be reopening the
+    // First wait for the threads that repair the copy, because they may be reopening the
     // components.
     rebuild.close();
+    reopening.close();
     synchronized (this) {
-      closeParts(how);
+      closeParts("it is stopping", how);
     }
   }
 }

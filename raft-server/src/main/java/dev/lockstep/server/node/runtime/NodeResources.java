@@ -1,5 +1,6 @@
 package dev.lockstep.server.node.runtime;
 
+import dev.lockstep.server.disk.DiskMonitor;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.metrics.Measurements;
@@ -36,6 +37,7 @@ final class NodeResources implements AutoCloseable {
   final TransferThrottle repairRate;
   final QueryMemoryGuard queries;
   final AsideDirectory aside;
+  final DiskMonitor disks;
   private final ScheduledThreadPoolExecutor memoryTimer =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-memory"));
   private final ListenerOptions options;
@@ -51,6 +53,7 @@ final class NodeResources implements AutoCloseable {
     this.measurements = measurements;
     this.options = ComponentOptions.listener(config);
     this.router = router;
+    this.disks = new DiskMonitor(config.dataDirectory());
     this.aside = new AsideDirectory(config.dataDirectory(), new FileOperations());
     this.snapshotRate = new TransferThrottle(config.snapshots().bytesPerSecond());
     this.repairRate = new TransferThrottle(config.snapshots().bytesPerSecond());
@@ -77,5 +80,6 @@ final class NodeResources implements AutoCloseable {
       listener.close();
     }
     memoryTimer.shutdownNow();
+    disks.close();
   }
 }

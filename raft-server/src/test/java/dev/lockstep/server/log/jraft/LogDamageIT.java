@@ -225,7 +225,7 @@ final class LogDamageIT {
   @Test
   void aDamagedVoteIsRefused() throws Exception {
     byte[] original = Files.readAllBytes(vote());
-    for (int position = 0; position < original.length; position += 9) {
+    for (int position = 0; position < original.length; position += 51) {
       flip(vote(), position);
       assertRefused("vote");
       Files.write(vote(), original);

@@ -58,6 +58,18 @@ public final class Connections {
     return open(file, config);
   }
 
+  /**
+   * Opens a connection to an existing file that shares nothing with others, not even the index of
+   * the WAL. Its first statement fails with SQLITE_BUSY if there is another connection.
+   */
+  public static SQLiteConnection exclusive(Path file) throws SQLException {
+    SQLiteConfig config = common();
+    config.resetOpenMode(SQLiteOpenMode.CREATE);
+    config.setLockingMode(SQLiteConfig.LockingMode.EXCLUSIVE);
+    config.setBusyTimeout(0);
+    return open(file, config);
+  }
+
   public static SQLiteConnection reader(Path file) throws SQLException {
     SQLiteConfig config = common();
     config.setReadOnly(true);

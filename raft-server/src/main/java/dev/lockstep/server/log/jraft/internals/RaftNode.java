@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.jraft.internals;
 
 import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
@@ -20,6 +21,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.storage.LogManager;
@@ -78,6 +80,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private static final VarHandle LOG_MANAGER =
       EngineFields.find(NodeImpl.class, "logManager", LogManager.class);
 
+  private static final VarHandle FSM_CALLER =
+      EngineFields.find(NodeImpl.class, "fsmCaller", FSMCaller.class);
+
   private static final VarHandle CONFIGURATION =
       EngineFields.find(NodeImpl.class, "conf", ConfigurationEntry.class);
 
@@ -95,6 +100,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private final long acknowledgedIndex;
 
   private final BooleanSupplier abstains;
+  private volatile BooleanSupplier declinesLeadership = () -> false;
 
   private volatile long settledTerm = -1;
 
@@ -153,6 +159,38 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
       }
     } finally {
       writeLock.unlock();
+    }
+  }
+
+  /** Sets when this member refuses a request to stand at once, such as a transfer of leadership. */
+  public void declineLeadershipIf(BooleanSupplier condition) {
+    declinesLeadership = condition;
+  }
+
+  // SOFAJRaft reads the next three indexes under its lock, which it also holds while it stores a
+  // vote. Event loops and the status must not wait for the disk.
+
+  @Override
+  public long getLastLogIndex() {
+    checkActive();
+    return ((LogManager) LOG_MANAGER.get((NodeImpl) this)).getLastLogIndex();
+  }
+
+  @Override
+  public long getLastCommittedIndex() {
+    checkActive();
+    return ((FSMCaller) FSM_CALLER.get((NodeImpl) this)).getLastCommittedIndex();
+  }
+
+  @Override
+  public long getLastAppliedLogIndex() {
+    checkActive();
+    return ((FSMCaller) FSM_CALLER.get((NodeImpl) this)).getLastAppliedIndex();
+  }
+
+  private void checkActive() {
+    if (!getNodeState().isActive()) {
+      throw new IllegalStateException("the node is not active: " + getNodeState());
     }
   }
 
@@ -228,8 +266,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
    * @return false if the request must be handled on a thread that may block
    */
   public boolean beginAppend(AppendEntriesRequest request) {
-    // The order of these tests matters. isFarBehind() takes SOFAJRaft's lock, so it would block
-    // while a large AppendEntries request is holding that lock.
+
     if (appendsLarge
         || request.getTerm() != settledTerm
         || isFarBehind(request.getCommittedIndex())) {
@@ -465,6 +502,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   @Override
   public Message handleTimeoutNowRequest(TimeoutNowRequest request, RpcRequestClosure done) {
+    if (declinesLeadership.getAsBoolean()) {
+      return TimeoutNowResponse.newBuilder().setTerm(request.getTerm()).setSuccess(false).build();
+    }
     // Only a TimeoutNow request from another member is a leadership transfer. A member also sends
     // this request to itself when it believes that the leader is dead.
     if (!request.getServerId().equals(getServerId().toString())) {

@@ -174,6 +174,9 @@ public final class PartialSnapshot {
     private long forced;
     private long length;
 
+    /** Whether a sync has failed. A second one could succeed without storing anything. */
+    private boolean failed;
+
     private Part(Path file) throws IOException {
       this.mark = file.resolveSibling(file.getFileName() + FORCED);
       this.forced = Files.exists(mark) ? Long.parseLong(Files.readString(mark)) : 0;
@@ -203,7 +206,9 @@ public final class PartialSnapshot {
     }
 
     private void force() throws IOException {
+      failed = true;
       channel.force(true);
+      failed = false;
       forced = length;
       Path written = mark.resolveSibling(mark.getFileName() + ".new");
       AtomicFile.write(mark, written, Long.toString(forced));
@@ -222,7 +227,7 @@ public final class PartialSnapshot {
     @Override
     public void close() throws IOException {
       try (channel) {
-        if (length > forced) {
+        if (length > forced && !failed) {
           force();
         }
       }

@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
+import dev.lockstep.server.disk.DiskWatch;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.log.entries.EntryLog;
@@ -45,6 +46,7 @@ public final class EngineStorage implements JRaftServiceFactory {
 
   private final Path directory;
   private final StateMachine machine;
+  private final DiskWatch disk;
 
   /**
    * The index of the last log entry that the state machine had applied when this object was
@@ -63,6 +65,7 @@ public final class EngineStorage implements JRaftServiceFactory {
   public EngineStorage(LogOptions options, StateMachine machine) {
     this.directory = options.directory();
     this.machine = machine;
+    this.disk = machine.disks().log();
     this.appliedIndex = machine.appliedIndex();
   }
 
@@ -158,12 +161,12 @@ public final class EngineStorage implements JRaftServiceFactory {
   private EntryLog openEntries(Path entries) throws IOException {
     check();
     SnapshotFiles.checkNames(snapshotsIn(directory));
-    return EntryLog.open(FileDisk.in(entries), appliedIndex);
+    return EntryLog.open(FileDisk.in(entries, disk), appliedIndex);
   }
 
   /** Fails if the log or the vote file is missing entirely. */
   private void check() throws IOException {
-    boolean hasVote = Files.exists(metaIn(directory).resolve(VoteFile.NAME));
+    boolean hasVote = !Files.notExists(metaIn(directory).resolve(VoteFile.NAME));
     if (!hasVote && appliedIndex > 0) {
       throw new IOException(
           "the log in "
@@ -259,6 +262,9 @@ public final class EngineStorage implements JRaftServiceFactory {
     if (log != null) {
       log.shutdown();
     }
+    if (vote != null) {
+      vote.awaitWrite();
+    }
     if (snapshots != null) {
       snapshots.closed();
     }
@@ -285,7 +291,7 @@ public final class EngineStorage implements JRaftServiceFactory {
 
   @Override
   public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
-    vote = new VoteFile(Path.of(uri), this);
+    vote = new VoteFile(Path.of(uri), this, disk);
     return vote;
   }
 }

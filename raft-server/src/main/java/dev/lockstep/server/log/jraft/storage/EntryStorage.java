@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -257,11 +258,12 @@ public final class EntryStorage implements LogStorage {
 
   private void failed(String what, Throwable cause) {
     String reason = explain(what + ": the log in " + directory + " cannot be used", cause);
-    broken(reason);
+    fail(reason);
     LOG.error("{}", reason, cause);
   }
 
-  private void broken(String reason) {
+  /** Rejects all further writes, and stops the member. Does not wait for the disk. */
+  public void fail(String reason) {
     Consumer<String> listener;
     synchronized (this) {
       if (broken != null) {
@@ -272,6 +274,11 @@ public final class EntryStorage implements LogStorage {
       notifyAll();
     }
     listener.accept(reason);
+  }
+
+  /** Says why the log has failed; empty if it has not. */
+  public Optional<String> failure() {
+    return Optional.ofNullable(broken);
   }
 
   /** Sets a listener that is called once if the log fails or has already failed. */
@@ -402,7 +409,7 @@ public final class EntryStorage implements LogStorage {
   @Override
   public void shutdown() {
     whenBroken(reason -> {});
-    broken("the log in " + directory + " is closed");
+    fail("the log in " + directory + " is closed");
     if (maintenance != null) {
       maintenance.close();
     }

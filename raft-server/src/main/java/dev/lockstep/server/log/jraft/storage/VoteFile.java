@@ -9,18 +9,30 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.server.disk.AtomicFile;
+import dev.lockstep.server.disk.DiskWatch;
+import dev.lockstep.server.disk.Fsync;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a member's term and vote in a checksummed file that is replaced atomically. A member that
- * lost or misread its vote could vote twice in a term, which could elect two leaders.
+ * Stores a member's term and vote in a checksummed file. A member that lost or misread its vote
+ * could vote twice in a term, which could elect two leaders.
+ *
+ * <p>Leading zeros of the term pad the file to one sector, which is overwritten in place. A disk
+ * writes a sector atomically, and needs no free space for it.
  *
  * <p>This class replaces SOFAJRaft's own storage, which has no checksum. Guarded by SOFAJRaft's
  * lock.
@@ -31,9 +43,12 @@ final class VoteFile implements RaftMetaStorage {
   static final String NAME = "vote";
   private static final String FORMAT = "lockstep-vote 1";
   private static final int FILE_BYTES_MAX = 4_096;
+  private static final int SECTOR_BYTES = 512;
+  private static final long POLL_MILLIS = 100;
 
   private final Path file;
   private final EngineStorage owner;
+  private final DiskWatch disk;
   private Node node;
 
   /** The current term. Volatile because it is also read without SOFAJRaft's lock. */
@@ -44,7 +59,11 @@ final class VoteFile implements RaftMetaStorage {
   /** Whether a write has failed. */
   private boolean broken;
 
-  VoteFile(Path directory, EngineStorage owner) {
+  /** The thread of the latest write, or null. It outlives {@link #store} if the disk hangs. */
+  private volatile Thread writer;
+
+  VoteFile(Path directory, EngineStorage owner, DiskWatch disk) {
+    this.disk = disk;
     this.file = directory.resolve(NAME);
     this.owner = owner;
   }
@@ -54,8 +73,11 @@ final class VoteFile implements RaftMetaStorage {
     node = options.getNode();
     try {
       Files.createDirectories(file.getParent());
-      if (Files.exists(file)) {
+      if (!Files.notExists(file)) {
         read();
+        writeAgain();
+        // The rename that made the file may not have been synced either.
+        Fsync.force(file.getParent());
       } else if (owner.hasEntries()) {
         throw new IOException(
             file + " is missing, though the log has entries; " + EngineStorage.WHAT_TO_DO);
@@ -90,6 +112,22 @@ final class VoteFile implements RaftMetaStorage {
     vote = read;
   }
 
+  /**
+   * Makes the vote that was read durable: after a failed sync, it may exist only in the page cache.
+   * Also pads the file of an earlier version.
+   */
+  private void writeAgain() throws IOException {
+    try {
+      write(term, vote);
+    } catch (IOException e) {
+      if (Files.size(file) == SECTOR_BYTES) {
+        throw e;
+      }
+      // A full disk must not prevent the start. Such a file was synced before it got its name.
+      LOG.warn("{} stays as it is, so the next vote needs free space: {}", file, e.toString());
+    }
+  }
+
   private IOException damaged(String how) {
     return new IOException(file + " " + how + "; " + EngineStorage.WHAT_TO_DO);
   }
@@ -100,13 +138,61 @@ final class VoteFile implements RaftMetaStorage {
     return String.format("%08x", crc.getValue());
   }
 
-  /** Replaces the file atomically and durably. */
+  /** Changes the file atomically and durably. */
   private void write(long newTerm, PeerId newVote) throws IOException {
     String termText = Long.toString(newTerm);
     String voteText = newVote.isEmpty() ? "" : newVote.toString();
-    String content =
-        String.join("\n", FORMAT, termText, voteText, checksum(FORMAT, termText, voteText) + "\n");
-    AtomicFile.write(file, file.resolveSibling(NAME + ".new"), content);
+    int padding =
+        SECTOR_BYTES - content(termText, voteText).getBytes(StandardCharsets.UTF_8).length;
+    String content = content("0".repeat(Math.max(0, padding)) + termText, voteText);
+    if (padding >= 0 && file.toFile().length() == SECTOR_BYTES) {
+      try (RandomAccessFile sector = new RandomAccessFile(file.toFile(), "rw")) {
+        sector.write(content.getBytes(StandardCharsets.UTF_8));
+        disk.sync(() -> sector.getChannel().force(false));
+      }
+    } else {
+      disk.sync(() -> AtomicFile.write(file, file.resolveSibling(NAME + ".new"), content));
+    }
+  }
+
+  private static String content(String term, String vote) {
+    return String.join("\n", FORMAT, term, vote, checksum(FORMAT, term, vote) + "\n");
+  }
+
+  /**
+   * Writes on another thread, and gives up if the disk hangs. SOFAJRaft holds its lock meanwhile,
+   * for which threads wait that also serve other groups.
+   */
+  private void writeUnlessHung(long newTerm, PeerId newVote) throws IOException {
+    FutureTask<Void> task =
+        new FutureTask<>(
+            () -> {
+              write(newTerm, newVote);
+              return null;
+            });
+    if (!disk.isHung()) {
+      writer = DaemonThreads.create("lockstep-vote", task);
+      writer.start();
+      do {
+        try {
+          Uninterruptibles.getUninterruptibly(task, POLL_MILLIS, TimeUnit.MILLISECONDS);
+          return;
+        } catch (ExecutionException e) {
+          throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        } catch (TimeoutException e) {
+          LOG.trace("{} is still being written", file);
+        }
+      } while (!disk.isHung());
+    }
+    throw new IOException("the disk hangs");
+  }
+
+  /** Waits for a write that was given up, so that it cannot undo a vote after the next opening. */
+  void awaitWrite() {
+    Thread last = writer;
+    if (last != null) {
+      Uninterruptibles.joinUninterruptibly(last);
+    }
   }
 
   /**
@@ -119,10 +205,12 @@ final class VoteFile implements RaftMetaStorage {
       return false;
     }
     try {
-      write(newTerm, newVote);
+      writeUnlessHung(newTerm, newVote);
     } catch (IOException | OutOfMemoryError e) {
       broken = true;
       owner.notWritten();
+      // SOFAJRaft goes on with the present request, and must not store entries of the new term.
+      owner.log().fail("the vote cannot be stored: " + e);
       LOG.error("the vote in term {} cannot be stored in {}", newTerm, file, e);
       ((NodeImpl) node)
           .onError(

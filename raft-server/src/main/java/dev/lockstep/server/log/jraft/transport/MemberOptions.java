@@ -2,6 +2,7 @@ package dev.lockstep.server.log.jraft.transport;
 
 import com.alipay.sofa.jraft.option.NodeOptions;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /** Extends SOFAJRaft's node options with the settings for connections to other members. */
 public final class MemberOptions extends NodeOptions {
@@ -15,6 +16,7 @@ public final class MemberOptions extends NodeOptions {
   private volatile RaftRpcClient client;
 
   private volatile boolean started;
+  private volatile IntSupplier electionDelayMillis = () -> 0;
 
   /**
    * Creates the options of one member.
@@ -38,7 +40,7 @@ public final class MemberOptions extends NodeOptions {
    */
   @Override
   public int getElectionTimeoutMs() {
-    return super.getElectionTimeoutMs() + extraMillis();
+    return super.getElectionTimeoutMs() + extraMillis() + electionDelayMillis.getAsInt();
   }
 
   /**
@@ -54,8 +56,11 @@ public final class MemberOptions extends NodeOptions {
    * Records that SOFAJRaft has started. From now on, the getters return longer Raft timeouts while
    * a large log entry is in flight. Call only after SOFAJRaft has set up its timers, so that their
    * fixed periods use the normal timeouts.
+   *
+   * @param delayMillis how much longer than usual this member should wait before it stands
    */
-  public void started() {
+  public void started(IntSupplier delayMillis) {
+    electionDelayMillis = delayMillis;
     started = true;
   }
 

@@ -12,11 +12,19 @@ import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.lockstep.server.disk.CopyDisks;
+import dev.lockstep.server.disk.DiskWatch;
+import dev.lockstep.server.log.ForwardingStateMachine;
 import dev.lockstep.server.log.jraft.ListMachine;
 import dev.lockstep.server.log.jraft.LogCluster;
 import dev.lockstep.server.log.jraft.internals.EngineSettings;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,12 +38,21 @@ final class VoteFileTest {
   private State state = State.STATE_CANDIDATE;
   private LogStorage log;
   private RaftMetaStorage votes;
+  private EngineStorage storage;
+  private final DiskWatch disk = DiskWatch.none();
 
   @BeforeEach
   void open() throws Exception {
     EngineSettings.apply();
-    EngineStorage storage =
-        new EngineStorage(new LogCluster(root, 1).options("n0"), new ListMachine());
+    storage =
+        new EngineStorage(
+            new LogCluster(root, 1).options("n0"),
+            new ForwardingStateMachine(new ListMachine()) {
+              @Override
+              public CopyDisks disks() {
+                return CopyDisks.of(disk);
+              }
+            });
     log = storage.createLogStorage(root.resolve("log").toString(), new RaftOptions());
     LogStorageOptions options = new LogStorageOptions();
     options.setGroupId("shop");
@@ -62,7 +79,11 @@ final class VoteFileTest {
 
   @AfterEach
   void close() {
-    log.shutdown();
+    storage.close();
+  }
+
+  private Path file() {
+    return root.resolve("meta").resolve(VoteFile.NAME);
   }
 
   @Test
@@ -81,7 +102,7 @@ final class VoteFileTest {
     assertThat(votes.setTermAndVotedFor(5, SELF)).isFalse();
 
     assertThat(votes.getTerm()).isEqualTo(5);
-    assertThat(Files.readString(root.resolve("meta").resolve(VoteFile.NAME))).contains("\n5\n");
+    assertThat(Files.readString(file())).contains("05\n");
     assertThat(votes.setTermAndVotedFor(6, PeerId.emptyPeer())).isTrue();
     assertThat(votes.setVotedFor(OTHER)).isTrue();
   }
@@ -90,15 +111,60 @@ final class VoteFileTest {
   @Test
   void nothingCountsAfterAVoteThatCouldNotBeStored() throws Exception {
     assertThat(votes.setTermAndVotedFor(5, SELF)).isTrue();
-    // Nothing can be written there.
-    Path unfinished = Files.createDirectory(root.resolve("meta").resolve(VoteFile.NAME + ".new"));
-
+    disk.simulate(
+        () -> {
+          throw new IOException("Input/output error");
+        });
     assertThat(votes.setTerm(6)).isFalse();
+    disk.simulate(() -> {});
 
-    Files.delete(unfinished);
     assertThat(votes.setVotedFor(OTHER)).isFalse();
     assertThat(votes.getVotedFor()).isEqualTo(SELF);
-    assertThat(Files.readString(root.resolve("meta").resolve(VoteFile.NAME)))
-        .contains("\n5\n" + SELF + "\n");
+    assertThat(Files.readString(file())).doesNotContain(OTHER.toString());
+    assertThat(log.reset(7)).as("the log takes a change").isFalse();
+  }
+
+  @Test
+  void voteIsWrittenAgainBeforeAnOpeningTrustsIt() throws Exception {
+    votes.setTermAndVotedFor(5, OTHER);
+    Files.setLastModifiedTime(file(), FileTime.fromMillis(0));
+    AtomicInteger syncs = new AtomicInteger();
+    disk.simulate(syncs::incrementAndGet);
+
+    assertThat(openedIn(storage).getVotedFor()).isEqualTo(OTHER);
+
+    assertThat(Files.getLastModifiedTime(file()).toMillis()).isPositive();
+    assertThat(syncs).hasPositiveValue();
+  }
+
+  @Test
+  void voteNeedsNoNewFileOnceAFileOfAnEarlierVersionIsOpen() throws Exception {
+    Files.writeString(file(), "lockstep-vote 1\n5\n127.0.0.1:7411\n674eec2e\n");
+    votes = openedIn(storage);
+    assertThat(votes.getTerm()).isEqualTo(5);
+    // Nothing can be written there.
+    Files.createDirectory(file().resolveSibling(VoteFile.NAME + ".new"));
+
+    assertThat(votes.setTermAndVotedFor(10, PeerId.emptyPeer())).isTrue();
+    assertThat(votes.setVotedFor(SELF)).isTrue();
+
+    assertThat(openedIn(storage).getTerm()).isEqualTo(10);
+    assertThat(Files.readString(file())).matches("lockstep-vote 1\n0+10\n" + SELF + "\n\\w{8}\n");
+  }
+
+  @Test
+  void voteFailsWithoutWaitingForAHungDisk() {
+    CountDownLatch mended = new CountDownLatch(1);
+    disk.simulate(
+        () -> {
+          disk.advance(DiskWatch.HUNG_MILLIS);
+          Uninterruptibles.awaitUninterruptibly(mended);
+        });
+
+    try {
+      assertThat(votes.setTerm(6)).isFalse();
+    } finally {
+      mended.countDown();
+    }
   }
 }

@@ -70,8 +70,8 @@ final class RaftRpcClientTest {
       client.announce(32 << 20);
 
       assertThat(leading.getLeaderLeaseTimeoutMs()).as("while the engine starts").isEqualTo(lease);
-      leading.started();
-      following.started();
+      leading.started(() -> 0);
+      following.started(() -> 0);
       assertThat(leading.getLeaderLeaseTimeoutMs()).isEqualTo(lease + 4_000);
       await()
           .atMost(LogCluster.PATIENCE)
