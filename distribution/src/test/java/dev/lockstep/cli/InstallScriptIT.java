@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,31 @@ final class InstallScriptIT {
 
     assertThat(request).doesNotExist();
     assertThat(machines.file("db2", "var/lib/lockstep")).doesNotExist();
+  }
+
+  @Test
+  void volumeOfTheDataIsRecordedOnce() throws Exception {
+    Path volume = Path.of("/dev/shm");
+    assumeTrue(Files.isDirectory(volume), "a second file system");
+    Files.createDirectories(file("var"));
+    Files.createSymbolicLink(file("var/lib"), volume);
+    String install = "ssh -t db1 sudo sh db2/install.sh ";
+
+    run(0, install + ARCHIVE);
+
+    assertThat(run(0, install)).doesNotContain("differs");
+    assertThat(file("etc/lockstep/lockstep.properties"))
+        .content()
+        .containsOnlyOnce("data-mount")
+        .endsWith("\ndata-mount = " + volume.toRealPath() + "\n");
+  }
+
+  @Test
+  void rootFileSystemIsNoVolume() throws Exception {
+    run(0, INSTALL + ARCHIVE);
+
+    assertThat(file("etc/lockstep/lockstep.properties"))
+        .hasSameTextualContentAs(file("home/db1/lockstep.properties"));
   }
 
   @Test

@@ -44,9 +44,11 @@ install_program() {
   "$program/bin/lockstep" --version >/dev/null
 }
 
-# Copies the file $1 to the directory $2 with the mode $3. A running node sees either the old file or the new one.
+# Copies the file $1 to the directory $2 with the mode $3, and appends the line $4, if there is one. A running node
+# sees either the old file or the new one.
 replace() {
   (umask 077 && cp "$here/$1" "$2/$1.new")
+  [ -z "${4:-}" ] || printf '%s\n' "$4" >>"$2/$1.new"
   chown root:lockstep "$2/$1.new"
   chmod "$3" "$2/$1.new"
   mv -f "$2/$1.new" "$2/$1"
@@ -56,7 +58,7 @@ add() {
   mkdir -p "$2"
   if [ ! -e "$2/$1" ]; then
     replace "$@"
-  elif ! cmp -s "$here/$1" "$2/$1"; then
+  elif ! { cat "$here/$1" && { [ -z "${4:-}" ] || printf '%s\n' "$4"; }; } | cmp -s - "$2/$1"; then
     echo "Kept $2/$1, which differs from $here/$1."
   fi
 }
@@ -64,6 +66,33 @@ add() {
 # Prints the setting $1 of the installed node, or of the one in the directory $2.
 setting() {
   sed -n "s/^$1 *= *//p" "${2:-$etc}/lockstep.properties"
+}
+
+# Prints the mount point of the volume that holds the data directory, unless that is the root file system.
+data_mount() {
+  top=$(cd -P "$root/" && pwd)
+  directory=$root$(setting data "$here")
+  until [ -d "$directory" ]; do
+    directory=$(dirname "$directory")
+  done
+  directory=$(cd -P "$directory" && pwd)
+  while [ "$directory" != "$top" ] && [ "$directory" != / ]; do
+    if [ "$(stat -c %d "$directory")" != "$(stat -c %d "$directory/..")" ]; then
+      echo "${directory#"${top%/}"}"
+      return
+    fi
+    directory=$(dirname "$directory")
+  done
+}
+
+# Records the data's volume in the settings. Without it, the node would take a volume that is not mounted for a lost one.
+add_settings() {
+  mount=$(data_mount)
+  if [ -z "$mount" ] || [ -n "$(setting data-mount "$here")" ]; then
+    add lockstep.properties "$etc" 644
+  else
+    add lockstep.properties "$etc" 644 "$(printf '\n# The node does not start while nothing is mounted here.\ndata-mount = %s' "$mount")"
+  fi
 }
 
 # The node writes below ARCHIVE/CLUSTER, so the rest of that disk can stay root's.
@@ -103,7 +132,7 @@ add admin-password "$etc" 640
 add ca.crt "$etc" 644
 replace node.crt "$etc" 644
 request_founding
-add lockstep.properties "$etc" 644
+add_settings
 add lockstep.service "$root/etc/systemd/system" 644
 create_archive_directory
 systemctl daemon-reload

@@ -4,6 +4,7 @@ import dev.lockstep.server.log.jraft.JRaftLog;
 import dev.lockstep.server.log.jraft.transport.PeerAccess;
 import dev.lockstep.server.log.jraft.transport.PeerFilter;
 import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.node.membership.Incarnations;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.placement.Placement;
 import dev.lockstep.server.node.runtime.Database;
@@ -56,7 +57,7 @@ public final class LockstepNode implements AutoCloseable {
     return start(
         config,
         members -> {
-          PeerAccess known = access.among(members.lineage());
+          PeerAccess known = access.among(members.lineage(), new Incarnations(members));
           return (options, machine) -> JRaftLog.open(options, machine, known);
         },
         measurements);
@@ -160,6 +161,11 @@ public final class LockstepNode implements AutoCloseable {
     return databases.all().stream()
         .map(HostedDatabase::latest)
         .anyMatch(database -> database != null && database.transactions().isHanging());
+  }
+
+  /** Whether the node has stopped serving, because its data directory is now another one. */
+  public boolean isDisplaced() {
+    return databases.isDisplaced();
   }
 
   /**

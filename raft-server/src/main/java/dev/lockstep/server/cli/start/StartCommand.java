@@ -14,6 +14,7 @@ import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.directory.ClaimMark;
 import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.Volumes;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.request.FreedMemory;
 import dev.lockstep.server.tls.TlsException;
@@ -80,6 +81,14 @@ public final class StartCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description = "Data directory. Created if it does not exist.")
   private Path data;
+
+  @Option(
+      names = "--data-mount",
+      paramLabel = "DIR",
+      description =
+          "Mount point of the data directory's volume. The node does not start while nothing is"
+              + " mounted there.")
+  private Path dataMount;
 
   @Option(
       names = SQL_MODE,
@@ -199,6 +208,7 @@ public final class StartCommand implements Callable<Integer> {
     LockstepNode running;
     Optional<WebProvider.OpenPort> openWebPort = Optional.empty();
     try (MonitorFlags.Opening monitor = openMonitor(metrics)) {
+      checkMount();
       NodeConfig node = nodeConfig();
       boolean createsDatabase =
           !node.origin().joins() && !Files.exists(DataDirectory.logOf(data, node.database()));
@@ -223,10 +233,12 @@ public final class StartCommand implements Callable<Integer> {
     }
     running.recordHistory(HISTORY_INTERVAL);
     stopAtExit(openWebPort, running);
-    // Keep the process alive. Exit if a statement hangs, or if another cluster has claimed the
-    // node, so that a supervisor restarts it.
+    // Keep the process alive. Exit if a statement hangs, if another cluster has claimed the node,
+    // or if its data directory is now another one, so that a supervisor restarts it.
     ClaimMark claim = new ClaimMark(data);
-    for (long seconds = 1; !running.isHanging() && !claim.exists(); seconds++) {
+    for (long seconds = 1;
+        !running.isHanging() && !running.isDisplaced() && !claim.exists();
+        seconds++) {
       TimeUnit.SECONDS.sleep(1);
       if (seconds % FreedMemory.INTERVAL_SECONDS == 0) {
         FreedMemory.giveBack();
@@ -237,8 +249,16 @@ public final class StartCommand implements Callable<Integer> {
 
   /** Founds a cluster on the node that these options describe; see {@link FoundCommand}. */
   void found(PrintWriter out) throws NodeStartException, TlsException {
+    checkMount();
     out.println(membership.found(spec.commandLine(), data, security.open().login()));
     out.flush();
+  }
+
+  /** Keeps the empty directory beneath a missing volume from being taken for a lost disk. */
+  private void checkMount() throws NodeStartException {
+    if (dataMount != null) {
+      Volumes.requireMounted(dataMount);
+    }
   }
 
   private boolean isSqlModeGiven() {

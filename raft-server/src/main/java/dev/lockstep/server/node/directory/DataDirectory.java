@@ -16,7 +16,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -53,12 +55,17 @@ public final class DataDirectory implements AutoCloseable {
   private final Path path;
   private final Object device;
   private volatile FileChannel lockChannel;
+
+  /** Identifies the locked file; null if the system cannot, or while it is being made again. */
+  private volatile Object lockKey;
+
   private volatile Identity identity;
 
   private DataDirectory(Path path, FileChannel lockChannel, Identity identity) {
     this.path = path;
-    this.device = deviceOf(path);
+    this.device = Volumes.deviceOf(path);
     this.lockChannel = lockChannel;
+    this.lockKey = lockKeyIn(path);
     this.identity = identity;
   }
 
@@ -222,6 +229,7 @@ public final class DataDirectory implements AutoCloseable {
    * them.
    */
   public synchronized void allowDatabases() throws IOException {
+    checkInPlace();
     if (Files.notExists(path.resolve(IDENTITY_FILE))) {
       throw new IOException(path.resolve(IDENTITY_FILE) + " is missing");
     }
@@ -234,19 +242,18 @@ public final class DataDirectory implements AutoCloseable {
    * deleted while in use. The identity comes last: without the list it would pass for a first
    * start, and the member would vote with an empty log.
    *
-   * @throws IOException if the path now leads to another disk, as when a volume is not mounted
+   * @throws IOException if the path now leads elsewhere; see {@link #displacement}
    */
   public synchronized void recreate(String database, MembersFile.Content members)
       throws IOException {
-    if (!deviceOf(path).equals(device)) {
-      throw new IOException(
-          path + " is no longer on the same disk; mount its volume, and restart the node");
-    }
+    checkInPlace();
     if (Files.notExists(path.resolve(LOCK_FILE))) {
       try {
         createDirectories(path);
         FileChannel deleted = lockChannel;
+        lockKey = null;
         lockChannel = lock(path);
+        lockKey = lockKeyIn(path);
         deleted.close();
       } catch (NodeStartException e) {
         throw new IOException(e.getMessage(), e);
@@ -259,17 +266,42 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Names the device on which a path lies or would be made; the same for all if that is unknown.
+   * Says that the path leads to another directory than the one that was opened, as when a volume
+   * was mounted or unmounted there. Empty if it does not; a deleted directory is no other one.
    */
-  private static Object deviceOf(Path path) {
-    for (Path part = path.toAbsolutePath(); part != null; part = part.getParent()) {
-      try {
-        return Files.getAttribute(part, "unix:dev");
-      } catch (IOException | UnsupportedOperationException e) {
-        // The parent decides where a missing directory would be made.
-      }
+  public Optional<String> displacement() {
+    Object held = lockKey;
+    if (differ(device, Volumes.deviceOf(path))) {
+      return Optional.of(
+          path + " is no longer on the same disk; mount its volume, and restart the node");
     }
-    return "unknown";
+    return differ(held, lockKeyIn(path)) && held.equals(lockKey)
+        ? Optional.of(path + " is no longer the directory that was opened; restart the node")
+        : Optional.empty();
+  }
+
+  /**
+   * Throws for a {@link #displacement}. With this identity and another directory's log, a member
+   * would vote as if it had forgotten entries.
+   */
+  public void checkInPlace() throws IOException {
+    Optional<String> displacement = displacement();
+    if (displacement.isPresent()) {
+      throw new IOException(displacement.get());
+    }
+  }
+
+  private static boolean differ(Object one, Object other) {
+    return one != null && other != null && !one.equals(other);
+  }
+
+  private static Object lockKeyIn(Path path) {
+    try {
+      return Files.readAttributes(path.resolve(LOCK_FILE), BasicFileAttributes.class).fileKey();
+    } catch (IOException e) {
+      // A missing or unreadable file says nothing about where the path leads.
+      return null;
+    }
   }
 
   public Identity identity() {
@@ -278,6 +310,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Durably replaces the directory's identity. */
   public synchronized void become(Identity changed) throws IOException {
+    checkInPlace();
     writeIdentity(path, changed);
     identity = changed;
   }

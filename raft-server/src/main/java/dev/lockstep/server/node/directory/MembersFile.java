@@ -48,7 +48,45 @@ public final class MembersFile {
    *
    * @param seen whether this node has ever appeared in a committed member list
    */
-  public record Content(MemberList list, boolean seen) {}
+  public record Content(MemberList list, boolean seen) {
+    public String text() {
+      StringBuilder text = new StringBuilder();
+      text.append(list.clusterId()).append(' ').append(list.version()).append(' ');
+      text.append(seen).append('\n');
+      for (ClusterMember member : list.members()) {
+        text.append(member.id()).append(' ').append(member.host()).append(' ');
+        text.append(member.raftPort()).append(' ').append(member.clientPort()).append(' ');
+        text.append(member.role()).append(' ');
+        text.append(member.incarnation().isEmpty() ? NOTHING : member.incarnation()).append('\n');
+      }
+      return text.toString();
+    }
+
+    /** Reads a {@link #text}, or throws if it is malformed. */
+    public static Content parse(String text) throws IOException {
+      try {
+        List<String> lines = text.lines().toList();
+        String[] head = lines.get(0).split(" ");
+        List<ClusterMember> members = new ArrayList<>();
+        for (String line : lines.subList(1, lines.size())) {
+          String[] parts = line.split(" ");
+          members.add(
+              new ClusterMember(
+                  parts[0],
+                  parts[1],
+                  Integer.parseInt(parts[2]),
+                  Integer.parseInt(parts[3]),
+                  ClusterMember.Role.valueOf(parts[4]),
+                  parts[5].equals(NOTHING) ? "" : parts[5]));
+        }
+        return new Content(
+            new MemberList(head[0], Long.parseLong(head[1]), members),
+            Boolean.parseBoolean(head[2]));
+      } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
+  }
 
   /** Reads the stored member list. Returns null if the file does not exist yet. */
   public Content read() throws IOException {
@@ -65,26 +103,15 @@ public final class MembersFile {
   }
 
   private static Content read(Path file) throws IOException {
+    String text;
     try {
-      List<String> lines = Files.readAllLines(file);
-      String[] head = lines.get(0).split(" ");
-      List<ClusterMember> members = new ArrayList<>();
-      for (String line : lines.subList(1, lines.size())) {
-        String[] parts = line.split(" ");
-        members.add(
-            new ClusterMember(
-                parts[0],
-                parts[1],
-                Integer.parseInt(parts[2]),
-                Integer.parseInt(parts[3]),
-                ClusterMember.Role.valueOf(parts[4]),
-                parts[5].equals(NOTHING) ? "" : parts[5]));
-      }
-      return new Content(
-          new MemberList(head[0], Long.parseLong(head[1]), members), Boolean.parseBoolean(head[2]));
+      text = Files.readString(file);
     } catch (NoSuchFileException e) {
       return null;
-    } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+    }
+    try {
+      return Content.parse(text);
+    } catch (IOException e) {
       throw new IOException(file + " cannot be read: " + e.getMessage(), e);
     }
   }
@@ -113,16 +140,6 @@ public final class MembersFile {
   }
 
   private static void write(Path file, Content content) throws IOException {
-    MemberList list = content.list();
-    StringBuilder text = new StringBuilder();
-    text.append(list.clusterId()).append(' ').append(list.version()).append(' ');
-    text.append(content.seen()).append('\n');
-    for (ClusterMember member : list.members()) {
-      text.append(member.id()).append(' ').append(member.host()).append(' ');
-      text.append(member.raftPort()).append(' ').append(member.clientPort()).append(' ');
-      text.append(member.role()).append(' ');
-      text.append(member.incarnation().isEmpty() ? NOTHING : member.incarnation()).append('\n');
-    }
-    AtomicFile.write(file, file.resolveSibling(file.getFileName() + ".new"), text.toString());
+    AtomicFile.write(file, file.resolveSibling(file.getFileName() + ".new"), content.text());
   }
 }

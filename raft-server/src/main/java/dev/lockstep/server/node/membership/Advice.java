@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.membership;
 
 import dev.lockstep.protocol.AdminResponse;
+import dev.lockstep.server.log.jraft.storage.EngineStorage;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.directory.Identity;
@@ -20,6 +21,13 @@ final class Advice {
   static String removed(Identity node) {
     return "node %s was removed from cluster %s; to have it back, %s"
         .formatted(node.node(), node.cluster(), REJOIN);
+  }
+
+  /** Words the loss of a log, so that the node repairs the copy by itself. */
+  static String replaced(Identity node, Path directory) {
+    return ("%s holds the data of a former member: %s has joined again since with another"
+            + " directory, as after a start without its volume; %s")
+        .formatted(directory, node.node(), EngineStorage.WHAT_TO_DO);
   }
 
   static String lostData(Identity node, Path directory) {

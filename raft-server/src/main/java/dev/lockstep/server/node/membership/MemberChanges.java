@@ -139,16 +139,21 @@ public final class MemberChanges implements Membership {
   }
 
   /**
-   * Checks a member whose node has come back with an empty disk. No person has decided on its
-   * removal, so it is refused if the lost disk might be needed: a volume may merely not be mounted.
+   * Checks a member whose node has come back with an empty disk, or with a former one. No person
+   * has decided on its removal, so it is refused if the lost disk might be needed: a volume may
+   * merely not be mounted.
    */
   private void checkDiskNotNeeded(ClusterMember lost) throws MemberChangeException {
-    if (statusOf(lost).isFrom(lost.id(), members.identity().clusterId())) {
+    PeerStatus there = statusOf(lost);
+    if (there.isFrom(lost.id(), members.identity().clusterId())
+        && (lost.incarnation().isEmpty() || lost.incarnation().equals(there.incarnation()))) {
       throw new MemberChangeException(
           lost.id() + " still runs at " + lost.host() + ":" + lost.clientPort());
     }
     List<String> needing =
-        first.cluster().hasFurther() ? first.cluster().leaderlessOn(lost.id()) : List.of();
+        config.databaseId().isEmpty() && first.cluster().hasFurther()
+            ? first.cluster().leaderlessOn(lost.id())
+            : List.of();
     if (!needing.isEmpty()) {
       throw new MemberChangeException(
           "database "

@@ -49,11 +49,18 @@ public final class Members implements ReplicaListener {
   /** The listener for changes to the member list. It is replaced when the node is reopened. */
   private volatile Runnable listener = () -> {};
 
+  /** Keeps a call of the listener for an older list from ending after one for a newer list. */
+  private final Object announcing = new Object();
+
   private final String start = UUID.randomUUID().toString();
 
   private volatile Settled settled = new Settled(0, 0);
 
   private volatile MemberList list;
+
+  /** Whether {@link #list} could not be saved to disk. Guarded by this object's lock. */
+  private boolean unsaved;
+
   private final Lineage lineage = new Lineage(() -> list, this::history);
 
   /** Whether this node has ever appeared in a committed member list. */
@@ -115,7 +122,7 @@ public final class Members implements ReplicaListener {
         membersChanged(new MemberList(said.clusterId(), said.version(), said.members()));
       }
     }
-    return removal != null && rowIn(list).isEmpty();
+    return hasLeft();
   }
 
   private void read() throws IOException, NodeStartException {
@@ -187,7 +194,7 @@ public final class Members implements ReplicaListener {
                     member ->
                         member.id().equals(config.node())
                             && member.incarnation().equals(identity().incarnation()));
-    if (identity().joined() || agreed) {
+    if (identity().joined() || agreed || isReplacedIn(known)) {
       return Optional.empty();
     }
     boolean belonged =
@@ -298,7 +305,51 @@ public final class Members implements ReplicaListener {
     if (own.isPresent() ? own.get().role() != Role.LEAVING : !seen) {
       return null;
     }
-    return removalAdvice();
+    return isReplacedIn(newest)
+        ? Advice.replaced(identity(), config.dataDirectory())
+        : removalAdvice();
+  }
+
+  /** Whether this copy was a member, and a list gives its name and address to another copy. */
+  private boolean isReplacedIn(MemberList any) {
+    return seen
+        && rowIn(any).isEmpty()
+        && any.members().stream().anyMatch(row -> hasOwnPlace(row) && row.role() != Role.LEAVING);
+  }
+
+  /** Whether a member has this node's name and Raft address, whatever its incarnation. */
+  boolean hasOwnPlace(ClusterMember row) {
+    return row.id().equals(config.node())
+        && MemberPlan.address(row).equals(MemberPlan.address(own(row.role())));
+  }
+
+  /**
+   * Says that another copy has taken this one's place; empty if none is known to have. Such a copy
+   * never counts again, but its node may return as a new member.
+   */
+  public Optional<String> replacement() {
+    return isReplacedIn(list) ? removal() : Optional.empty();
+  }
+
+  /** Asks the other members whether another copy has taken this one's place. Blocks. */
+  public void askWhetherReplaced() {
+    if (seen && replacement().isEmpty()) {
+      answers(others()).forEach(this::learnOfReplacement);
+    }
+  }
+
+  /** Adopts a peer's list if that shows this copy's replacement, and returns whether it does. */
+  boolean learnOfReplacement(AdminResponse.Members said) {
+    MemberList theirs = new MemberList(said.clusterId(), said.version(), said.members());
+    if (isReplacedIn(theirs) && !isFormerSelf(theirs) && lineage.mayInclude(said)) {
+      membersChanged(theirs);
+    }
+    return replacement().isPresent();
+  }
+
+  /** Whether the committed list has dropped this copy, so that no majority counts on it. */
+  boolean hasLeft() {
+    return removal != null && rowIn(list).isEmpty();
   }
 
   String removalAdvice() {
@@ -307,7 +358,7 @@ public final class Members implements ReplicaListener {
         : "database " + config.database() + " has moved off node " + config.node();
   }
 
-  private Optional<ClusterMember> rowIn(MemberList any) {
+  Optional<ClusterMember> rowIn(MemberList any) {
     return any.members().stream()
         .filter(member -> identity().is(member.id(), member.incarnation()))
         .findFirst();
@@ -317,7 +368,25 @@ public final class Members implements ReplicaListener {
   public void membersChanged(MemberList changed) {
     changed.history().ifPresent(this::adopt);
     if (update(changed)) {
-      listener.run();
+      synchronized (announcing) {
+        listener.run();
+      }
+    }
+  }
+
+  /**
+   * Adopts a committed list if it is newer, before a Raft configuration that was made from it
+   * enters this member's log.
+   *
+   * @throws IOException unless the newest known list is on disk
+   */
+  void store(MemberList committed) throws IOException {
+    membersChanged(committed);
+    synchronized (this) {
+      if (unsaved) {
+        file.write(new MembersFile.Content(list, seen));
+        unsaved = false;
+      }
     }
   }
 
@@ -378,11 +447,13 @@ public final class Members implements ReplicaListener {
     return true;
   }
 
-  private void save(MemberList changed) {
+  private synchronized void save(MemberList changed) {
     try {
       file.write(new MembersFile.Content(changed, seen));
+      unsaved = false;
     } catch (IOException e) {
-      // Only log the failure: the member list can be recovered from the Raft log.
+      // The log still has the list, and store() tries again before anything relies on the file.
+      unsaved = true;
       LOG.warn("the members of {} could not be saved to disk", config.cluster(), e);
     }
   }

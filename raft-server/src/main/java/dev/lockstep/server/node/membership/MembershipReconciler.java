@@ -225,6 +225,10 @@ public final class MembershipReconciler implements AutoCloseable {
       } else {
         replica.retire(members.removal().get());
       }
+      if (members.hasLeft() && log.status().role() != LogStatus.Role.STOPPED) {
+        // Members of version 0.4.0 would count this one's answers for a successor at its address.
+        log.close();
+      }
     }
     if (replica.fault().isPresent()) {
       if (leads && members.removal().isPresent()) {
@@ -253,6 +257,7 @@ public final class MembershipReconciler implements AutoCloseable {
     formats.recordHistory();
     claims.claimAmong(log.silentVoters());
     MemberList agreed = replica.members();
+    members.store(agreed);
     Optional<LogMembers> present = log.members();
     if (present.isEmpty()) {
       return;
@@ -444,10 +449,7 @@ public final class MembershipReconciler implements AutoCloseable {
       if (now - lossNanos > LOSS_NANOS) {
         // Repeat the startup check for lost data, because no peer may have been reachable at
         // startup.
-        Optional<String> lost = members.loss();
-        if (lost.isPresent()) {
-          checkClaims();
-          giveUp(claims.accepted().orElse(lost.get()));
+        if (hasLostData()) {
           return;
         }
         lossNanos = now;
@@ -499,6 +501,10 @@ public final class MembershipReconciler implements AutoCloseable {
         throw new IOException(hidden.get());
       }
       fetchMemberList();
+      // No leader sends entries to an empty disk that has taken a founder's place.
+      if (members.removal().isEmpty() && claims.accepted().isEmpty() && hasLostData()) {
+        return;
+      }
       // A newcomer's list is not agreed on: it counts the newcomer itself as a voter.
       Optional<String> obstacle =
           members.isNewcomer()
@@ -512,6 +518,16 @@ public final class MembershipReconciler implements AutoCloseable {
       }
       backoff.pause(PAUSE_MILLIS);
     }
+  }
+
+  /** Gives up if this node has begun as a founder, although it was a member before. */
+  private boolean hasLostData() {
+    Optional<String> lost = loss.isEmpty() ? members.loss() : Optional.empty();
+    if (lost.isPresent()) {
+      checkClaims();
+      giveUp(claims.accepted().orElse(lost.get()));
+    }
+    return !loss.isEmpty();
   }
 
   private void checkClaims() {
@@ -561,6 +577,9 @@ public final class MembershipReconciler implements AutoCloseable {
       } catch (IOException e) {
         LOG.debug("{} did not send the list of members", other.id(), e);
         continue;
+      }
+      if (members.learnOfReplacement(said)) {
+        return;
       }
       claims.check(said);
       if (claims.accepted().isPresent()) {

@@ -138,21 +138,17 @@ public final class Readmission {
   }
 
   /**
-   * Checks that the copy may give up its place: it still has one, and the others are a healthy
-   * majority without it. A member that somebody else has removed does not return by itself.
+   * Checks that the copy may give up its place: it or its successor still has one, and the others
+   * are a healthy majority without it. A member that somebody else has removed does not return by
+   * itself.
    */
   public void checkReplaceable() throws IOException {
     boolean listed =
-        formerSelf()
-            .filter(row -> row.role() != Role.LEAVING)
-            .filter(row -> members.identity().is(row.id(), row.incarnation()))
-            .isPresent();
+        formerSelf().filter(row -> row.role() != Role.LEAVING).filter(this::isOwn).isPresent();
     if (!listed && (members.isKnown() || !isRemoved())) {
       throw new IOException(members.removalAdvice());
     }
-    if (listed
-        && !MemberPlan.address(formerSelf().orElseThrow())
-            .equals(MemberPlan.address(members.own(Role.VOTER)))) {
+    if (listed && !members.hasOwnPlace(formerSelf().orElseThrow())) {
       // This may be a copy of a directory whose node still runs.
       throw new IOException("the member has another address than this node; start it there");
     }
@@ -164,6 +160,12 @@ public final class Readmission {
     }
   }
 
+  /** Whether a row is this copy's, or that of the directory which has stood in for it. */
+  private boolean isOwn(ClusterMember row) {
+    return members.identity().is(row.id(), row.incarnation())
+        || (members.replacement().isPresent() && members.hasOwnPlace(row));
+  }
+
   private boolean isHealthy(String node) {
     PeerStatus status = statusOf(node);
     return status.isFrom(node, known.clusterId()) && status.fault().isEmpty();
@@ -172,11 +174,12 @@ public final class Readmission {
   /** Asks the leader to remove the former self, unless that is under way. */
   public void askForRemoval() throws IOException {
     ClusterMember former = formerSelf().orElseThrow();
-    if (!members.identity().is(former.id(), former.incarnation())) {
+    if (!isOwn(former)) {
       throw new IOException("another copy has taken this one's place as " + former.id());
     }
     if (former.role() != Role.LEAVING) {
-      admission.askForRemoval(known, former, true);
+      // The node does not run on a successor's directory, which further databases may need.
+      admission.askForRemoval(known, former, members.replacement().isEmpty());
     }
   }
 }

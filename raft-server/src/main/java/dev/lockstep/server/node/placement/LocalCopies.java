@@ -235,6 +235,8 @@ final class LocalCopies {
       databases.setAside(id, "lockstep recover has continued the database without this copy");
       admitted.remove(id);
     } else if (action instanceof Action.Remove remove) {
+      // A former node would take its successor's copy for its own lost one.
+      checkStillANode();
       ask(remove.leader(), AdminRequest.ChangeMember.Change.REMOVE, remove.node());
     } else if (action instanceof Action.HandOver handOver) {
       ask(handOver.leader(), AdminRequest.ChangeMember.Change.LEAD, handOver.node());

@@ -73,6 +73,7 @@ public final class Databases {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CloseStack monitors = new CloseStack();
   private volatile HostedDatabase first;
+  private volatile boolean displaced;
   private volatile Map<String, PeerStatus> peersAtStart = Map.of();
 
   private Databases(
@@ -149,7 +150,19 @@ public final class Databases {
                 node.clock,
                 new ClockUsers(this)))
         .start();
+    monitors.push(VolumeWatch.start(first.directory(), this::stopServing));
     inParallel("open", additional.values(), this::openOrRetry);
+  }
+
+  private void stopServing(String reason) {
+    List<HostedDatabase> opened = all().stream().filter(each -> each.latest() != null).toList();
+    inParallel("stop", opened, each -> each.fence(reason));
+    displaced = true;
+  }
+
+  /** Whether no database is served any more, because the data directory is now another one. */
+  public boolean isDisplaced() {
+    return displaced;
   }
 
   private HostedDatabase host(NodeConfig own) throws NodeStartException {
@@ -185,6 +198,7 @@ public final class Databases {
   private void retry(HostedDatabase hosted) {
     long pauseMillis = RETRY_MILLIS_MIN;
     while (!Uninterruptibles.awaitUninterruptibly(stopped, pauseMillis, TimeUnit.MILLISECONDS)
+        && !displaced
         && !hosted.tryOpen()) {
       pauseMillis = Math.min(RETRY_MILLIS_MAX, 2 * pauseMillis);
     }

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The steps by which a copy that has lost its log or its vote becomes a new, empty member. Nothing
- * is changed before the others are found to be a healthy majority. From then on a mark keeps the
- * old log closed, so every step may be repeated after a crash. One thread at a time takes the
- * steps.
+ * The steps by which a copy that has lost its log, its vote or its place becomes a new, empty
+ * member. Nothing is changed before the others are found to be a healthy majority. From then on a
+ * mark keeps the old log closed, so every step may be repeated after a crash. One thread at a time
+ * takes the steps.
  */
 final class LostCopy {
   /** A new copy stores the database twice: as its snapshot, and as its state. */
@@ -51,15 +51,25 @@ final class LostCopy {
   /** The group has removed the former self. */
   record Removal(AdminResponse.Members known, long neededBytes) {}
 
-  /** Returns why the copy has given up its place in the group, or null if it has not. */
+  /**
+   * Returns why the copy has given up or lost its place in the group, or null if it has not. Asks
+   * the other members.
+   *
+   * @throws IOException if the copy must not be opened at all
+   */
   String givenUp() throws IOException {
+    directory.checkInPlace();
     String reason = mark.read();
     if (reason != null && members.isAlone()) {
       // An operator has recovered the database from this very copy.
       mark.remove();
       return null;
     }
-    return reason;
+    if (reason != null) {
+      return reason;
+    }
+    members.askWhetherReplaced();
+    return members.replacement().orElse(null);
   }
 
   /**

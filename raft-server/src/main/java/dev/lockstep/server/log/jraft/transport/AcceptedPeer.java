@@ -43,6 +43,9 @@ final class AcceptedPeer extends PeerFrames {
 
   private String challenge;
 
+  /** The check of the group for which the peer was accepted. */
+  private volatile IncarnationCheck incarnations = IncarnationCheck.ANYBODY;
+
   AcceptedPeer(PeerServer server) {
     this.server = server;
   }
@@ -50,7 +53,7 @@ final class AcceptedPeer extends PeerFrames {
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     channel = context.channel();
-    appends = server.appendQueue(channel.eventLoop(), this::readOrWait);
+    appends = server.appendQueue(channel.eventLoop(), () -> incarnations, this::readOrWait);
     context
         .executor()
         .schedule(this::closeUnlessGreeted, GREETING_MILLIS_MAX, TimeUnit.MILLISECONDS);
@@ -85,9 +88,10 @@ final class AcceptedPeer extends PeerFrames {
   private void answer(
       ChannelHandlerContext context, PeerGreeting greeting, String refusal, String proof) {
     String lineage = refusal.isEmpty() ? server.lineage(greeting) : "";
+    incarnations = server.incarnationsOf(greeting.group());
     PeerGreeting.Reply reply =
         refusal.isEmpty()
-            ? PeerGreeting.Reply.welcome(proof, lineage)
+            ? PeerGreeting.Reply.welcome(proof, lineage, incarnations.own())
             : new PeerGreeting.Reply(refusal, proof);
     ByteBuf answer = reply.encode(context.alloc());
     lineageSent = !lineage.isEmpty();
@@ -144,7 +148,7 @@ final class AcceptedPeer extends PeerFrames {
     } else if (message instanceof BytesValue question) {
       server.questions().receive(caller.group(), question, answer);
     } else {
-      server.handle(type, message, answer);
+      server.handle(type, message, incarnations, answer);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ final class AppendQueue {
   private static final long LARGE_BYTES = 1 << 20;
 
   private final AppendRequests requests;
+  private final Supplier<IncarnationCheck> incarnations;
   private final EventLoop eventLoop;
   private final Executor executor;
   private final Runnable onCapacityChange;
@@ -59,8 +61,13 @@ final class AppendQueue {
    * @param onCapacityChange called when {@link #hasRoom} may have changed
    */
   AppendQueue(
-      AppendRequests requests, EventLoop eventLoop, Executor executor, Runnable onCapacityChange) {
+      AppendRequests requests,
+      Supplier<IncarnationCheck> incarnations,
+      EventLoop eventLoop,
+      Executor executor,
+      Runnable onCapacityChange) {
     this.requests = requests;
+    this.incarnations = incarnations;
     this.eventLoop = eventLoop;
     this.executor = executor;
     this.onCapacityChange = onCapacityChange;
@@ -83,7 +90,8 @@ final class AppendQueue {
 
   private void handle(Entry entry) {
     RaftNode member = memberFor(entry.request);
-    if (member != null && !entry.isLarge() && member.beginAppend(entry.request)) {
+    boolean isQuick = !entry.isLarge() && !AttachedMemberList.isIn(entry.request);
+    if (member != null && isQuick && member.beginAppend(entry.request)) {
       try {
         requests.handleRequest(entry.answer, entry.request);
       } finally {
@@ -110,6 +118,9 @@ final class AppendQueue {
 
   private void handleElsewhere(RaftNode member, Entry entry) {
     try {
+      if (!AttachedMemberList.store(entry.request, incarnations.get(), entry.answer)) {
+        return;
+      }
       if (member != null && entry.isLarge()) {
         member.awaitAppend(entry.request);
         try {

@@ -38,6 +38,9 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   private static final String FORMER =
       "has the data of another cluster, which had the same name and members";
 
+  private static final String FORMER_MEMBER =
+      "has the data of a former member, so its answers do not count";
+
   /**
    * The connection is closed if a request times out and nothing has been received for this long.
    */
@@ -57,6 +60,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   private final PeerSecret secret;
 
   private final ClusterIdentityCheck identityCheck;
+  private final IncarnationCheck incarnations;
 
   private final String address;
   private final boolean encrypted;
@@ -92,13 +96,15 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   /** The string that identifies the peer's cluster; see {@link ClusterIdentityCheck}. */
   private volatile String lineage = "";
 
+  private volatile Incarnation peer = Incarnation.UNKNOWN;
+
   /** Why the connection was closed, or null if it has not been closed. */
   private volatile String end;
 
   /**
    * Creates a connection that is not open yet.
    *
-   * @param access provides the cluster secret and the check of the peer's cluster identity
+   * @param access provides the cluster secret and the checks of the peer's identity
    * @param address the peer's advertised address
    * @param encrypted whether the connection uses TLS
    * @param whenOpen runs on the event loop after the handshake succeeds
@@ -114,6 +120,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     this.greeting = greeting;
     this.secret = access.secret();
     this.identityCheck = access.identityCheck();
+    this.incarnations = access.incarnations();
     this.address = address;
     this.encrypted = encrypted;
     this.whenOpen = whenOpen;
@@ -214,10 +221,12 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     return takenNanos - lastReceivedNanos > 0 ? takenNanos : lastReceivedNanos;
   }
 
-  /** Closes the connection if the peer turns out to belong to another cluster. */
+  /** Closes the connection if the peer turns out to belong to another cluster, or to none. */
   void verifyClusterIdentity() {
     if (!identityCheck.mayInclude(lineage)) {
       close(FORMER);
+    } else if (incarnations.isFormer(peer)) {
+      close(FORMER_MEMBER);
     }
   }
 
@@ -320,6 +329,8 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     if (!identityCheck.mayInclude(lineage)) {
       throw new PeerProtocolException(FORMER);
     }
+    peer = Incarnation.parse(reply.fourth());
+    checkStillAMember();
     outbox.open(channel);
     open = true;
     if (end != null) {
@@ -335,11 +346,19 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     if (type.isRequest()) {
       throw new PeerProtocolException("answers with " + type);
     }
+    // The member list may have changed since the handshake.
+    checkStillAMember();
     // If the request has already timed out, its call is no longer registered, and the response is
     // dropped.
     PeerCall call = remove(number);
     if (call != null) {
       call.answered(message);
+    }
+  }
+
+  private void checkStillAMember() throws PeerProtocolException {
+    if (incarnations.isFormer(peer)) {
+      throw new PeerProtocolException(FORMER_MEMBER);
     }
   }
 

@@ -11,7 +11,8 @@ import io.netty.buffer.ByteBufAllocator;
  *
  * <p>If the cluster has a secret, the reply also holds a challenge. The caller then sends a nonce
  * and proof that it knows the secret, and gets a second reply with the other side's proof. The
- * final reply ends with a string that identifies the cluster (its lineage).
+ * final reply ends with strings that identify the cluster (its lineage) and the {@link
+ * Incarnation}.
  *
  * @param cluster the caller's cluster id, which must match
  * @param group the name of the caller's log
@@ -63,25 +64,27 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
 
   /**
    * Any handshake frame after the initial greeting. Both sides send this type, so the meaning of
-   * its three strings depends on the sender.
+   * its strings depends on the sender.
    *
    * @param first from the accepting side, the reason for a refusal or an empty string; from the
    *     connecting side, its nonce
    * @param second a challenge or a proof of the cluster secret; empty if there is no secret
    * @param third the accepting side's capabilities and cluster identity, which older versions
    *     neither send nor read
+   * @param fourth the accepting side's incarnation, which versions up to 0.4.0 neither send nor
+   *     read
    */
-  record Reply(String first, String second, String third) {
+  record Reply(String first, String second, String third, String fourth) {
     /** The capability flag for message checksums. */
     private static final String CHECKS = "crc32c";
 
     Reply(String first, String second) {
-      this(first, second, "");
+      this(first, second, "", "");
     }
 
     /** Creates the final reply to an accepted caller. */
-    static Reply welcome(String proof, String lineage) {
-      return new Reply("", proof, (CHECKS + " " + lineage).strip());
+    static Reply welcome(String proof, String lineage, Incarnation incarnation) {
+      return new Reply("", proof, (CHECKS + " " + lineage).strip(), incarnation.text());
     }
 
     boolean checks() {
@@ -104,12 +107,18 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
       if (!third.isEmpty()) {
         writeText(frame, third);
       }
+      if (!fourth.isEmpty()) {
+        writeText(frame, fourth);
+      }
       return finished(frame);
     }
 
     static Reply decode(ByteBuf in) throws PeerProtocolException {
-      return new Reply(
-          readText(in), in.isReadable() ? readText(in) : "", in.isReadable() ? readText(in) : "");
+      return new Reply(readText(in), readOptional(in), readOptional(in), readOptional(in));
+    }
+
+    private static String readOptional(ByteBuf in) throws PeerProtocolException {
+      return in.isReadable() ? readText(in) : "";
     }
   }
 

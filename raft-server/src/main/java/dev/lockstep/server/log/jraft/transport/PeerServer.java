@@ -44,6 +44,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -351,8 +352,14 @@ public final class PeerServer {
     return questions;
   }
 
-  AppendQueue appendQueue(EventLoop eventLoop, Runnable onCapacityChange) {
-    return new AppendQueue(appends, eventLoop, executor, onCapacityChange);
+  AppendQueue appendQueue(
+      EventLoop eventLoop, Supplier<IncarnationCheck> incarnations, Runnable onCapacityChange) {
+    return new AppendQueue(appends, incarnations, eventLoop, executor, onCapacityChange);
+  }
+
+  IncarnationCheck incarnationsOf(String groupName) {
+    Group group = groups.get(groupName);
+    return group == null ? IncarnationCheck.ANYBODY : group.access.incarnations();
   }
 
   /**
@@ -420,12 +427,18 @@ public final class PeerServer {
    * Handles a ping on the calling thread, and any other request on a pool thread that may block.
    */
   @SuppressWarnings("unchecked")
-  void handle(PeerMessage type, Message request, PeerAnswer answer) {
+  void handle(PeerMessage type, Message request, IncarnationCheck incarnations, PeerAnswer answer) {
     RpcProcessor<Message> processor = (RpcProcessor<Message>) processors.get(type);
+    Runnable blocking =
+        () -> {
+          if (AttachedMemberList.store(request, incarnations, answer)) {
+            processor.handleRequest(answer, request);
+          }
+        };
     if (request instanceof PingRequest ping) {
       adaptiveTimeout.recordPing(ping);
       processor.handleRequest(answer, request);
-    } else if (!execute(() -> processor.handleRequest(answer, request))) {
+    } else if (!execute(blocking)) {
       answer.sendResponse(
           ErrorResponse.newBuilder()
               .setErrorCode(RaftError.EBUSY.getNumber())

@@ -35,6 +35,7 @@ public final class RaftRpcClient implements RpcClient {
 
   private MemberOptions options;
   private ReplicatorGroup replicators;
+  private IncarnationCheck incarnations;
 
   /** The connections for small requests: heartbeats, votes and read indexes. */
   private PeerConnectionPool urgent;
@@ -45,6 +46,7 @@ public final class RaftRpcClient implements RpcClient {
   public boolean init(RpcOptions given) {
     options = (MemberOptions) given;
     options.client(this);
+    incarnations = options.server().incarnationsOf(options.greeting().group());
     bulk =
         new PeerConnectionPool(
             options, PeerConnection.Use.BULK, ENTRIES_TIMEOUT_CHECK_MILLIS, opened -> {});
@@ -141,7 +143,7 @@ public final class RaftRpcClient implements RpcClient {
       if (request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0) {
         sendEntries(bulk.to(to), append, call);
       } else if (request instanceof GetFileRequest || request instanceof InstallSnapshotRequest) {
-        bulk.to(to).send((Message) request, call);
+        bulk.to(to).send(AttachedMemberList.attach((Message) request, incarnations), call);
       } else {
         urgent.to(to).send((Message) request, call);
       }
@@ -157,7 +159,10 @@ public final class RaftRpcClient implements RpcClient {
     // lagging follower gets the entry.
     announce(request.getData().size());
     call.firstIndex(request.getPrevLogIndex() + 1);
-    connection.send(request, call, spare.delayNanos(request, connection::owesAnswerFor));
+    connection.send(
+        AttachedMemberList.attach(request, incarnations),
+        call,
+        spare.delayNanos(request, connection::owesAnswerFor));
     SendWindow.sent(connection);
   }
 
