@@ -7,6 +7,7 @@ import dev.lockstep.server.disk.ThrottledCopy;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.SnapshotDeclinedException;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.log.TermStarts;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateDirectory;
@@ -16,6 +17,7 @@ import dev.lockstep.server.state.snapshot.SnapshotInstall;
 import dev.lockstep.server.state.snapshot.SnapshotManifest;
 import dev.lockstep.server.state.snapshot.SnapshotStatus;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import dev.lockstep.server.state.snapshot.StateSnapshot;
 import dev.lockstep.sql.file.SqliteBackup;
 import java.io.IOException;
@@ -153,7 +155,10 @@ public final class ReplicaSnapshots {
    */
   void load(Path snapshot, long index, long term, boolean mayWait)
       throws IOException, SQLException {
-    if (writer.applied().index() >= index || health.distrust() != null) {
+    AppliedState own = writer.applied();
+    StateQuarantine.lossOf(own.index(), own.term(), TermStarts.readIn(snapshot))
+        .ifPresent(health::condemn);
+    if (own.index() >= index || health.distrust() != null) {
       return;
     }
     SnapshotManifest manifest = SnapshotManifest.read(snapshot.resolve(SnapshotManifest.FILE));

@@ -20,6 +20,7 @@ import dev.lockstep.server.log.LogStatus.Role;
 import dev.lockstep.server.log.SnapshotDeclinedException;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.log.TermStarts;
 import dev.lockstep.server.log.jraft.internals.AppliedEntries;
 import dev.lockstep.server.log.jraft.snapshot.PartialSnapshot;
 import dev.lockstep.server.log.jraft.snapshot.SnapshotFiles;
@@ -78,6 +79,9 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
    * determines when the next snapshot is due.
    */
   private long snapshotIndex;
+
+  /** The index after the last command that was applied, skipped or loaded with a snapshot. */
+  private long nextIndex = 1;
 
   /** The total size of the commands applied since {@link #snapshotIndex}. */
   private long bytesSinceSnapshot;
@@ -147,6 +151,8 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     try {
       skipApplied(engine);
       while (batch.begin()) {
+        // Each term begins with an entry of the engine, which ends a batch.
+        storage.snapshots().terms().add(engine.getTerm(), nextIndex);
         long began = ProcessorTime.coarseNanos();
         machine.apply(batch);
         workSinceSnapshot += SnapshotRules.bytesOfWork(ProcessorTime.coarseNanos() - began);
@@ -154,6 +160,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
           throw new IllegalStateException(
               "the state machine left entries of a batch after index " + batch.lastIndex());
         }
+        nextIndex = batch.lastIndex() + 1;
         onApplied.accept(batch.lastIndex());
       }
     } catch (Throwable t) {
@@ -180,6 +187,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     long first = engine.getIndex();
     AppliedEntries.skip(engine, machine.resumeIndex());
     if (engine.getIndex() > first) {
+      nextIndex = engine.getIndex();
       bytesSinceSnapshot += storage.log().bytesBetween(first, engine.getIndex());
     }
   }
@@ -206,20 +214,23 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
       done.run(snapshotFailed(e));
       return;
     }
+    TermStarts terms = storage.snapshots().terms().starts();
     try {
-      copier.execute(() -> done.run(copy(state, engine)));
+      copier.execute(() -> done.run(copy(state, terms, engine)));
     } catch (RejectedExecutionException | OutOfMemoryError e) {
       state.close();
       done.run(snapshotFailed(e));
     }
   }
 
-  private static Status copy(StateMachine.SnapshotWriter state, SnapshotWriter engine) {
+  private static Status copy(
+      StateMachine.SnapshotWriter state, TermStarts terms, SnapshotWriter engine) {
     Path directory = Path.of(engine.getPath());
     try (state) {
       Path stateDirectory =
           Files.createDirectories(directory.resolve(SnapshotFiles.STATE_DIRECTORY));
       state.write(stateDirectory);
+      terms.writeIn(stateDirectory);
       for (Path file : SnapshotFiles.in(stateDirectory)) {
         String name = directory.relativize(file).toString().replace('\\', '/');
         if (!engine.addFile(name, PartialSnapshot.markOf(file))) {
@@ -256,7 +267,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
         // SOFAJRaft does not fsync a snapshot that it has received.
         SnapshotFiles.force(directory);
       }
-      load(directory.resolve(SnapshotFiles.STATE_DIRECTORY), meta);
+      Path state = directory.resolve(SnapshotFiles.STATE_DIRECTORY);
+      load(state, meta);
+      storage.snapshots().terms().addFrom(state);
+      nextIndex = meta.getLastIncludedIndex() + 1;
       snapshotIndex = meta.getLastIncludedIndex();
       bytesSinceSnapshot = 0;
       workSinceSnapshot = 0;

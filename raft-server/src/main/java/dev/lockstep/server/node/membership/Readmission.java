@@ -4,6 +4,7 @@ import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.log.TermStarts;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeStartException;
@@ -127,6 +128,14 @@ public final class Readmission {
   /** Returns the size of the leader's database. */
   public long stateBytes() throws IOException {
     return Long.parseLong(ofLeader("file.bytes"));
+  }
+
+  /** Returns the terms of the leader's log; none if it runs version 0.4.0 or older. */
+  public TermStarts terms() throws IOException {
+    // A leader that does not answer must not pass for one that has no terms.
+    ofLeader("term");
+    return TermStarts.parse(
+        statusOf(known.leader()).values().getOrDefault(TermStarts.STATUS_KEY, ""));
   }
 
   private String ofLeader(String key) throws IOException {

@@ -286,7 +286,12 @@ final class LocalCopies {
       // The group has removed the copy at its own request, and the repair sets it aside.
       return;
     }
-    if (!delete.ifJoining() || isJoining(copy, copy.members().list())) {
+    Optional<String> loss =
+        dropped || delete.ifJoining() ? Optional.empty() : databases.lossIn(copy);
+    if (loss.isPresent()) {
+      databases.setAside(copy.id(), loss.get());
+      admitted.remove(copy.id());
+    } else if (!delete.ifJoining() || isJoining(copy, copy.members().list())) {
       databases.delete(copy.id(), dropped);
       admitted.remove(copy.id());
     }

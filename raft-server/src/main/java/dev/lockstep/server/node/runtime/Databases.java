@@ -13,10 +13,12 @@ import dev.lockstep.server.node.directory.DatabaseDirectories;
 import dev.lockstep.server.node.membership.ClockSkewMonitor;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.membership.PeerStatuses;
+import dev.lockstep.server.node.membership.Readmission;
 import dev.lockstep.server.request.ClusterDatabases;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.StateException;
+import dev.lockstep.server.state.snapshot.StateQuarantine;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.file.PlainFileMode;
 import java.io.IOException;
@@ -328,6 +330,20 @@ public final class Databases {
     hosted.ifPresent(
         each ->
             LOG.info("node {} has deleted its copy of database {}", config.node(), each.name()));
+  }
+
+  /**
+   * Says that a copy which has left its group has applied entries that the group lacks; empty if
+   * its state fits the leader's log. Blocks.
+   *
+   * @throws IOException if the group's leader does not answer
+   */
+  public Optional<String> lossIn(HostedDatabase copy) throws IOException {
+    Path state = copy.directory().stateOf(copy.name());
+    return StateQuarantine.appliedIndexIn(state) <= 0
+        ? Optional.empty()
+        : StateQuarantine.lossIn(
+            state, Readmission.ask(copy.config(), copy.members(), node.first.nodes()).terms());
   }
 
   /** Disconnects the clients of an additional database, and sets this node's copy aside. */

@@ -2,6 +2,7 @@ package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.log.TermStarts;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.directory.AsideDirectory;
 import dev.lockstep.server.node.directory.DataDirectory;
@@ -49,7 +50,7 @@ final class LostCopy {
   }
 
   /** The group has removed the former self. */
-  record Removal(AdminResponse.Members known, long neededBytes) {}
+  record Removal(AdminResponse.Members known, TermStarts terms, long neededBytes) {}
 
   /**
    * Returns why the copy has given up or lost its place in the group, or null if it has not. Asks
@@ -90,14 +91,14 @@ final class LostCopy {
       checkOneDisk();
     }
     long neededBytes = FILES_OF_A_COPY * group.stateBytes();
-    SetAside.Copy own = describe(reason, Long.MAX_VALUE);
+    SetAside.Copy own = describe(reason, Long.MAX_VALUE, group.terms());
     boolean expendable = own.note().retention() == Retention.EXPENDABLE;
     aside.requireRoom(neededBytes - (expendable ? own.bytes() - keptBytes() : 0));
     if (begins) {
       mark.write(reason);
     }
     if (group.isRemoved()) {
-      return Optional.of(new Removal(group.known(), neededBytes));
+      return Optional.of(new Removal(group.known(), group.terms(), neededBytes));
     }
     group.askForRemoval();
     return Optional.empty();
@@ -117,7 +118,7 @@ final class LostCopy {
   /** Sets the closed copy aside, and leaves an empty one with a new incarnation in its place. */
   void beginAnew(String reason, Removal removal) throws IOException {
     aside.takeStates(directory.condemnedOf(config.database()));
-    aside.takeFolder(describe(reason, removal.known().version()));
+    aside.takeFolder(describe(reason, removal.known().version(), removal.terms()));
     aside.makeRoom(removal.neededBytes());
     members.beginAnew(members.history(), removal.known().members());
     mark.remove();
@@ -125,21 +126,26 @@ final class LostCopy {
 
   /**
    * Describes the copy for setting it aside. The leader that commits its removal has all committed
-   * entries, so the copy is expendable, unless its state is not, or is ahead of that removal.
+   * entries, so the copy is expendable, unless its state is not, is ahead of that removal, or does
+   * not fit the leader's terms.
    */
-  private SetAside.Copy describe(String reason, long removalIndex) throws IOException {
+  private SetAside.Copy describe(String reason, long removalIndex, TermStarts terms)
+      throws IOException {
     String database = config.database();
     Path folder = directory.databaseOf(database);
     long index = StateQuarantine.appliedIndexIn(directory.stateOf(database));
     String condemned = new RebuildMark(directory.rebuildMarkOf(database)).read();
+    Optional<String> loss = StateQuarantine.lossIn(directory.stateOf(database), terms);
     Retention retention =
-        index >= removalIndex
+        index >= removalIndex || loss.isPresent()
             ? Retention.EXAMINE
             : index == 0
                 ? Retention.EXPENDABLE
                 : quarantine.retention(condemned == null ? reason : condemned);
     return new SetAside.Copy(
-        folder, new SetAside.Note(database, members.history().name(), index, reason, retention));
+        folder,
+        new SetAside.Note(
+            database, members.history().name(), index, loss.orElse(reason), retention));
   }
 
   /** Returns the size of the condemned states in the folder that must outlive it. */

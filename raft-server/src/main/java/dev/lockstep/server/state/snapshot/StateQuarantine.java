@@ -3,6 +3,7 @@ package dev.lockstep.server.state.snapshot;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.log.TermStarts;
 import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.SetAside.Retention;
 import dev.lockstep.server.state.StateDirectory;
@@ -15,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,19 +145,41 @@ public final class StateQuarantine {
    * SetAside#UNKNOWN_INDEX}.
    */
   public static long appliedIndexIn(Path state) throws IOException {
+    return lastEntryIn(state).index();
+  }
+
+  /** Says that a state has applied entries which the others lack; empty if their terms fit it. */
+  public static Optional<String> lossOf(long index, long term, TermStarts theirs) {
+    return theirs.mismatch(index, term).map(why -> LOST_ENTRIES + ": " + why);
+  }
+
+  /** Like {@link #lossOf}, for the state in a directory. */
+  public static Optional<String> lossIn(Path state, TermStarts theirs) throws IOException {
+    LastEntry last = lastEntryIn(state);
+    return lossOf(last.index(), last.term(), theirs);
+  }
+
+  private record LastEntry(long index, long term) {
+    static final LastEntry NONE = new LastEntry(0, 0);
+    static final LastEntry UNKNOWN = new LastEntry(SetAside.UNKNOWN_INDEX, 0);
+  }
+
+  private static LastEntry lastEntryIn(Path state) throws IOException {
     List<Path> generations = StateDirectory.numberedIn(state);
     // The file is missing if a crash has interrupted the deletion of its directory.
     if (generations.isEmpty() || !Files.exists(last(generations).resolve(StateDirectory.FILE))) {
-      return 0;
+      return LastEntry.NONE;
     }
     Path file = last(generations).resolve(StateDirectory.FILE);
     try (SqliteReader reader = SqliteReader.open(file);
         Statement statement = reader.connection().createStatement();
-        ResultSet row = statement.executeQuery("SELECT applied_index FROM sqlite_lockstep_state")) {
-      return row.next() ? row.getLong(1) : SetAside.UNKNOWN_INDEX;
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT applied_index, applied_term FROM sqlite_lockstep_state")) {
+      return row.next() ? new LastEntry(row.getLong(1), row.getLong(2)) : LastEntry.UNKNOWN;
     } catch (SQLException e) {
       LOG.warn("the state in {} cannot be read: {}", file, e.getMessage());
-      return SetAside.UNKNOWN_INDEX;
+      return LastEntry.UNKNOWN;
     }
   }
 

@@ -3,7 +3,11 @@ package dev.lockstep.server.cli.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.AdminRequest.ChangeMember;
+import dev.lockstep.protocol.AdminRequest.ChangeMember.Change;
 import dev.lockstep.protocol.AdminResponse;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.ProtocolClient;
@@ -11,6 +15,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.health.ClusterReport;
 import dev.lockstep.server.health.Problem;
 import dev.lockstep.server.health.ProblemKind;
+import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
@@ -28,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,6 +147,94 @@ final class ReturningVolumeIT {
     start(3);
     awaitThreeVoters();
     awaitRows(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void stateWithLostWritesIsKeptInsteadOfBeingReplacedByASnapshot() throws Exception {
+    startCluster(FIRST);
+    loseAWriteThatOnlyTheFirstNodeKeeps();
+    // The log is kept back to the snapshot before the last.
+    for (int row = 10; row < 20; row++) {
+      insertEverywhere(row);
+      if (row % 5 == 4) {
+        takeSnapshot(open(leader(FIRST).orElseThrow(), FIRST));
+      }
+    }
+
+    start(1);
+
+    awaitWritesAtRisk(FIRST);
+    awaitRows(11);
+  }
+
+  @Test
+  @Tag("slow")
+  void copyWithLostWritesIsKeptAfterItsRemoval() throws Exception {
+    startCluster(FIRST, FURTHER);
+    loseAWriteThatOnlyTheFirstNodeKeeps();
+    insertEverywhere(10);
+    ClusterMember first = new ClusterMember("n1", "", 0, 0, Role.VOTER, "");
+    Database leader = open(leader(FURTHER).orElseThrow(), FURTHER);
+    leader.served().membership().change(new ChangeMember("", Change.REMOVE, first, false));
+    patiently().until(() -> leader.served().membership().members().size() == 2);
+
+    start(1);
+
+    awaitWritesAtRisk(FURTHER);
+  }
+
+  /** Restores the third node's directory from a copy, which the manual forbids. */
+  private void loseAWriteThatOnlyTheFirstNodeKeeps() throws Exception {
+    nodes.remove(3).stop();
+    Path backup = directory.resolve("backup");
+    try (Stream<Path> files = Files.walk(data(3))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, backup.resolve(data(3).relativize(file).toString()));
+      }
+    }
+    start(3);
+    // The write gets a term that the second node knows, so that the next leader's is later.
+    for (String database : databases) {
+      patiently().until(() -> handOverToFirst(database));
+    }
+    insertEverywhere(1);
+    awaitRows(1);
+    nodes.remove(2).kill();
+    insertEverywhere(2);
+    awaitRows(2);
+    kill(1, 3);
+    mount(backup, 3);
+    start(2, 3);
+  }
+
+  private boolean handOverToFirst(String database) throws Exception {
+    int leader = leader(database).orElseThrow();
+    if (leader != 1) {
+      ClusterMember first = new ClusterMember("n1", "", 0, 0, Role.VOTER, "");
+      open(leader, database)
+          .served()
+          .membership()
+          .change(new ChangeMember("", Change.LEAD, first, false));
+    }
+    return leader == 1;
+  }
+
+  private void awaitWritesAtRisk(String database) {
+    patiently()
+        .untilAsserted(
+            () ->
+                assertThat(problems())
+                    .filteredOn(problem -> problem.kind() == ProblemKind.WRITES_AT_RISK)
+                    .filteredOn(problem -> problem.database().equals(database))
+                    .extracting(Problem::toString)
+                    .anyMatch(text -> text.contains("n1 has set") && text.contains("begins at")));
+  }
+
+  private static void takeSnapshot(Database database) throws Exception {
+    CompletableFuture<LogFailure> end = new CompletableFuture<>();
+    database.log().snapshot(end::complete);
+    assertThat(end.get()).isNull();
   }
 
   private void startCluster(String... names) throws Exception {

@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import com.google.protobuf.ByteString;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.log.TermStarts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
   private final Path renewing;
 
   private final FailedDownloads failures = new FailedDownloads();
+  private final TermRecord terms;
 
   /** See {@link #stored()}. Changed under this object's monitor. */
   private volatile StoredSnapshot stored;
@@ -61,6 +63,7 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     this.directory = Path.of(directory);
     this.receiving = this.directory.resolve("receiving");
     this.renewing = this.directory.resolve("renewing");
+    this.terms = new TermRecord(this.directory.toAbsolutePath().getParent());
     this.options = options;
     this.machine = machine;
   }
@@ -93,6 +96,11 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
       return writer.init(null) ? writer : null;
     }
     return null;
+  }
+
+  /** Returns the terms of the entries that snapshots replace. */
+  public TermRecord terms() {
+    return terms;
   }
 
   /** Returns the latest snapshot, or null if there is none. */
@@ -244,9 +252,10 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     return open();
   }
 
-  /** Adds the damage of the latest snapshot and the state of downloads to the status values. */
+  /** Adds the terms, the latest snapshot's damage and the state of downloads to the status. */
   public void describe(Map<String, String> values) {
     StoredSnapshot latest = stored;
+    values.put(TermStarts.STATUS_KEY, terms.starts().text());
     values.put("snapshot.damage", latest == null ? "" : latest.damage());
     values.put("snapshot.receiveFailure", failures.reason());
     PartialSnapshot present = partial;
