@@ -157,6 +157,10 @@ public final class HostedDatabase {
         if (stopping || fenced || (problem.isEmpty() && !hasPassingFault())) {
           return true;
         }
+        if (directory.displacement().isPresent()) {
+          // With another directory's log, this member would vote as if it had forgotten entries.
+          return false;
+        }
         if (problem.isEmpty()) {
           String fault = latest.replica().fault().orElseThrow();
           LOG.warn("database {} is opened again after this fault: {}", name(), fault);
