@@ -14,7 +14,10 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.SqlParser;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The directions in which packages may depend on each other. */
@@ -329,18 +332,17 @@ final class ArchitectureTest {
   }
 
   private static void checkFloors(String prefix, String[] floors) {
-    for (int i = 0; i < floors.length; i++) {
-      String[] higher =
-          Arrays.stream(floors, i + 1, floors.length).map(prefix::concat).toArray(String[]::new);
-      if (higher.length > 0) {
-        noClasses()
-            .that(resideInAPackage(prefix + floors[i]))
-            .and(DescribedPredicate.not(NODE_FACADE))
-            .should()
-            .dependOnClassesThat(resideInAnyPackage(higher))
-            .check(CLASSES);
-      }
+    List<String> packages = Arrays.stream(floors).map(prefix::concat).toList();
+    List<String> upwards = new ArrayList<>();
+    for (int i = 0; i < packages.size(); i++) {
+      Set<String> higher = Set.copyOf(packages.subList(i + 1, packages.size()));
+      CLASSES.getPackage(packages.get(i)).getClasses().stream()
+          .filter(NODE_FACADE.negate())
+          .flatMap(user -> user.getDirectDependenciesFromSelf().stream())
+          .filter(dependency -> higher.contains(dependency.getTargetClass().getPackageName()))
+          .forEach(dependency -> upwards.add(dependency.getDescription()));
     }
+    assertThat(upwards).as("uses of a package on a higher floor").isEmpty();
   }
 
   private static ArchRule onlyTheJdkAnd(String... packages) {
