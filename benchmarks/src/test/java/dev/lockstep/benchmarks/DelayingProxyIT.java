@@ -9,9 +9,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The relay that gives the benchmarks their round trip. */
+@Tag("slow")
 final class DelayingProxyIT {
   @Test
   void allBytesArriveInOrderAlthoughTheClientHasClosed() throws IOException {

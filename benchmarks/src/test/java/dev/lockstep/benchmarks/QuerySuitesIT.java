@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The suites of single statements with tiny tables. One node stands for both databases. */
+@Tag("slow")
 final class QuerySuitesIT {
   /**
    * TPC-H's generator repeats keys of partsupp for most small numbers of suppliers, but not for 31.
@@ -31,7 +32,6 @@ final class QuerySuitesIT {
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void allStatementsRun(Suite suite) throws Exception {

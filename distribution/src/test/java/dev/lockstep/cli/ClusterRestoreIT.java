@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up and restores whole clusters, and sets databases back under their own names. */
+@Tag("slow")
 final class ClusterRestoreIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -176,7 +177,6 @@ final class ClusterRestoreIT {
   }
 
   @Test
-  @Tag("slow")
   void archiveGivesTheDatabasesOfAMomentAndIsNeverGuessedAt() throws Exception {
     found(1);
     fill("shop", "dropped", "reused");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands, given the address of n1, for a database that lives on n2 and n3. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 final class DatabaseCommandsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String NOTICE = "using the first database";
@@ -155,7 +156,6 @@ final class DatabaseCommandsIT {
   }
 
   @Test
-  @Tag("slow")
   void archiveKeepsDatabasesOfOneNameApart() throws SQLException {
     cluster.createDatabase("reused", "n2");
     awaitArchive("reused");
@@ -213,7 +213,6 @@ final class DatabaseCommandsIT {
 
   @Test
   @Order(Integer.MAX_VALUE)
-  @Tag("slow")
   void stoppedNodeRebuildsAndRecoversOneDatabase() throws Exception {
     String data = directory + "/n2";
     cluster.stop("n2");

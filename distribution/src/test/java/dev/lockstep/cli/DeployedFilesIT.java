@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The files that are delivered beside the program, as the programs see them that read them. */
+@Tag("slow")
 final class DeployedFilesIT {
   @Test
-  @Tag("slow")
   void alertsFireWhenTheyShould() throws Exception {
     String promtool = ToolProgram.find("promtool");
     check(promtool, "check", "config", "docs/monitoring/prometheus.yml");
@@ -18,7 +18,6 @@ final class DeployedFilesIT {
 
   /** Also in a namespace whose pods are "restricted". */
   @Test
-  @Tag("slow")
   void kubernetesTakesTheManifest() throws Exception {
     for (String program : new String[] {"etcd", "kube-apiserver", "kubectl"}) {
       ToolProgram.find(program);

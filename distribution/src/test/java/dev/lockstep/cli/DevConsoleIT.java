@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The console of {@code lockstep dev}, started from the archive. The browser's steps are in {@code
  * web/src/test/console}.
  */
+@Tag("slow")
 final class DevConsoleIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String TIMEOUTS = "&loginTimeout=300s&failoverTimeout=300s";
@@ -67,7 +68,6 @@ final class DevConsoleIT {
   }
 
   @Test
-  @Tag("slow")
   void ordersAndHistoryOutliveEveryNodeAndTheLossOfTheMajority() throws Exception {
     start(3, "standard");
     act("start-traffic", "");
@@ -121,7 +121,6 @@ final class DevConsoleIT {
   }
 
   @Test
-  @Tag("slow")
   void newcomerSeesAFailoverAndDownloadsADriverThatNeedsOnlyTheJdk() throws Exception {
     runInBrowser("demo.test.js", 3, "standard");
 
@@ -137,7 +136,6 @@ final class DevConsoleIT {
   }
 
   @ParameterizedTest
-  @Tag("slow")
   @ValueSource(strings = {"standard", "sqlite"})
   void tablesCanBeBrowsed(String sqlMode) throws Exception {
     runInBrowser("tables.test.js", 1, sqlMode);

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code install.sh} of {@code lockstep init}, with an archive whose program does nothing. */
+@Tag("slow")
 final class InstallScriptIT {
   private static final String INSTALL = "ssh -t db1 sudo sh db1/install.sh ";
   private static final String ARCHIVE = "lockstep-1.tar.gz";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The installed program with data directories and an archive that earlier releases have written.
  */
+@Tag("slow")
 final class OldDataIT {
   private static final Path OLD_DATA = Path.of("../raft-server/src/test/resources");
   private static final String COUNT = "SELECT count(*) FROM note";
@@ -39,7 +40,6 @@ final class OldDataIT {
   @TempDir private Path directory;
 
   @Test
-  @Tag("slow")
   void theLogIsConvertedWithoutRocksDbOnTheClassPath() throws Exception {
     Installation installation =
         Installation.unpack(Files.createDirectory(directory.resolve("with a space")));
@@ -68,7 +68,6 @@ final class OldDataIT {
 
   /** The log has a long write, a transaction and random numbers behind its snapshot. */
   @Test
-  @Tag("slow")
   void theLogOfFormat2IsReplayed() throws Exception {
     Installation installation =
         Installation.unpack(Files.createDirectory(directory.resolve("home"))).withQuickJava();
@@ -98,7 +97,6 @@ final class OldDataIT {
 
   /** The archive has no digests. Its manifest is changed to name another SQLite. */
   @Test
-  @Tag("slow")
   void anArchiveOfFormat2IsRestoredIfAnotherSqliteIsAllowed() throws Exception {
     Installation installation =
         Installation.unpack(Files.createDirectory(directory.resolve("home"))).withQuickJava();

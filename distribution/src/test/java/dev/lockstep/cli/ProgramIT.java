@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program of the unpacked archive: how it finds itself and Java. */
+@Tag("slow")
 final class ProgramIT {
   @TempDir private static Path directory;
   private static Installation installation;
@@ -198,7 +199,6 @@ final class ProgramIT {
   }
 
   @Test
-  @Tag("slow")
   void damagedClassDataArchiveIsIgnored() throws Exception {
     Path cache = Files.createDirectory(directory.resolve("cache with a space"));
     Map<String, String> environment =
@@ -246,7 +246,6 @@ final class ProgramIT {
   }
 
   @Test
-  @Tag("slow")
   void argumentsAreReadAsTheyWereGivenAlsoWithoutALocale() throws Exception {
     assertThat(withoutLocale("gr\\303\\266\\303\\237e").err()).contains("'größe'");
 

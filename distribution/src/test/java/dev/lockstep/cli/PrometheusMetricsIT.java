@@ -15,10 +15,12 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node's work comes to in its metrics. */
+@Tag("slow")
 final class PrometheusMetricsIT {
   @TempDir Path data;
 

@@ -26,11 +26,13 @@ import java.time.Instant;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A database that somebody has written into with a clock that was two years ahead. */
+@Tag("slow")
 final class ResetClockIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int YEAR = Year.now(ZoneOffset.UTC).getValue();

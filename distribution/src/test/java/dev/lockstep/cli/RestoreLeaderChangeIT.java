@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sets a database back while its leader hands over, as it does to a preferred leader. */
+@Tag("slow")
 final class RestoreLeaderChangeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

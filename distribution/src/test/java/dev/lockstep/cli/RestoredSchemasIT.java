@@ -16,12 +16,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unusual schemas reach a new cluster unchanged, with indexes that fit their rows. */
+@Tag("slow")
 final class RestoredSchemasIT {
   private static final String STANDARD = "ALTER DATABASE SET sql_mode = standard;";
   private static final String NUMBERS =

@@ -15,9 +15,11 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a replica answers after it has lost the cluster. */
+@Tag("slow")
 final class CutOffIT extends ShopFixture {
   @AfterEach
   void restartNode() throws Exception {

@@ -25,12 +25,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * While leaders die, no read of a pool misses an own write, goes back, or shows half a transaction.
  */
+@Tag("slow")
 final class OwnWritesIT {
   private static final String BALANCES = "SELECT max(balance), sum(balance) FROM account";
 

@@ -18,10 +18,12 @@ import java.sql.Statement;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica answers as a node does for PostgreSQL's types, also after they are altered. */
+@Tag("slow")
 final class PostgresTypesReplicaIT {
   private static final List<String> LOCAL =
       List.of(

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever happens to the file, the feed or the cluster, the replica ends with equal tables. */
+@Tag("slow")
 final class RecoveryIT extends ShopFixture {
   @Test
   void restartContinuesFromTheFile() throws SQLException {
@@ -339,7 +340,6 @@ final class RecoveryIT extends ShopFixture {
   }
 
   @Test
-  @Tag("slow")
   void directoryOfAnotherProcessIsTakenOverWhenThatIsKilled() throws Exception {
     addProducts(30_000);
     Process other =
@@ -368,7 +368,6 @@ final class RecoveryIT extends ShopFixture {
   }
 
   @Test
-  @Tag("slow")
   void restoreEndsTheOldCopyAndNewConnectionsGetANewOne() throws Exception {
     String backup = directory.resolveSibling("backup.db").toString();
     Path data = clusterDirectory.resolve("n1");

@@ -21,9 +21,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The file holds only what its user may read. */
+@Tag("slow")
 final class ReplicaRightsIT extends ShopFixture {
   @BeforeAll
   void createAdministrator() throws SQLException {

@@ -20,10 +20,12 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A query has the same rows, metadata and warnings with and without a replica. */
+@Tag("slow")
 final class SameAnswersIT {
   private record Query(String sql, List<Object> parameters) {
     static Query of(String sql, Object... parameters) {

@@ -11,12 +11,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A DROP TABLE that cascades, with and without a {@code PRAGMA foreign_keys} on another stream. */
+@Tag("slow")
 final class LostPragmaIT {
   private static final String OFF = "PRAGMA foreign_keys = OFF";
   private static final String DROP = "/* rebuild */ drop table shelf";

@@ -23,10 +23,12 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lockstep start --web-port}, with TLS, users and a small heap. */
+@Tag("slow")
 final class NodeWebPortIT {
   private static final String ADMIN = "Authorization: Bearer admin:a\nConnection: close\n";
 

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An old password cannot undo its reset, although its connections are still open. */
+@Tag("slow")
 final class PasswordResetIT {
   private static LocalCluster cluster;
   private static WebPort port;

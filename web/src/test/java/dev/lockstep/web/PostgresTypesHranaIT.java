@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL's types and routines over HTTP. */
+@Tag("slow")
 final class PostgresTypesHranaIT {
   private static final List<String> TYPES =
       List.of("JSONB", "TEXT[]", "INTEGER[]", "mood", "CITEXT", "BYTEA");

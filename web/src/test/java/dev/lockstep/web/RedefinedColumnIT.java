@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** libSQL's {@code ALTER COLUMN name TO name definition}. */
+@Tag("slow")
 class RedefinedColumnIT {
   private static final String ALTER = "ALTER TABLE club ALTER COLUMN ";
   private static final String SCHEMA =

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same requests in the standard SQL mode, whose types apply over HTTP too. */
+@Tag("slow")
 final class StandardModeHranaIT extends HranaIT {
   @BeforeAll
   static void switchMode() {

@@ -3,9 +3,11 @@ package dev.lockstep.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same statements in the standard SQL mode. */
+@Tag("slow")
 final class StandardModeRedefinedColumnIT extends RedefinedColumnIT {
   @BeforeAll
   static void switchMode() {

@@ -16,10 +16,12 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No state passes between streams, although two users share a pool of two connections. */
+@Tag("slow")
 final class StreamIsolationIT {
   private static LocalCluster cluster;
   private static WebPort port;

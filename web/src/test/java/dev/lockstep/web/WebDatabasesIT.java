@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A web port that knows only n1 serves shop, and billing, which lives on n2. Each has a user app.
  */
+@Tag("slow")
 final class WebDatabasesIT {
   private static final String QUERY = "SELECT owner FROM t";
 

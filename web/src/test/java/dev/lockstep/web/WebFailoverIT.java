@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Transfers and events through {@code lockstep web} while leaders, and then the web port, are
  * killed.
  */
+@Tag("slow")
 final class WebFailoverIT {
   private static final int ACCOUNTS = 8;
 
@@ -42,7 +43,6 @@ final class WebFailoverIT {
   }
 
   @Test
-  @Tag("slow")
   void noTransferIsLostDoubledOrHalfApplied(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = TestPorts.startCluster(directory, 3)) {
       // The port is told only of the node that is killed first.

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Other sites and input beyond the limits are refused, on a cluster without users. */
+@Tag("slow")
 final class WebGuardsIT {
   private static final String POST = "POST /v2/pipeline HTTP/1.1\nHost: localhost\n";
   private static final String GET = "GET /v2 HTTP/1.1\nHost: localhost\n";

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.server.web.WebOptions;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The option {@code --web-zoned-timestamps}. */
+@Tag("slow")
 final class ZonedTimestampsIT {
   private static final String STORED = "2026-07-01 10:00:00";
   private static final String ZONED = "2026-07-01T10:00:00+00:00";

@@ -8,10 +8,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Enums, domains and the names of sequences are part of the database. */
+@Tag("slow")
 final class ImportedTypesIT {
   @Test
   void typesAndSequencesSurviveAPlainBackup(@TempDir Path directory) throws Exception {

@@ -17,10 +17,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL's types and serial columns keep their meaning in dumps, backups and CSV files. */
+@Tag("slow")
 final class PostgresTypesImportIT {
   private static final String COLUMNS =
       "level, former, mail, doc, raw, photo, tags, scores, price, place";

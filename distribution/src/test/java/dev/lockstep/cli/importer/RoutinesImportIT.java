@@ -13,10 +13,12 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Routines and their triggers survive dumps and backups. The dump is one of pg_dump 15. */
+@Tag("slow")
 final class RoutinesImportIT {
   private static ImportCluster cluster;
   @TempDir private Path directory;

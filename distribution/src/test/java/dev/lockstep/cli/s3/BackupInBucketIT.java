@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lockstep backup} and {@code restore} with a bucket in place of a disk. */
+@Tag("slow")
 final class BackupInBucketIT {
   @TempDir static Path shared;
   private static S3Server server;

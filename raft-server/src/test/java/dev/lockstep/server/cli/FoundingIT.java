@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes are to found a cluster; the third comes when another one is lost already. */
+@Tag("slow")
 final class FoundingIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -44,7 +45,6 @@ final class FoundingIT {
   }
 
   @Test
-  @Tag("slow")
   void nodeThatWasFirstStartedWithAnotherListIsToldToBeginAnew() throws Exception {
     Member right = members.get(0);
     Member mistyped = new Member("n1", right.host(), right.clientPort(), right.raftPort());

@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line with real ports and directories: exit codes and what the user is told. */
+@Tag("slow")
 final class MainIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

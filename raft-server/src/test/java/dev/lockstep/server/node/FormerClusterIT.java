@@ -13,12 +13,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster is founded anew with the members of a former one, whose data one of them still has. */
 @Timeout(180)
+@Tag("slow")
 final class FormerClusterIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -20,10 +20,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node founds, joins, reopens and deletes copies of databases, without a catalog. */
+@Tag("slow")
 final class HostedDatabasesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What does not keep to the protocol costs its own connection, and nobody else's. */
+@Tag("slow")
 final class HostileClientIT {
   private static final int CONNECTIONS_MAX = 8;
   private static final long HANDSHAKE_MILLIS = 3_000;
@@ -207,7 +208,6 @@ final class HostileClientIT {
   /** Whatever decodes must be answered, whatever does not must be told: nothing ends in silence. */
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  @Tag("slow")
   void changedBytesAreAnsweredOrRefused(long seed) throws IOException {
     Random random = new Random(seed);
     for (int i = 0; i < 100; i++) {

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Limits of work and data that are the operator's: what is beyond them gets a clear error. */
+@Tag("slow")
 final class LimitsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where nodes listen that do not have a plain address of their own. */
+@Tag("slow")
 final class ListeningIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -32,10 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy that has lost files is set aside and fetched again, by the node itself. */
+@Tag("slow")
 final class LostCopyIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String FIRST = TestNodes.DATABASE;

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that cannot start says why in one line, takes nothing, and can be started afterwards. */
+@Tag("slow")
 final class NodeStartIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

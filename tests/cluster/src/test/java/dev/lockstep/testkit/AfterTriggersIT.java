@@ -18,10 +18,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** AFTER triggers and DO blocks with batches, other clients and a failing leader. */
+@Tag("slow")
 final class AfterTriggersIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String SCHEMA =

@@ -19,12 +19,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A transaction that has only read one snapshot ends without a round trip. */
+@Tag("slow")
 final class CertainCommitIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Duration BEFORE_IDLE_LIMIT = Duration.ofSeconds(30);

@@ -12,12 +12,14 @@ import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An administrator changes rights and the schema while a user is at work. */
+@Tag("slow")
 final class ChangedRightsIT {
   private static final String COPY = "UPDATE note SET v = (SELECT v FROM secret)";
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The comparison of replicas covers everything, and lets no wrong state win by being copied. */
+@Tag("slow")
 final class ComparisonIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -43,7 +44,6 @@ final class ComparisonIT {
   }
 
   @Test
-  @Tag("slow")
   void newLeaderContinuesThePass() throws Exception {
     start(1);
     String leader = cluster.awaitLeader(PATIENCE);
@@ -85,7 +85,6 @@ final class ComparisonIT {
   }
 
   @Test
-  @Tag("slow")
   void copyOfAWrongStateDoesNotOutvoteTheRightOne() throws Exception {
     start(20_000);
     CatchUp.await(cluster, PATIENCE);

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody reads the wrong row of a node that has diverged, also not those who take any state. */
+@Tag("slow")
 final class CondemnedReadsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String LOCAL = "?readConsistency=local&targetServerType=any&readOnly=true";

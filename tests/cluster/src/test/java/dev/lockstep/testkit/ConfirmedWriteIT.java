@@ -36,6 +36,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A write that is not plain takes effect only if a majority has the same result. */
+@Tag("slow")
 final class ConfirmedWriteIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -111,7 +112,6 @@ final class ConfirmedWriteIT {
   }
 
   @Test
-  @Tag("slow")
   void memberWithAnotherResultCommitsNothingAndIsRebuilt() throws Exception {
     assertThat(outcome(url, "INSERT INTO t VALUES ('a')")).isEqualTo("ok");
     await()
@@ -133,7 +133,6 @@ final class ConfirmedWriteIT {
   }
 
   @Test
-  @Tag("slow")
   void memberCatchesUpAfterAllItsPeersWereReplaced() throws Exception {
     cluster.stop("n3");
     assertThat(outcome(url, AGREES)).isEqualTo("ok");
@@ -159,7 +158,6 @@ final class ConfirmedWriteIT {
   }
 
   @Test
-  @Tag("slow")
   @EnabledOnOs(OS.LINUX)
   void chosenResultThatNobodyComputesAgainIsVoided() throws Exception {
     List<String> ids = cluster.running();
@@ -213,7 +211,6 @@ final class ConfirmedWriteIT {
   }
 
   @Test
-  @Tag("slow")
   void concurrentWritesSurviveKilledAndIsolatedLeaders() throws Exception {
     AtomicBoolean running = new AtomicBoolean(true);
     AtomicInteger acknowledged = new AtomicInteger();

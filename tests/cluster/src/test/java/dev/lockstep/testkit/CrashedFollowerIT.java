@@ -14,10 +14,12 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The crash of a follower, which no election announces to the other nodes. */
+@Tag("slow")
 class CrashedFollowerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String SQL = "SELECT x FROM t";

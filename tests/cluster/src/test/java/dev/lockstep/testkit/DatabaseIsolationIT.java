@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three databases on three nodes: trouble, load and users of one do not reach the others. */
 @Timeout(600)
+@Tag("slow")
 final class DatabaseIsolationIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final List<String> DATABASES = List.of("shop", "billing", "mail");

@@ -12,10 +12,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that joins and computes something else neither stops nor overrules the only voter. */
+@Tag("slow")
 final class DifferingJoinerIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code lockstep doctor} says of certificates and ports. */
+@Tag("slow")
 final class DoctorIT {
   /** Longer than a busy machine delays a TLS handshake, so that the first leader stays. */
   private static final int ELECTION_TIMEOUT_MILLIS = 5_000;
@@ -137,7 +138,6 @@ final class DoctorIT {
   }
 
   @Test
-  @Tag("slow")
   void runningNodesShowTheirCertificatesAndWhomTheyReach() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3, this::secured)) {
       awaitRest(cluster);

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Open transactions with generated keys, as one thread of an application can have them. */
 @Timeout(600)
+@Tag("slow")
 final class DrawnKeysIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

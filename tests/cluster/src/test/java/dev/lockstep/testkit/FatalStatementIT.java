@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Statements that end real processes, by the faults of {@link FatalSqlAgent}. */
+@Tag("slow")
 class FatalStatementIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String SECRET = "4111-1111";
@@ -59,7 +60,6 @@ class FatalStatementIT {
   }
 
   @Test
-  @Tag("slow")
   void queryThatKillsLeadersIsNamedAndRefused() throws Exception {
     start(3);
 
@@ -85,7 +85,6 @@ class FatalStatementIT {
   }
 
   @Test
-  @Tag("slow")
   void queryThatKillsWhileItsRowsAreFetchedIsRefused() throws Exception {
     start(1);
 
@@ -94,7 +93,6 @@ class FatalStatementIT {
   }
 
   @Test
-  @Tag("slow")
   void transactionContinuesWithoutItsFatalStatement() throws Exception {
     start(1);
     author.setAutoCommit(false);
@@ -107,7 +105,6 @@ class FatalStatementIT {
   }
 
   @Test
-  @Tag("slow")
   void writesThatKillTheirDryRunOrTrialAreRefusedAndNotApplied() throws Exception {
     start(1);
 
@@ -119,7 +116,6 @@ class FatalStatementIT {
   }
 
   @Test
-  @Tag("slow")
   void hotQueryOutlivesLeadersThatAreKilledWhileItRuns() throws Exception {
     start(3);
     AtomicBoolean done = new AtomicBoolean();

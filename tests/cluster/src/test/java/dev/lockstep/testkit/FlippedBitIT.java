@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code confirm_all_writes}, a wrong value in the leader's file loses no commit. */
+@Tag("slow")
 final class FlippedBitIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 

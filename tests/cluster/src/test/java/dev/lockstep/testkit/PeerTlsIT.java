@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that know each other by their certificates, or by a secret. */
+@Tag("slow")
 final class PeerTlsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -37,7 +38,6 @@ final class PeerTlsIT {
   }
 
   @Test
-  @Tag("slow")
   void nodeIsLetInAsSoonAsItsCertificateIsSignedByTheNodesAuthority() throws Exception {
     cluster =
         LocalCluster.start(

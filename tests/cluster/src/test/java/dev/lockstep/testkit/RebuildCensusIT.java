@@ -19,10 +19,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node has taken for one rebuild after another it has given back when they are over. */
+@Tag("slow")
 final class RebuildCensusIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Path DESCRIPTORS = Path.of("/proc/self/fd");

@@ -25,10 +25,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that begins with a file, and who has a say in it. */
+@Tag("slow")
 final class RestoredClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String CLUSTER = "restored";

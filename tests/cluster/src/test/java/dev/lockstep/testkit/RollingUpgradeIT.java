@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes of this version, of which one after the other becomes one of the next version. */
+@Tag("slow")
 final class RollingUpgradeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int OLD = Command.FORMAT_VERSION;

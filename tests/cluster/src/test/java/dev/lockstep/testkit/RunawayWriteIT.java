@@ -18,12 +18,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Writes that would keep every node busy for hours if the log had them. Only their author notices.
  */
+@Tag("slow")
 final class RunawayWriteIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

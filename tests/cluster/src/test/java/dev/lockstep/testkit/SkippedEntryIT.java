@@ -10,10 +10,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator has a node skip entries of the log. */
+@Tag("slow")
 final class SkippedEntryIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int SKIPPED = 12;

@@ -11,11 +11,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who takes over the leadership while one follower has the whole log, but has not applied it. */
+@Tag("slow")
 final class SuccessorIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

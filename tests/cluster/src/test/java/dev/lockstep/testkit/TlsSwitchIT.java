@@ -12,10 +12,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application that runs on while its cluster begins or ends to speak TLS. */
+@Tag("slow")
 final class TlsSwitchIT {
   @TempDir private Path directory;
   private final TestAuthority authority = new TestAuthority("node");

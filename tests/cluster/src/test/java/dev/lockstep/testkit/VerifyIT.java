@@ -13,10 +13,12 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command {@code lockstep verify}, in a process of its own, while writers go on. */
+@Tag("slow")
 final class VerifyIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A write that no member can apply fails for its author alone. */
 @Timeout(600)
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 final class VoidedWriteIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -78,7 +79,6 @@ final class VoidedWriteIT {
   }
 
   @Test
-  @Tag("slow")
   void vacuumWithoutTemporaryRoomFails() throws Exception {
     Path temporary = directory.resolve("temporary");
     try (SmallDisk disk = SmallDisk.mount(temporary, 1);

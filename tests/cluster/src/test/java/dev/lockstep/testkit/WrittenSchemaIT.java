@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The written texts of definitions are replicated with their DDL, and have no other effect. */
+@Tag("slow")
 final class WrittenSchemaIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String SALE =

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code examples/build.sh} with a stand-in for Maven that ends when its input does. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 final class BuildScriptIT {
   private final List<Process> scripts = new ArrayList<>();
 

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console of three nodes with users. The browser's steps are in {@code src/test/console}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 final class ConsoleIT {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final String PASSWORD = "correct-horse-battery";
@@ -109,14 +110,12 @@ final class ConsoleIT {
   }
 
   @Test
-  @Tag("slow")
   void computationsOfThePagesAreRight() throws Exception {
     findProgram("console-tools");
     runScript("data.test.js", "");
   }
 
   @Test
-  @Tag("slow")
   void everyPageWorksInChromium() throws Exception {
     String chromium = findBrowser();
     try (Connection waiter = connect("the waiter");
@@ -201,7 +200,6 @@ final class ConsoleIT {
 
   @Test
   @Order(Integer.MAX_VALUE - 1)
-  @Tag("slow")
   void selectorSwitchesBetweenDatabases() throws Exception {
     String chromium = findBrowser();
     try (Connection connection = connect("setup")) {
@@ -213,7 +211,6 @@ final class ConsoleIT {
 
   @Test
   @Order(Integer.MAX_VALUE)
-  @Tag("slow")
   void loginAndClusterPageWorkWithoutALeader() throws Exception {
     String chromium = findBrowser();
     cluster.kill("n1");

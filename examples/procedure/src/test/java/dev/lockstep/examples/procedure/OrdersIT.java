@@ -6,9 +6,11 @@ import dev.lockstep.testkit.junit.LockstepExtension;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("slow")
 final class OrdersIT {
   @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 

@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 
 /** The proof must notice what it is there to notice: shown on plain SQLite files. */
+@Tag("slow")
 final class ProofIT {
   private static final int ORDERS = 20;
 

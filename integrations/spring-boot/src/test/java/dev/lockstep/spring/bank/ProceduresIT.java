@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -30,6 +31,7 @@ import org.springframework.jdbc.core.simple.SimpleJdbcCall;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Spring and JPA call the routines that a Flyway migration has created. */
+@Tag("slow")
 final class ProceduresIT {
   @TempDir private static Path directory;
   private static LocalCluster node;

@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The application of SPRING-BOOT.md compiles, and prints what the page says. */
+@Tag("slow")
 final class ManualApplicationIT {
   @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 

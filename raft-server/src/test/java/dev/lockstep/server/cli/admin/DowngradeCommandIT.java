@@ -11,9 +11,11 @@ import dev.lockstep.server.node.TestNodes;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class DowngradeCommandIT {
   private Path data;
 

@@ -23,10 +23,12 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees of the members, and what is refused. */
+@Tag("slow")
 final class MemberCommandIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

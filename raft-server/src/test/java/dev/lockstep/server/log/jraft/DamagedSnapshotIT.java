@@ -21,12 +21,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member with a good state replaces its damaged snapshot, even if nobody writes. */
 @Timeout(600)
+@Tag("slow")
 final class DamagedSnapshotIT {
   @TempDir Path root;
   private LogCluster cluster;

@@ -9,9 +9,11 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import jdk.jfr.consumer.RecordingStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine leaves the JVM the signal with which it samples threads. */
+@Tag("slow")
 final class FlightRecorderIT {
   @Test
   void javaCodeIsSampledAfterTheEngineWasLoaded() throws Exception {

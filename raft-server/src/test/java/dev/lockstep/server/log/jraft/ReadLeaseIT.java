@@ -13,11 +13,13 @@ import dev.lockstep.server.log.jraft.internals.RaftNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
+@Tag("slow")
 final class ReadLeaseIT {
   @TempDir Path root;
 

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class WaitingPortIT {
   private static final int PATIENCE_MILLIS = 60_000;
   private static final Member LEADER = new Member("n2", "db2", 7410, 7400);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Calls and plain statements stay strictly serializable, and are applied once, while routines are
  * replaced and leaders killed. {@code -Dlockstep.history.rounds=N} makes it longer.
  */
+@Tag("slow")
 final class CallHistoryIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands, the metrics and the health checks see the trouble of a further database. */
+@Tag("slow")
 final class ClusterHealthIT {
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<String, NodeConfig> configs = new HashMap<>();

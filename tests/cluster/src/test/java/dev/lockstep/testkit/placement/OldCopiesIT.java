@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies with writes that the other nodes lack serve nobody, and are kept and reported. */
+@Tag("slow")
 final class OldCopiesIT {
   private static final String TABLE = "CREATE TABLE t (v TEXT); INSERT INTO t VALUES ('both')";
   private static final String MAY_HOLD = "may hold acknowledged writes";
@@ -61,7 +62,6 @@ final class OldCopiesIT {
   }
 
   @Test
-  @Tag("slow")
   void oldMajorityStopsServingWhenItMeetsTheRecoveredNode() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       String first = in(cluster.jdbcUrl(), "shop");
@@ -104,7 +104,6 @@ final class OldCopiesIT {
   }
 
   @Test
-  @Tag("slow")
   void writesThatARestoredDirectoryHasCostAreKeptAndReported() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       String url = in(cluster.jdbcUrl(), "shop");

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Databases follow the nodes that come and go. */
+@Tag("slow")
 final class PlacementIT {
   @TempDir Path directory;
 
@@ -59,7 +60,6 @@ final class PlacementIT {
   }
 
   @Test
-  @Tag("slow")
   void returningNodeReplacesLostCopyAndDeletesDroppedOne() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       String first = in(cluster.jdbcUrl(), "shop");
@@ -87,7 +87,6 @@ final class PlacementIT {
   }
 
   @Test
-  @Tag("slow")
   void creationOutlivesTheLeaderThatBeganIt() throws Exception {
     ExecutorService client = Executors.newSingleThreadExecutor();
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
@@ -114,7 +113,6 @@ final class PlacementIT {
   }
 
   @Test
-  @Tag("slow")
   void copyOnDeadNodeIsReplacedUnlessItsNodesWereNamed() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 4)) {
       String first = in(cluster.jdbcUrl(), "shop");

@@ -11,10 +11,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A connection does not outlive its advisory locks. It is in this package to shorten the lease. */
+@Tag("slow")
 final class LostAdvisoryLockIT {
   @RegisterExtension
   static final LockstepExtension NODE = LockstepExtension.oneNode().inStandardMode();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares JDBC's metadata with a record of pgjdbc's. {@code -Drenew=true} writes the record. */
+@Tag("slow")
 final class PostgresMetaDataIT {
   private static final Path RECORD = Path.of("src/test/resources/postgres/metadata.txt");
 
@@ -30,7 +31,6 @@ final class PostgresMetaDataIT {
   }
 
   @Test
-  @Tag("slow")
   void recordIsTheAnswerOfPgjdbc(@TempDir Path data) throws Exception {
     try (PostgresServer server = PostgresServer.start(data);
         Connection connection = server.connect()) {

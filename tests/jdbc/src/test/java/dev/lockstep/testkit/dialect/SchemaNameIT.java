@@ -15,10 +15,12 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A schema of a migration's own, which is another name for {@code public}. */
+@Tag("slow")
 final class SchemaNameIT {
   private static final String DIALECT = "?dialect=postgresql&failoverTimeout=5m";
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sessions with different time zones, and without one, on one database. The scripts {@code
  * time-zones*.sql} compare a single session with PostgreSQL.
  */
+@Tag("slow")
 final class TimeZonesIT {
   private static LocalCluster node;
   private static Connection plain;

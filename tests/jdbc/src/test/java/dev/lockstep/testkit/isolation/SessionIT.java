@@ -29,12 +29,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What transactions, pools and failovers do to settings and advisory locks. */
+@Tag("slow")
 final class SessionIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String POSTGRESQL = "&dialect=postgresql";

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ALTER DATABASE SET auto_analyze}, and what the leader does while it is on. */
+@Tag("slow")
 final class AutoAnalyzeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String STATISTICS = "SELECT group_concat(stat) FROM sqlite_stat1";
@@ -84,7 +85,6 @@ final class AutoAnalyzeIT {
   }
 
   @Test
-  @Tag("slow")
   void allNodesGetStatisticsAndTheNextLeaderKeepsThemCurrent() throws Exception {
     start(3);
     execute("CREATE TABLE t (a, b); CREATE INDEX by_b ON t (b); CREATE INDEX by_a ON t (a)");

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An instant keeps its local day in the standard mode. The expected values are PostgreSQL's. */
+@Tag("slow")
 final class BoundDaysIT {
   private static final String DAY = "1990-05-17";
   private static final TimeZone HOME = TimeZone.getDefault();

@@ -21,10 +21,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a node runs calls: through the log or on a snapshot, with fuel, and in transactions. */
+@Tag("slow")
 final class CallExecutionIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

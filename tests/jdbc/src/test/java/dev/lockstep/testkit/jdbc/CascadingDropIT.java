@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A DROP TABLE that would change other tables, as a JDBC client sees it. */
+@Tag("slow")
 final class CascadingDropIT extends FreshNodeFixture {
   private static final String STANDARD = "ALTER DATABASE SET sql_mode = standard";
   private static final String TABLES =

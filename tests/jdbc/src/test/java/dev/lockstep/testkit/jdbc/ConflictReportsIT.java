@@ -15,10 +15,12 @@ import java.util.concurrent.FutureTask;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a 40001 and {@code lockstep.statements} say about contention. */
+@Tag("slow")
 final class ConflictReportsIT {
   @RegisterExtension
   static final LockstepExtension NODE = LockstepExtension.oneNode().inStandardMode();

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the four levels of consistency show at a follower that is behind: each shows what the next
  * weaker one does not. All of it in autocommit mode and in read-only transactions.
  */
+@Tag("slow")
 final class ConsistencyIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -195,7 +196,6 @@ final class ConsistencyIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("slow")
   void sessionLeavesANodeThatDoesNotCatchUp(boolean inTransactions) throws Exception {
     try (Connection reader = reader(behind, "session", inTransactions)) {
       cluster.partition(behind);
@@ -257,7 +257,6 @@ final class ConsistencyIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("slow")
   void linearizableLeavesANodeThatIsCutOff(boolean inTransactions) throws Exception {
     try (Connection reader = reader(behind, "linearizable", inTransactions)) {
       cluster.partition(behind);
@@ -269,7 +268,6 @@ final class ConsistencyIT {
   /** The node that served is killed, and the one that is left to serve is behind it. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("slow")
   void sessionNeverGoesBackWhenItsNodeIsKilled(boolean inTransactions) throws Exception {
     try (Connection reader = readerWithOneNodeBehind("session", inTransactions)) {
       cluster.kill(other);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * JDBCExecutionContext, GenericMetaModel, SQLiteMetaModel, SQLiteUtils). Columns are read by name,
  * as it does.
  */
+@Tag("slow")
 final class DBeaverSqliteModelIT {
   private static final Path MUSIC_SHOP =
       Path.of("../../examples/shop/src/main/resources/db/migration/V1__tables.sql");

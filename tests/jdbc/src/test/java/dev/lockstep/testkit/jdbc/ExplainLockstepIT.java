@@ -17,10 +17,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** EXPLAIN LOCKSTEP, as applications and tools use it. */
+@Tag("slow")
 final class ExplainLockstepIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -22,10 +22,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The types of columns that are expressions, and of parameters, as applications see them. */
+@Tag("slow")
 final class ExpressionTypesIT {
   private static final String REPORT =
       "SELECT count(*) AS n, sum(amount) AS s, max(due) AS d, avg(amount) AS a, min(name) AS m,"

@@ -10,10 +10,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SQL for which SQLite reports what looks like a fault of the node. */
+@Tag("slow")
 final class FalseFaultsIT {
   private LocalCluster cluster;
   private Clients clients;

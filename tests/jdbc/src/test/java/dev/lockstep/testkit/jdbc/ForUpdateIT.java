@@ -22,12 +22,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** SELECT … FOR UPDATE as queues, schedulers and JPA use it. */
+@Tag("slow")
 final class ForUpdateIT {
   private static final int JOBS = 60;
   private static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -7,9 +7,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Names and values that SQLite makes up, and that no replica may store. */
+@Tag("slow")
 final class InventedValuesIT extends FreshNodeFixture {
   private static final String SIX_IDS = "SELECT * FROM t a, t b, t c, t d, t e, t f";
 

@@ -9,12 +9,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The driver tries a late PRAGMA on a copy of the transaction, whose conflict must leave no trace.
  */
+@Tag("slow")
 final class LateForeignKeysOffIT {
   @Test
   void savepointSurvivesTheRefusal(@TempDir Path directory) throws Exception {

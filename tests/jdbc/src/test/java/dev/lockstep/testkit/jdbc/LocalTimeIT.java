@@ -15,10 +15,12 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code localtime} is the time of the connection's zone, whatever runs the statement where. */
+@Tag("slow")
 final class LocalTimeIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   @TempDir static Path directory;

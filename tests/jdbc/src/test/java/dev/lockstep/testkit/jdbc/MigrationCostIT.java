@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Counts the pages that a whole node reads and writes for a migration, as the kernel sees them. */
 @Isolated
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 final class MigrationCostIT {
   private static final int PAGE_BYTES = 4096;
 

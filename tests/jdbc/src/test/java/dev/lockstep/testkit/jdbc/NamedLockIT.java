@@ -23,10 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Named locks, and what programs do that bring their own locks, on three real nodes. */
+@Tag("slow")
 final class NamedLockIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Linearizable reads at a node that has committed writes in hand and does not get them applied. */
+@Tag("slow")
 final class ReadsBesideWritesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -164,7 +165,6 @@ final class ReadsBesideWritesIT {
   }
 
   @Test
-  @Tag("slow")
   void writeBehindLongOneStaysOutOfTheLogSoThatItsTableCanBeRead() throws Exception {
     try (Connection second = DriverManager.getConnection(cluster.jdbcUrl(leader));
         Statement statement = second.createStatement()) {
@@ -209,7 +209,6 @@ final class ReadsBesideWritesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {SLOW_WRITE, "UPDATE large SET n = 2", "CREATE INDEX i ON audit (n)"})
-  @Tag("slow")
   void readOfFeedWaitsForWriteToFedTable(String write) throws Exception {
     stall(follower);
     write(write);

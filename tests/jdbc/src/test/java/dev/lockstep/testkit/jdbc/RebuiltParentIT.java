@@ -15,10 +15,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A table that others refer to is rebuilt as SQLite's manual tells, and keeps its children. */
+@Tag("slow")
 final class RebuiltParentIT {
   private static final String REBUILD =
       "CREATE TABLE newer(id INTEGER PRIMARY KEY, name TEXT NOT NULL);"

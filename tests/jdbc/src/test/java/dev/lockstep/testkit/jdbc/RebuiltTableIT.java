@@ -20,10 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Values stand under the names of the state that they are of, also while a table is rebuilt. */
+@Tag("slow")
 final class RebuiltTableIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String READ = "SELECT * FROM product";

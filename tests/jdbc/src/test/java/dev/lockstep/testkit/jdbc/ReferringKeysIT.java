@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the standard mode, NULL draws no number into a primary key that refers to another table. */
+@Tag("slow")
 final class ReferringKeysIT {
   private static final String PAYOUT =
       "CREATE TABLE payout (id INTEGER PRIMARY KEY REFERENCES vendor, iban TEXT)";

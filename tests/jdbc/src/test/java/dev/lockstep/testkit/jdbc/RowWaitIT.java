@@ -15,10 +15,12 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A transaction whose first statement waits for a locked row. */
+@Tag("slow")
 final class RowWaitIT {
   @TempDir static Path directory;
   private static LocalCluster cluster;

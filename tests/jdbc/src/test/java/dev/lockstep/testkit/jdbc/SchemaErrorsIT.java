@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a transaction learns of the schema by an error holds at its commit, like what it reads. */
+@Tag("slow")
 final class SchemaErrorsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -163,7 +164,6 @@ final class SchemaErrorsIT {
   }
 
   @Test
-  @Tag("slow")
   void aBatchWithDefinitionsMayBeLongerThanAScript() throws SQLException {
     String[] entries = new String[10_002];
     Arrays.fill(entries, "INSERT INTO log VALUES (1)");

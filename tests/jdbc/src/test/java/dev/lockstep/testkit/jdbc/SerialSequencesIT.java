@@ -18,10 +18,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sequence of a serial key and {@code currval()}, with several clients on three nodes. */
+@Tag("slow")
 final class SerialSequencesIT {
   private static final String NEXT = "SELECT nextval('parent_id_seq')";
   private static final String INSERT = "INSERT INTO parent (n) VALUES (0) RETURNING id";

@@ -13,10 +13,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A call that the driver turns into several requests behaves like a single one. */
+@Tag("slow")
 final class SplitRequestsIT {
   private LocalCluster cluster;
   private Clients clients;

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Legal SQL after which SQLite could report a healthy file as corrupt. */
+@Tag("slow")
 final class StaleIndexIT extends FreshNodeFixture {
   private static final String INDEXED = " WHERE json_array(a) = '[[1]]'";
 

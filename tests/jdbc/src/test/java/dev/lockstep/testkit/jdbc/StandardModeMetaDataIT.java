@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What tools are told of the comments, constraints and types of the standard mode. */
+@Tag("slow")
 final class StandardModeMetaDataIT {
   @RegisterExtension
   static final LockstepExtension NODE = LockstepExtension.oneNode().inStandardMode().keepingData();

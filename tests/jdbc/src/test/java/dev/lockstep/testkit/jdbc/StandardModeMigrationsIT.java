@@ -3,11 +3,13 @@ package dev.lockstep.testkit.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.PreparedStatement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same migrations in the standard mode, where they must also renew the checks of types. */
+@Tag("slow")
 final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
   @Override
   String urlOptions() {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Large results: what they take of client and node while they are read, and what is left then. */
+@Tag("slow")
 final class StreamingIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int CURSOR_IDLE_MILLIS = 4_000;
@@ -144,7 +145,6 @@ final class StreamingIT {
   }
 
   @Test
-  @Tag("slow")
   void aResultOfMillionsOfRowsTakesTheMemoryOfOneBatch() throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setFetchSize(1_000);
@@ -211,7 +211,6 @@ final class StreamingIT {
   }
 
   @Test
-  @Tag("slow")
   void aResultWithoutEndIsStreamedAndItsTransactionWritesWhenItIsClosed() throws SQLException {
     await().atMost(PATIENCE).until(() -> ofLeader("format.agreed") == Command.FORMAT_VERSION);
     connection.setAutoCommit(false);

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The schema {@code lockstep} as applications and tools see it. */
+@Tag("slow")
 final class SystemTablesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -423,7 +424,6 @@ final class SystemTablesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"autocommit", "writing", "read only", "closed early", "failing"})
-  @Tag("slow")
   void nothingIsLeft(String how) throws Exception {
     String rows =
         "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 20000)"

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class TemporaryTablesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String OBJECTS =
@@ -82,7 +83,6 @@ final class TemporaryTablesIT {
 
   @ParameterizedTest(name = "standard mode: {0}")
   @ValueSource(booleans = {false, true})
-  @Tag("slow")
   void otherTransactionsSurviveThem(boolean standard) throws Exception {
     start(1, standard);
     run(alice, "INSERT INTO kept VALUES (1)");
@@ -101,7 +101,6 @@ final class TemporaryTablesIT {
   }
 
   @Test
-  @Tag("slow")
   void queryTakesParametersInSqlitesMode() throws Exception {
     start(1, false);
     run(alice, "INSERT INTO kept VALUES (1), (2)");
@@ -125,7 +124,6 @@ final class TemporaryTablesIT {
   }
 
   @Test
-  @Tag("slow")
   void transactionKeepsThemAtTheNextLeader() throws Exception {
     start(3, true);
     run(

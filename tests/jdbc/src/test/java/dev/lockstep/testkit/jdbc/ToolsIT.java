@@ -25,11 +25,13 @@ import java.util.regex.Pattern;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sqlline.SqlLine;
 
 /** Tools that run without windows, on three nodes: what they show of the music shop. */
+@Tag("slow")
 final class ToolsIT {
   private static final Path MUSIC_SHOP =
       Path.of("../../examples/shop/src/main/resources/db/migration/V1__tables.sql");

@@ -16,10 +16,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node's settings of transactions, as clients meet them. */
+@Tag("slow")
 final class TransactionSettingsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -15,12 +15,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a translation holds as a constant is certified like a row that its query has read. */
+@Tag("slow")
 final class TranslationBesideDefinitionIT {
   private static final String GROSS =
       "CREATE OR REPLACE FUNCTION gross(n int) RETURNS int LANGUAGE sql RETURN ";

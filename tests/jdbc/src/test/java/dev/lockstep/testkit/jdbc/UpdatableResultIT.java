@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results that are changed, on a real node. */
+@Tag("slow")
 final class UpdatableResultIT {
   @TempDir static Path directory;
 
@@ -339,7 +340,6 @@ final class UpdatableResultIT {
   }
 
   @Test
-  @Tag("slow")
   void aRowMayHaveManyColumns() throws SQLException {
     StringBuilder columns = new StringBuilder("id INTEGER PRIMARY KEY");
     for (int i = 1; i < 1_500; i++) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Queries with a WAIT clause, and {@link LiveQuery}, at one node with few workers and readers. */
+@Tag("slow")
 final class WaitIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String ANY_JOB = "SELECT id FROM job WAIT 1 HOUR";

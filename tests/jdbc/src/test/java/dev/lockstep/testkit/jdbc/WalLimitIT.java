@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No reader keeps the WAL from being reset once it has reached its limit. */
+@Tag("slow")
 final class WalLimitIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final int LIMIT_MIB = 64;
@@ -88,7 +89,6 @@ final class WalLimitIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Tag("slow")
   void runningQueryEnds(boolean autoCommit) throws Exception {
     reader.connection().setAutoCommit(autoCommit);
     CompletableFuture<Void> query =
@@ -108,7 +108,6 @@ final class WalLimitIT {
   }
 
   @Test
-  @Tag("slow")
   void writingTransactionGoesOnWithANewSnapshot() throws Exception {
     reader.connection().setAutoCommit(false);
     reader.query("SELECT * FROM t");

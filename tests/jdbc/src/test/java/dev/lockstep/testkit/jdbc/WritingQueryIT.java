@@ -15,12 +15,14 @@ import java.sql.Types;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A query that calls a function that writes is a write, whatever its first word is. */
+@Tag("slow")
 final class WritingQueryIT {
   @RegisterExtension
   static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().inStandardMode();

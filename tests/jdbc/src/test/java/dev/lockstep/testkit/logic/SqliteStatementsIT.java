@@ -13,10 +13,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Statements of all of SQLite's syntax diagrams, through three nodes and on plain SQLite. */
+@Tag("slow")
 final class SqliteStatementsIT {
   private static final String REFUSED = "refused ";
 

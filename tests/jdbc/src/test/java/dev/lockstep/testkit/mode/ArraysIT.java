@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.util.PGobject;
 
 /** Arrays and PostgreSQL's other types in JDBC. The script {@code arrays.sql} covers their SQL. */
+@Tag("slow")
 final class ArraysIT {
   private static LocalCluster cluster;
   private static TypedSession sql;

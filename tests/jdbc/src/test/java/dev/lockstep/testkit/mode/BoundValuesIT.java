@@ -15,12 +15,14 @@ import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bound values of the standard mode, where the script {@code parameters.sql} cannot show them. */
+@Tag("slow")
 final class BoundValuesIT {
   private static final String OPTIONS =
       "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";

@@ -11,10 +11,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another client's DDL outdates what the standard mode has translated for a transaction. */
+@Tag("slow")
 final class ChangedTypeIT {
   private static final String NARROW = "ALTER TABLE t ALTER COLUMN v TYPE DECIMAL(10,1)";
   private static final String WIDEN = "ALTER TABLE t ALTER COLUMN v TYPE DECIMAL(10,4)";

@@ -10,10 +10,12 @@ import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An error names the violated constraint, in the words that libraries know from PostgreSQL. */
+@Tag("slow")
 final class ConstraintNamesIT {
   @RegisterExtension
   static final LockstepExtension NODE = LockstepExtension.oneNode().inStandardMode().keepingData();

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rights that PostgreSQL's definitions and sequence functions need. */
+@Tag("slow")
 final class DefinitionRightsIT {
   private static final String FORBIDDEN =
       """

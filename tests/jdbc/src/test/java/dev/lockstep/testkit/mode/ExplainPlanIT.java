@@ -10,10 +10,12 @@ import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** EXPLAIN shows a plan in the user's names, and recommends only indexes that help. */
+@Tag("slow")
 final class ExplainPlanIT {
   private static final String HINT = "Hint: This index would serve the statement: ";
 

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.time.Period;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the script for intervals cannot ask PostgreSQL, such as older columns. */
+@Tag("slow")
 final class IntervalsIT {
   private static LocalCluster cluster;
   private static TypedSession sql;

@@ -8,10 +8,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the scripts for JSON, BYTEA and CITEXT cannot ask PostgreSQL, such as older columns. */
+@Tag("slow")
 final class JsonAndBytesIT {
   private static LocalCluster cluster;
   private static TypedSession sql;

@@ -24,10 +24,12 @@ import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Databases that begin in SQLite's mode, and get into the standard mode. */
+@Tag("slow")
 final class ModeSwitchIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";

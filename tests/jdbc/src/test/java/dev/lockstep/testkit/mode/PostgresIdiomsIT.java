@@ -13,10 +13,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SQL that SQLite would misread has PostgreSQL's meaning in the standard mode, or is refused. */
+@Tag("slow")
 final class PostgresIdiomsIT {
   private static LocalCluster cluster;
   private static TypedSession sql;

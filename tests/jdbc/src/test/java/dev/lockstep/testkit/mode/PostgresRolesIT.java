@@ -8,10 +8,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL's statements on roles never give more access than they say. */
+@Tag("slow")
 final class PostgresRolesIT {
   @TempDir static Path directory;
   private static LocalCluster cluster;

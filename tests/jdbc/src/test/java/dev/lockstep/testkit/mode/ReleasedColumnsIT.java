@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts on a data directory in which 0.2.0, in the standard mode, has filled {@code old (id SERIAL
  * PRIMARY KEY, d JSONB, j JSON, b BYTEA, c CITEXT, t TEXT[], m mood)}.
  */
+@Tag("slow")
 final class ReleasedColumnsIT {
   private static final String ROWS =
       "SELECT quote(d), quote(j), quote(b), quote(c), quote(t), quote(m) FROM old ORDER BY id";

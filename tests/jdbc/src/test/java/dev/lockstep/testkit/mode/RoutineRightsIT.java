@@ -6,10 +6,12 @@ import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may define and call routines, and when their definitions take effect. */
+@Tag("slow")
 final class RoutineRightsIT {
   private static final String SCHEMA =
       """

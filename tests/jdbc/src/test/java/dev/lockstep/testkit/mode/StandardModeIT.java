@@ -12,12 +12,14 @@ import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Definitions, parameters and results in the standard mode, through the driver. */
+@Tag("slow")
 final class StandardModeIT {
   @RegisterExtension
   static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().inStandardMode();

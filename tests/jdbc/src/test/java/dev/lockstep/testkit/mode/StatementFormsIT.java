@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.time.LocalDate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL's forms with parameters, and beside SQLite's own spellings. */
+@Tag("slow")
 final class StatementFormsIT {
   private static LocalCluster cluster;
   private static TypedSession sql;

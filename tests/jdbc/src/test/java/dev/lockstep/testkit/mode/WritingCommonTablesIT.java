@@ -15,10 +15,12 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Common tables that change rows, beyond the answers that the SQL scripts compare. */
+@Tag("slow")
 final class WritingCommonTablesIT {
   @RegisterExtension
   static final LockstepExtension CLUSTER = LockstepExtension.threeNodes().inStandardMode();

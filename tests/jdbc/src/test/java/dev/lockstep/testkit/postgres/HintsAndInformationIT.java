@@ -15,10 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the scripts cannot show: JDBC's methods, rights and large schemas. */
+@Tag("slow")
 final class HintsAndInformationIT {
   @TempDir private Path directory;
   private LocalCluster node;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rules through the driver: batches, row locks, a change of leader, and PostgreSQL's rows. */
+@Tag("slow")
 final class RewriteRulesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -125,7 +126,6 @@ final class RewriteRulesIT {
 
   /** Takes the properties of {@link RewriteRulesPropertyTest}. */
   @Test
-  @Tag("slow")
   void generatedStatementsGiveTheRowsOfPostgres(@TempDir Path data) throws Exception {
     long seed = Long.getLong("lockstep.rewrite.seed", 2);
     Cases cases = new Cases(seed);

@@ -9,10 +9,12 @@ import jakarta.persistence.Id;
 import java.util.List;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Hibernate finds its tables in a cluster whose metadata lists several catalogs. */
+@Tag("slow")
 final class HibernateFurtherDatabaseIT {
   @RegisterExtension
   static final LockstepExtension NODE =

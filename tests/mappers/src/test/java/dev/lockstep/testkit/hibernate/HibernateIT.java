@@ -28,10 +28,12 @@ import org.hibernate.Session;
 import org.hibernate.Version;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.exception.ConstraintViolationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Entities, transactions and locks. */
 @HibernateOnNodes.ThreeNodes
+@Tag("slow")
 final class HibernateIT extends HibernateOnNodes {
   @Test
   void theVersionIsTheOneThatIsMeant() {

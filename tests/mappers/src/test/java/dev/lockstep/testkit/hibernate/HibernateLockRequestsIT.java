@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each way to ask for a pessimistic lock takes the lock, and obeys its timeout. */
 @Tag("hibernate")
+@Tag("slow")
 final class HibernateLockRequestsIT {
   private static final String TIMEOUT = "jakarta.persistence.lock.timeout";
 

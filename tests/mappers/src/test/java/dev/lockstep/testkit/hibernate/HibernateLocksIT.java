@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pessimistic locks of JPA keep others waiting. */
+@Tag("slow")
 final class HibernateLocksIT extends HibernateOnNodes {
   private static final String FREE = "select a from Account a where a.ordinal = 0 order by a.id";
 

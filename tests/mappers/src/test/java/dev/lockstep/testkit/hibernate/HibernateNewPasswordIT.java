@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A pool's open connections outlast a new password, although they can open no side connection. */
 @Tag("hibernate")
+@Tag("slow")
 final class HibernateNewPasswordIT {
   @Entity(name = "Memo")
   static class Memo {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Entities with arrays, enum types and JSONB, as programs for PostgreSQL have them. */
 @Tag("hibernate")
+@Tag("slow")
 class HibernatePostgresTypesIT {
   @TempDir private static Path directory;
   private static LocalCluster node;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hbm2ddl.auto} on tables that SQL has created, in the standard mode. */
 @Tag("hibernate")
+@Tag("slow")
 final class HibernateSchemaIT {
   @TempDir private static Path directory;
   @AutoClose private static LocalCluster node;

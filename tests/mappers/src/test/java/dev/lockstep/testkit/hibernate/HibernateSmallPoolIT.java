@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Hibernate draws ids without a second connection from the pool. */
 @Tag("hibernate")
+@Tag("slow")
 final class HibernateSmallPoolIT {
   @RegisterExtension
   static final LockstepExtension NODE =

@@ -9,11 +9,13 @@ import java.math.BigDecimal;
 import java.util.UUID;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hibernate in the standard mode: the date functions once more, and money and UUIDs. */
+@Tag("slow")
 final class HibernateStandardModeIT extends HibernateDatesIT {
   private static final UUID ID = UUID.fromString("7c9e6679-7425-40de-944b-e07fc1f90ae7");
 

@@ -14,9 +14,11 @@ import org.hibernate.SessionFactory;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.exception.ConstraintViolationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code hibernate.hbm2ddl.auto} does with tables that are there. */
+@Tag("slow")
 final class HibernateUpdateIT extends HibernateOnNodes {
   /** An entity as it was. */
   @Entity(name = "Bill")

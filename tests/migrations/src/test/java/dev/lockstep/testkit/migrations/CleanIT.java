@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Each tool empties any database, in both SQL modes. {@code -Dlockstep.clean.cases=N} generates
  * more schemas, and {@code -Dlockstep.clean.seed=N} starts with the schema that a failure names.
  */
+@Tag("slow")
 final class CleanIT {
   private static final int CASES = Integer.getInteger("lockstep.clean.cases", 8);
 
@@ -67,7 +68,6 @@ final class CleanIT {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("slow")
   void generatedSchemasAreDropped(Tool tool) {
     long seed = Long.getLong("lockstep.clean.seed", new Random().nextLong());
     for (int i = 0; i < CASES; i++) {

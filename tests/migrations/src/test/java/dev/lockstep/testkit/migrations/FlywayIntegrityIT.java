@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrations are atomic, leave no new orphans, and leave foreign keys on. */
 @Tag("flyway")
+@Tag("slow")
 final class FlywayIntegrityIT {
   private static final String OFF = "PRAGMA foreign_keys = OFF;\n";
   private static final String ON = "PRAGMA foreign_keys = ON;\n";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Flyway's setting {@code schemas} with another name than {@code public}. */
 @Tag("flyway")
+@Tag("slow")
 final class FlywaySchemasIT {
   @Test
   void cleansASchemaOfItsOwnButNoOtherApplication(@TempDir Path data, @TempDir Path scripts)

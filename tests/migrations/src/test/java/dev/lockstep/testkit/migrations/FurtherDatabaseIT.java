@@ -10,11 +10,13 @@ import liquibase.Liquibase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools find their tables in a cluster whose metadata lists several catalogs. */
+@Tag("slow")
 final class FurtherDatabaseIT {
   @RegisterExtension
   static final LockstepExtension NODE =

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the Liquibase extension does that has no counterpart on PostgreSQL. */
 @Tag("liquibase")
+@Tag("slow")
 final class LiquibaseExtensionIT {
   @TempDir private static Path directory;
   private static LocalCluster node;

@@ -64,6 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Liquibase with Lockstep's extension on three real nodes. */
 @Tag("liquibase")
+@Tag("slow")
 final class LiquibaseIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final List<String> CHANGE_SETS = List.of("tables", "city", "rows");
@@ -269,7 +270,6 @@ final class LiquibaseIT {
 
   /** As when the processes of an application are deployed together, on a fresh database. */
   @Test
-  @Tag("slow")
   @Tag("default-version-only")
   void severalThatStartTogetherApplyEachChangeSetOnce() throws Exception {
     List<Process> programs = new ArrayList<>();
