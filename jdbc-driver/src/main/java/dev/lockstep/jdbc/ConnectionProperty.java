@@ -266,13 +266,15 @@ final class ConnectionProperty<T> {
           text("a name"),
           "For an embedded node: the database to use. Empty: the first one.");
 
-  /** Whether the dialect is PostgreSQL's. */
-  static final ConnectionProperty<Boolean> DIALECT =
+  static final ConnectionProperty<Dialect> DIALECT =
       new ConnectionProperty<>(
           Dialects.PROPERTY,
           "lockstep",
-          choice(Map.entry("lockstep", false), Map.entry(Dialects.POSTGRESQL, true)),
-          "postgresql: the connection behaves as one of pgjdbc to PostgreSQL 15. Changes the"
+          choice(
+              Map.entry("lockstep", Dialect.LOCKSTEP),
+              Map.entry(Dialects.POSTGRESQL, Dialect.POSTGRESQL),
+              Map.entry("postgresql15", Dialect.POSTGRESQL_15)),
+          "postgresql15: the connection behaves as one of pgjdbc to PostgreSQL 15. Changes the"
               + " defaults of sqlMode, isolation, requireRollback and databaseProductName.");
 
   static final ConnectionProperty<String> DATABASE_PRODUCT_NAME =

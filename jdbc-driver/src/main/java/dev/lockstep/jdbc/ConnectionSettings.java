@@ -28,13 +28,19 @@ import java.util.Set;
 final class ConnectionSettings {
   private static final String MILLIS = "Millis";
 
-  /** The defaults that {@code dialect=postgresql} changes. */
+  /** The defaults that both dialects of PostgreSQL change. */
   private static final Map<ConnectionProperty<?>, String> POSTGRESQL_DEFAULTS =
       Map.ofEntries(
           Map.entry(ConnectionProperty.SQL_MODE, "standard"),
           Map.entry(ConnectionProperty.ISOLATION, "readCommitted"),
           Map.entry(ConnectionProperty.REQUIRE_ROLLBACK, "true"),
           Map.entry(ConnectionProperty.DATABASE_PRODUCT_NAME, "PostgreSQL"));
+
+  /**
+   * The further defaults of {@code dialect=postgresql15}, which would break programs that were
+   * written for {@code dialect=postgresql}.
+   */
+  private static final Map<ConnectionProperty<?>, String> POSTGRESQL_15_DEFAULTS = Map.of();
 
   private final String url;
   private final List<NodeAddress> nodes;
@@ -121,9 +127,13 @@ final class ConnectionSettings {
     }
   }
 
-  /** Whether the connection has {@code dialect=postgresql}. */
+  /** Whether the connection has one of the dialects of PostgreSQL. */
   boolean isPostgresql() {
-    return Boolean.TRUE.equals(values.get(ConnectionProperty.DIALECT.name()));
+    return dialect() != Dialect.LOCKSTEP;
+  }
+
+  private Dialect dialect() {
+    return (Dialect) values.getOrDefault(ConnectionProperty.DIALECT.name(), Dialect.LOCKSTEP);
   }
 
   /** Whether the application has given this property a value. */
@@ -137,18 +147,25 @@ final class ConnectionSettings {
     if (value != null) {
       return (T) value;
     }
-    return hasDefaultOfDialect(property) ? property.parse(text(property)) : property.defaultValue();
+    String ofDialect = defaultOfDialect(property);
+    return ofDialect == null ? property.defaultValue() : property.parse(ofDialect);
   }
 
-  private boolean hasDefaultOfDialect(ConnectionProperty<?> property) {
-    return isPostgresql() && POSTGRESQL_DEFAULTS.containsKey(property);
+  /** Returns null if the dialect does not change the property's default. */
+  private String defaultOfDialect(ConnectionProperty<?> property) {
+    return switch (dialect()) {
+      case LOCKSTEP -> null;
+      case POSTGRESQL -> POSTGRESQL_DEFAULTS.get(property);
+      case POSTGRESQL_15 ->
+          POSTGRESQL_15_DEFAULTS.getOrDefault(property, POSTGRESQL_DEFAULTS.get(property));
+    };
   }
 
   /** Returns the property's unparsed value, or its default if it was not set. */
   String text(ConnectionProperty<?> property) {
+    String ofDialect = defaultOfDialect(property);
     return texts.getOrDefault(
-        property.name(),
-        hasDefaultOfDialect(property) ? POSTGRESQL_DEFAULTS.get(property) : property.defaultText());
+        property.name(), ofDialect == null ? property.defaultText() : ofDialect);
   }
 
   /** Returns the schemas of pgjdbc's property {@code currentSchema}, or an empty text. */

@@ -30,6 +30,16 @@ final class PgjdbcPropertiesTest {
   }
 
   @Test
+  void postgresql15HasTheDefaultsOfPostgresqlAndGreetsAsIt() throws SQLException {
+    ConnectionSettings settings =
+        ConnectionUrl.parse("jdbc:lockstep://h/db?dialect=postgresql15", null);
+
+    assertThat(settings.get(ConnectionProperty.ISOLATION)).contains(Isolation.READ_COMMITTED);
+    assertThat(settings.text(ConnectionProperty.DATABASE_PRODUCT_NAME)).isEqualTo("PostgreSQL");
+    assertThat(settings.clientOptions(0).properties()).containsEntry("dialect", "postgresql");
+  }
+
+  @Test
   void urlMayNameTheDialectButNeverBelongsToPgjdbc() throws SQLException {
     String url = "jdbc:lockstep:postgresql://a,[::1]:7/db";
     Properties without = new Properties();
