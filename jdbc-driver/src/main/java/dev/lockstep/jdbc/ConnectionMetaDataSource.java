@@ -2,11 +2,14 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.metadata.MetaDataSource;
 import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 
 /** Adapts a connection to the interface that the database metadata needs. */
@@ -23,6 +26,16 @@ final class ConnectionMetaDataSource implements MetaDataSource {
   @Override
   public Connection connection() {
     return connection;
+  }
+
+  @Override
+  public PreparedStatement prepare(String sql) throws SQLException {
+    return new LockstepPreparedStatement(connection, sql, GeneratedKeys.NONE) {
+      @Override
+      boolean recoversFrom(SQLException error) {
+        return error instanceof SQLSyntaxErrorException;
+      }
+    };
   }
 
   @Override

@@ -184,6 +184,19 @@ final class ConnectionProperty<T> {
           "Whether everything fails with 25P02 after a 40001 until rollback(), as in PostgreSQL."
               + " Otherwise the next statement begins a new transaction.");
 
+  /** Whether a failed statement aborts its transaction. */
+  static final ConnectionProperty<Boolean> AUTOSAVE =
+      new ConnectionProperty<>(
+          "autosave",
+          "always",
+          // With conservative, pgjdbc survives only errors of its cached plans, which do not occur.
+          choice(
+              Map.entry("always", false),
+              Map.entry("never", true),
+              Map.entry("conservative", true)),
+          "never or conservative: after a failed statement, everything fails with 25P02 until a"
+              + " rollback, as in PostgreSQL. always: only that statement is undone.");
+
   static final ConnectionProperty<Integer> TRANSACTION_TIMEOUT =
       new ConnectionProperty<>(
           "transactionTimeout",
@@ -275,7 +288,8 @@ final class ConnectionProperty<T> {
               Map.entry(Dialects.POSTGRESQL, Dialect.POSTGRESQL),
               Map.entry("postgresql15", Dialect.POSTGRESQL_15)),
           "postgresql15: the connection behaves as one of pgjdbc to PostgreSQL 15. Changes the"
-              + " defaults of sqlMode, isolation, requireRollback and databaseProductName.");
+              + " defaults of sqlMode, isolation, requireRollback, databaseProductName and"
+              + " autosave. postgresql: the same, but autosave keeps its default.");
 
   static final ConnectionProperty<String> DATABASE_PRODUCT_NAME =
       new ConnectionProperty<>(
@@ -418,6 +432,7 @@ final class ConnectionProperty<T> {
           ISOLATION,
           TRANSACTION_MODE,
           REQUIRE_ROLLBACK,
+          AUTOSAVE,
           TRANSACTION_TIMEOUT,
           TRANSACTION_IDLE_TIMEOUT,
           TRANSACTION_TURN_TIMEOUT,

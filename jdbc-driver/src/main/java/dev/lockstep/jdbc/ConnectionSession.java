@@ -109,6 +109,10 @@ final class ConnectionSession {
     return beforeTransaction != null;
   }
 
+  boolean hasSavepoint() {
+    return !savepoints.isEmpty();
+  }
+
   /** Sets a checked value, or resets the setting if that is null. */
   void set(String name, String value, boolean isLocal, boolean inTransaction) throws SQLException {
     SettingScopes next = settings.with(name, value, isLocal);

@@ -40,7 +40,8 @@ final class ConnectionSettings {
    * The further defaults of {@code dialect=postgresql15}, which would break programs that were
    * written for {@code dialect=postgresql}.
    */
-  private static final Map<ConnectionProperty<?>, String> POSTGRESQL_15_DEFAULTS = Map.of();
+  private static final Map<ConnectionProperty<?>, String> POSTGRESQL_15_DEFAULTS =
+      Map.ofEntries(Map.entry(ConnectionProperty.AUTOSAVE, "never"));
 
   private final String url;
   private final List<NodeAddress> nodes;

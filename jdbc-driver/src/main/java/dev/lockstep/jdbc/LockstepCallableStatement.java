@@ -119,9 +119,7 @@ final class LockstepCallableStatement extends CallGetters {
       writeCall();
       return request.send();
     } catch (SQLException asProcedure) {
-      if (isFunction
-          || !hasForm(Form.ESCAPE)
-          || !WRONG_OBJECT_TYPE.equals(asProcedure.getSQLState())) {
+      if (!mayBeFunction(asProcedure)) {
         throw asProcedure;
       }
       isFunction = true;
@@ -132,6 +130,15 @@ final class LockstepCallableStatement extends CallGetters {
         throw WRONG_OBJECT_TYPE.equals(asFunction.getSQLState()) ? asProcedure : asFunction;
       }
     }
+  }
+
+  private boolean mayBeFunction(SQLException error) {
+    return !isFunction && hasForm(Form.ESCAPE) && WRONG_OBJECT_TYPE.equals(error.getSQLState());
+  }
+
+  @Override
+  boolean recoversFrom(SQLException error) {
+    return mayBeFunction(error) || super.recoversFrom(error);
   }
 
   /** Sets the text to send. For an OUT parameter, a procedure takes NULL and a function nothing. */

@@ -53,6 +53,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   private final SessionRunner sessionRunner;
   private final ExplicitTransaction explicit;
   private final ConnectionIsolation isolation;
+  private final FailedStatement failed;
   private final Savepoints savepoints = new Savepoints(this);
   private final LazySideConnection side = new LazySideConnection(this);
   private final ConnectionSchema schema = new ConnectionSchema(this);
@@ -60,6 +61,12 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   private volatile boolean autoCommit = true;
   private volatile boolean readOnly;
   private SQLWarning warnings;
+
+  /** Whether {@link #warnings} tells of a commit after a failure. One such warning is enough. */
+  private boolean hasWarnedOfCommit;
+
+  /** The error of the latest failed commit, which belongs to a transaction that is over. */
+  private SQLException commitFailure;
 
   LockstepConnection(ConnectionSettings settings, ClusterClient client) {
     this.settings = settings;
@@ -70,6 +77,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
         new ConnectionSession(client, settings.isPostgresql() ? ZoneId.systemDefault() : null);
     this.sessionRunner = new SessionRunner(this, client, session);
     this.explicit = new ExplicitTransaction(client, session);
+    this.failed = new FailedStatement(client, session, settings);
     this.isolation =
         new ConnectionIsolation(this, client, session, settings.get(ConnectionProperty.ISOLATION));
     this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
@@ -125,17 +133,15 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   void reset() throws SQLException {
     checkOpen();
     explicit.forget();
-    savepoints.transactionEnded();
-    session.end(false, client::rollback);
+    endTransaction(false, () -> session.end(false, client::rollback));
     session.discard();
     client.setForeignKeys(true);
-    isolation.transactionEnded();
     autoCommit = true;
     readOnly = settings.get(ConnectionProperty.READ_ONLY);
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
     clientInfo.reset();
     schema.reset();
-    warnings = null;
+    clearWarnings();
   }
 
   private void runOpeningStatements() throws SQLException {
@@ -186,6 +192,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   /** Runs a statement's request in the current transaction, or in autocommit mode. */
   Execution execute(ExecutionRequest request) throws SQLException {
     checkOpen();
+    failed.check(request);
     TransactionControl control =
         request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
     Execution ofIsolation = isRepeatedBegin(control) ? null : isolation.execute(request);
@@ -195,7 +202,10 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     if (control != null) {
       return control(control, request);
     }
-    explicit.checkNotLost();
+    if (!failed.hasAborted()) {
+      // In an aborted transaction, only a text that begins with its end gets this far.
+      explicit.checkNotLost();
+    }
     client.advisoryLocks().confirm(request.timeoutMillis());
     Execution ofSession = sessionRunner.execute(request);
     if (ofSession != null) {
@@ -219,6 +229,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
           }
           Execution step = client.executeStep(request, follower);
           session.executed(request.calls().get(0).sql());
+          failed.executed(request);
           return step;
         } catch (SQLException e) {
           if (!SqlModes.SCHEMA_CHANGED.equals(e.getSQLState()) || attempt == ATTEMPTS_MAX) {
@@ -230,6 +241,18 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
       explicit.executed();
       session.followConflict();
     }
+  }
+
+  /** Lets the error of an application's statement take its effect on the open transaction. */
+  void statementFailed(SQLException error) {
+    if (isTransactional() && !error.equals(commitFailure)) {
+      failed.record(error);
+    }
+  }
+
+  /** Returns a number that identifies the open transaction, or -1 in autocommit mode. */
+  long transaction() {
+    return isTransactional() ? failed.transaction() : -1;
   }
 
   private Execution control(TransactionControl control, ExecutionRequest request)
@@ -292,13 +315,41 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   /** Executes a BEGIN, COMMIT or ROLLBACK statement. */
   void control(TransactionControl control) throws SQLException {
-    if (!autoCommit && control != TransactionControl.BEGIN) {
-      savepoints.transactionEnded();
+    if (control == TransactionControl.BEGIN) {
+      explicit.control(control, !autoCommit);
+    } else {
+      endTransaction(
+          control == TransactionControl.COMMIT, () -> explicit.control(control, !autoCommit));
     }
-    if (control != TransactionControl.BEGIN) {
-      isolation.transactionEnded();
+  }
+
+  /**
+   * Ends the transaction.
+   *
+   * @throws SQLException 25P02 if a rollback has replaced the commit of an aborted transaction
+   */
+  private void endTransaction(boolean commits, ConnectionSession.Ending ending)
+      throws SQLException {
+    SQLException refusal = commits && failed.hasAborted() ? failed.refusedCommit() : null;
+    SQLWarning warning = commits && !hasWarnedOfCommit ? failed.warningOfCommit() : null;
+    savepoints.transactionEnded();
+    isolation.transactionEnded();
+    failed.transactionEnded();
+    try {
+      if (refusal != null) {
+        explicit.forget();
+        session.end(false, client::rollback);
+        throw refusal;
+      }
+      ending.run();
+    } catch (SQLException e) {
+      commitFailure = e;
+      throw e;
     }
-    explicit.control(control, !autoCommit);
+    if (warning != null) {
+      warn(warning);
+      hasWarnedOfCommit = true;
+    }
   }
 
   @Override
@@ -395,10 +446,18 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public void setAutoCommit(boolean enable) throws SQLException {
     checkOpen();
-    if (enable && !autoCommit) {
-      commit();
-    } else if (!enable && autoCommit && explicit.isOpen()) {
-      control(TransactionControl.COMMIT);
+    boolean wasAborted = failed.hasAborted();
+    try {
+      if (enable && !autoCommit) {
+        commit();
+      } else if (!enable && autoCommit && explicit.isOpen()) {
+        control(TransactionControl.COMMIT);
+      }
+    } finally {
+      // With pgjdbc the mode changes after an aborted transaction too, and callers rely on that.
+      if (wasAborted) {
+        autoCommit = enable;
+      }
     }
     autoCommit = enable;
   }
@@ -406,17 +465,13 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public void commit() throws SQLException {
     checkManual("commit");
-    savepoints.transactionEnded();
-    isolation.transactionEnded();
-    session.end(true, client::commit);
+    endTransaction(true, () -> session.end(true, client::commit));
   }
 
   @Override
   public void rollback() throws SQLException {
     checkManual("roll back");
-    savepoints.transactionEnded();
-    isolation.transactionEnded();
-    session.end(false, client::rollback);
+    endTransaction(false, () -> session.end(false, client::rollback));
   }
 
   @Override
@@ -680,6 +735,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   public void clearWarnings() throws SQLException {
     checkOpen();
     warnings = null;
+    hasWarnedOfCommit = false;
   }
 
   void warn(SQLWarning warning) {

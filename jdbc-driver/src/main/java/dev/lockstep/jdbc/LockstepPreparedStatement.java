@@ -173,8 +173,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       try {
         return warningOfShift(execution);
       } catch (SQLException e) {
-        needsCasts =
-            ArgumentCasts.AMBIGUOUS_FUNCTION.equals(e.getSQLState()) && !withCasts().equals(sql);
+        needsCasts = asksForCasts(e);
         if (!needsCasts) {
           throw e;
         }
@@ -187,6 +186,17 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     } finally {
       sql = written;
     }
+  }
+
+  private boolean asksForCasts(SQLException error) {
+    return !needsCasts
+        && ArgumentCasts.AMBIGUOUS_FUNCTION.equals(error.getSQLState())
+        && !withCasts().equals(sql);
+  }
+
+  @Override
+  boolean recoversFrom(SQLException error) {
+    return asksForCasts(error);
   }
 
   private String withCasts() {

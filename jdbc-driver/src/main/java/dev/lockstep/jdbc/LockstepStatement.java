@@ -163,7 +163,22 @@ class LockstepStatement implements Statement, SelfWrapper {
       throws SQLException {
     cancelled = false;
     warnings = null;
-    return send(calls, expectation, keys);
+    try {
+      return send(calls, expectation, keys);
+    } catch (SQLException e) {
+      if (!recoversFrom(e)) {
+        connection.statementFailed(e);
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Returns whether the driver itself handles this error of an execution, by trying another text.
+   * Such an error does not count as a {@link FailedStatement}.
+   */
+  boolean recoversFrom(SQLException error) {
+    return false;
   }
 
   private Execution send(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
@@ -271,6 +286,9 @@ class LockstepStatement implements Statement, SelfWrapper {
         new BatchRun(connection, part -> send(part, Expectation.COUNT, keys), () -> cancelled);
     try {
       return connection.client().runFor(this, () -> run.execute(calls, keys));
+    } catch (SQLException e) {
+      connection.statementFailed(e);
+      throw e;
     } finally {
       results = new Results(this, run.executions());
     }

@@ -23,7 +23,7 @@ final class PgjdbcProperties {
   private static final Set<String> NO_DEMAND = Set.of("", "false", "disable", "allow", "prefer");
 
   /** The properties that describe what Lockstep does anyway, or how pgjdbc does its work. */
-  private static final Set<String> HARMLESS = Set.of("stringtype", "autosave", "preferQueryMode");
+  private static final Set<String> HARMLESS = Set.of("stringtype", "preferQueryMode");
 
   private static final Map<String, String> SERVER_TYPES =
       Map.of(

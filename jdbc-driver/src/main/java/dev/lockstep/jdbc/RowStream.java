@@ -24,6 +24,10 @@ final class RowStream {
   private int batchNumber;
   private final LockstepStatement statement;
   private final BooleanSupplier cancelled;
+
+  /** The transaction in which the query ran; see {@link LockstepConnection#transaction}. */
+  private final long transaction;
+
   private RowReader current;
   private RowBatch ahead;
   private Cursor cursor;
@@ -48,6 +52,7 @@ final class RowStream {
     this.cursor = cursor;
     this.statement = statement;
     this.cancelled = cancelled;
+    this.transaction = cursor == null ? -1 : statement.lockstepConnection().transaction();
   }
 
   List<Column> columns() {
@@ -89,13 +94,25 @@ final class RowStream {
         client().closeCursor(cursor);
         throw DriverSqlState.CANCELED.exception("the statement was cancelled");
       }
-      Rows rows = client().runFor(statement, () -> client().fetch(cursor, fetchSize));
+      Rows rows = fetch(fetchSize);
       ahead = rows.batch();
       if (rows.last()) {
         cursor = null;
       }
     }
     return true;
+  }
+
+  private Rows fetch(int fetchSize) throws SQLException {
+    try {
+      return client().runFor(statement, () -> client().fetch(cursor, fetchSize));
+    } catch (SQLException e) {
+      // A result can outlive its transaction, and must not abort a later one.
+      if (transaction == statement.lockstepConnection().transaction()) {
+        statement.lockstepConnection().statementFailed(e);
+      }
+      throw e;
+    }
   }
 
   private ClusterClient client() {

@@ -37,20 +37,23 @@ final class Savepoints {
   }
 
   void rollbackTo(Savepoint savepoint) throws SQLException {
-    int position = uncover(savepoint);
+    int position = uncover(savepoint, true);
     runOn(valid.get(position), "ROLLBACK TO ");
     valid.subList(position + 1, valid.size()).clear();
   }
 
   void release(Savepoint savepoint) throws SQLException {
-    releaseAt(uncover(savepoint));
+    releaseAt(uncover(savepoint, false));
   }
 
   /**
    * Releases later savepoints of the same name, because SQL can name only the latest one. Returns
    * the position of the given savepoint.
+   *
+   * @param rollsBack whether to roll back to them first, without which an aborted transaction
+   *     refuses to release them
    */
-  private int uncover(Savepoint savepoint) throws SQLException {
+  private int uncover(Savepoint savepoint, boolean rollsBack) throws SQLException {
     int position = valid.lastIndexOf(savepoint);
     if (position < 0) {
       throw DriverSqlState.INVALID_SAVEPOINT.exception(
@@ -58,6 +61,9 @@ final class Savepoints {
     }
     for (int later = valid.size() - 1; later > position; later--) {
       if (valid.get(later).quotedName().equalsIgnoreCase(valid.get(position).quotedName())) {
+        if (rollsBack) {
+          runOn(valid.get(later), "ROLLBACK TO ");
+        }
         releaseAt(later);
       }
     }

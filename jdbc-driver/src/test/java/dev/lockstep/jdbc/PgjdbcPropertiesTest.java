@@ -39,6 +39,23 @@ final class PgjdbcPropertiesTest {
     assertThat(settings.clientOptions(0).properties()).containsEntry("dialect", "postgresql");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "dialect=lockstep, false",
+    "dialect=postgresql, false",
+    "dialect=postgresql15, true",
+    "dialect=postgresql15&autosave=always, false",
+    "dialect=postgresql&autosave=never, true",
+    "dialect=postgresql&autosave=CONSERVATIVE, true",
+    "autosave=never, true"
+  })
+  void autosaveDecidesWhetherAFailedStatementAborts(String properties, boolean aborts)
+      throws SQLException {
+    ConnectionSettings settings = ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
+
+    assertThat(settings.get(ConnectionProperty.AUTOSAVE)).isEqualTo(aborts);
+  }
+
   @Test
   void urlMayNameTheDialectButNeverBelongsToPgjdbc() throws SQLException {
     String url = "jdbc:lockstep:postgresql://a,[::1]:7/db";

@@ -462,7 +462,7 @@ final class Catalog {
   }
 
   <T> List<T> query(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
-    try (PreparedStatement statement = source.connection().prepareStatement(sql)) {
+    try (PreparedStatement statement = source.prepare(sql)) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);
       }

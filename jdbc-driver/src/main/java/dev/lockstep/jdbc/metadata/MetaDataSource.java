@@ -2,6 +2,7 @@ package dev.lockstep.jdbc.metadata;
 
 import dev.lockstep.protocol.Column;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -10,6 +11,11 @@ import java.util.List;
 public interface MetaDataSource {
   /** Returns the connection on which the schema is queried. */
   Connection connection();
+
+  /** Prepares a query of the schema, which a broken view fails without aborting the transaction. */
+  default PreparedStatement prepare(String sql) throws SQLException {
+    return connection().prepareStatement(sql);
+  }
 
   String url();
 
