@@ -271,9 +271,13 @@ final class Conversions {
   }
 
   static Timestamp toTimestamp(Cell cell, MomentFormat moments) throws SQLException {
-    return cell.isNull()
-        ? null
-        : moments.remembered(toMoment(cell, moments).timestamp(moments.zone()), cell);
+    if (cell.isNull()) {
+      return null;
+    }
+    Moment moment = toMoment(cell, moments);
+    return moments.hasSessionZone()
+        ? moment.timestampAsInPgjdbc(moments.zone())
+        : moments.remembered(moment.timestamp(moments.zone()), cell);
   }
 
   private static LocalDateTime local(Cell cell, MomentFormat moments) throws SQLException {

@@ -19,6 +19,7 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
+import java.util.SimpleTimeZone;
 import java.util.TimeZone;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +41,7 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
       Pattern.compile(
           "\\s*+(?:(\\d{4})-(\\d{2})-(\\d{2}))?+"
               + "(?:[ T]?+\\s*+(\\d{2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d++))?+)?+)?+"
-              + "\\s*+(?:([Zz])|([+-])(\\d{2}):?+(\\d{2})?+)?+\\s*+");
+              + "\\s*+(?:([Zz])|([+-])(\\d{2}):?+(?:(\\d{2})(?::(\\d{2}))?+)?+)?+\\s*+");
 
   private static final LocalDate DATE_OF_A_TIME = LocalDate.of(2000, 1, 1);
 
@@ -55,8 +56,6 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
 
   /** The instant at which java.util.GregorianCalendar switches from the Julian calendar. */
   private static final long GREGORIAN_MILLIS = -12_219_292_800_000L;
-
-  private static final LocalDate GREGORIAN_DATES = LocalDate.of(1582, 10, 15);
 
   private static final long MILLIS_OF_SECOND = 1_000;
 
@@ -241,8 +240,8 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     if (matcher.group(9) == null) {
       return null;
     }
-    int minutes = number(matcher, 10) * 60 + number(matcher, 11);
-    return ZoneOffset.ofTotalSeconds((matcher.group(9).equals("-") ? -60 : 60) * minutes);
+    int seconds = number(matcher, 10) * 3600 + number(matcher, 11) * 60 + number(matcher, 12);
+    return ZoneOffset.ofTotalSeconds(matcher.group(9).equals("-") ? -seconds : seconds);
   }
 
   /** Returns the instant, assuming the given zone if this moment has no offset. */
@@ -257,18 +256,29 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
 
   /**
    * Converts this value to a {@code Timestamp}. A value without a UTC offset is interpreted in the
-   * given zone. If such a value is before October 15, 1582, it is taken as a Julian calendar date,
-   * as in java.sql.
+   * given zone, so that the {@code Timestamp} shows the same date and time there. Of two instants
+   * with one wall time, this is the earlier.
    */
   Timestamp timestamp(ZoneId zone) {
-    return offset == null && local.toLocalDate().isBefore(GREGORIAN_DATES)
-        ? byCalendar(zone)
-        : Timestamp.from(instant(zone));
+    Timestamp timestamp = Timestamp.from(instant(zone));
+    return offset != null || local(timestamp, zone).equals(local) ? timestamp : byCalendar(zone);
+  }
+
+  /**
+   * Converts this value as pgjdbc does. Of two instants with one wall time, it takes the later. An
+   * instant before October 1582 keeps its date and time in the given zone, in the Julian calendar.
+   */
+  Timestamp timestampAsInPgjdbc(ZoneId zone) {
+    if (offset == null) {
+      return byCalendar(zone);
+    }
+    ZoneOffset there = offsetOf(Timestamp.from(instant(zone)), zone);
+    return new Moment(localIn(there), null).timestamp(there);
   }
 
   /** Converts the wall time by the rules of {@link GregorianCalendar}, and ignores the offset. */
   Timestamp byCalendar(ZoneId zone) {
-    GregorianCalendar calendar = new GregorianCalendar(TimeZone.getTimeZone(zone));
+    GregorianCalendar calendar = new GregorianCalendar(timeZone(zone));
     calendar.clear();
     calendar.set(
         local.getYear(),
@@ -287,17 +297,35 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   }
 
   /**
-   * Converts an instant to the local date and time in the given zone. This is the inverse of {@link
-   * #timestamp}.
+   * Returns the offset with which a date was made from its wall time. It differs from that of
+   * java.time mainly before 1900, where {@link TimeZone} knows no local mean time.
+   */
+  static ZoneOffset offsetOf(java.util.Date date, ZoneId zone) {
+    return zone.normalized() instanceof ZoneOffset fixed
+        ? fixed
+        : ZoneOffset.ofTotalSeconds(timeZone(zone).getOffset(date.getTime()) / 1000);
+  }
+
+  private static TimeZone timeZone(ZoneId zone) {
+    // TimeZone would take an id such as UTC+01:00 for GMT.
+    return zone.normalized() instanceof ZoneOffset fixed
+        ? new SimpleTimeZone(fixed.getTotalSeconds() * 1000, fixed.getId())
+        : TimeZone.getTimeZone(zone);
+  }
+
+  /**
+   * Returns the date and time that a {@link GregorianCalendar} in the given zone shows for a date.
+   * This is the inverse of {@link #timestamp}.
    */
   static LocalDateTime local(java.util.Date date, ZoneId zone) {
-    if (date.getTime() >= GREGORIAN_MILLIS) {
+    // The calendars change at a local midnight, which is less than a day from that of UTC.
+    if (date.getTime() >= GREGORIAN_MILLIS + MILLIS_OF_DAY) {
       // java.sql.Date and java.sql.Time do not support toInstant().
       boolean whole = date instanceof Timestamp;
       return LocalDateTime.ofInstant(
-          whole ? date.toInstant() : Instant.ofEpochMilli(date.getTime()), zone);
+          whole ? date.toInstant() : Instant.ofEpochMilli(date.getTime()), offsetOf(date, zone));
     }
-    GregorianCalendar calendar = new GregorianCalendar(TimeZone.getTimeZone(zone));
+    GregorianCalendar calendar = new GregorianCalendar(timeZone(zone));
     calendar.setTimeInMillis(date.getTime());
     int year = calendar.get(Calendar.YEAR);
     int nanos =

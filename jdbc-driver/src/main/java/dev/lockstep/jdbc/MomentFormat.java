@@ -93,13 +93,23 @@ record MomentFormat(
   }
 
   /**
-   * Converts a {@code java.util.Date} to the value to store in the database. Takes into account
-   * that {@code java.util.Date} uses the Julian calendar before October 1582.
+   * Converts a {@code java.util.Date} to the value to store in the database. A text has the date
+   * and time that the object shows in this zone. For old dates, java.time would compute others: it
+   * knows local mean time, and has no Julian calendar.
    */
   Object stored(java.util.Date date) throws SQLException {
-    return isPlainText() && Moment.isJulian(date)
-        ? withFraction(checked(Moment.text(Moment.local(date, zone)), date))
-        : stored(Instant.ofEpochMilli(date.getTime()).plusNanos(nanosOf(date)));
+    Instant instant = Instant.ofEpochMilli(date.getTime()).plusNanos(nanosOf(date));
+    LocalDateTime shown = Moment.local(date, zone);
+    if (!isPlainText()) {
+      Object stored = number(instant);
+      Moment read = stored instanceof String text ? read(text) : null;
+      return read != null && read.offset() == null ? stored(shown) : stored;
+    }
+    String text = withFraction(checked(Moment.text(shown), date));
+    boolean isUnambiguous =
+        Moment.isJulian(date)
+            || new Moment(shown, null).timestamp(zone).getTime() == date.getTime();
+    return isUnambiguous ? text : withOffset(text, instant, Moment.offsetOf(date, zone));
   }
 
   /** Returns a timestamp's nanoseconds within its millisecond. */

@@ -92,7 +92,7 @@ final class Parameters {
     add(Date.class, (value, moments) -> ReadMoment.of(value, moments.stored(Moment.dateOf(value))));
     add(Time.class, (value, moments) -> ReadMoment.of(value, moments.stored(Moment.timeOf(value))));
     add(java.util.Date.class, (value, moments) -> moments.stored(value));
-    add(Calendar.class, (value, moments) -> moments.stored(value.toInstant()));
+    add(Calendar.class, (value, moments) -> moments.stored(value.getTime()));
     add(Blob.class, (value, moments) -> ofStream(value.getBinaryStream(), TO_THE_END));
     add(Clob.class, (value, moments) -> ofReader(value.getCharacterStream(), TO_THE_END));
     add(InputStream.class, (value, moments) -> ofStream(value, TO_THE_END));

@@ -3,7 +3,6 @@ package dev.lockstep.jdbc;
 import dev.lockstep.protocol.BoundInstant;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -37,7 +36,7 @@ final class PostgresMoments {
     } else if (value instanceof java.sql.Date date) {
       // For a TIMESTAMPTZ, the date stands for midnight in that zone.
       LocalDate day = Moment.local(date, zone).toLocalDate();
-      ZoneOffset offset = day.atStartOfDay(zone).getOffset();
+      ZoneOffset offset = Moment.offsetOf(date, zone);
       return new BoundInstant(UTC.stored(day) + " " + offset.getId(), day.atStartOfDay(), true);
     } else if (value instanceof java.util.Date date) {
       return new BoundInstant((String) UTC.stored(date), Moment.local(date, zone), true);
@@ -75,7 +74,16 @@ final class PostgresMoments {
     if (instant == null) {
       return null;
     }
-    long seconds = Duration.between(Moment.of(instant.text()).local(), instant.local()).toSeconds();
-    return UTC.stored(instant.local()) + ZoneOffset.ofTotalSeconds((int) seconds).getId();
+    return UTC.stored(instant.local()) + offsetOf(value).getId();
+  }
+
+  /** Returns the offset of the local time that {@link #of(Object)} gives an instant. */
+  private static ZoneOffset offsetOf(Object value) {
+    if (value instanceof java.util.Date date) {
+      return Moment.offsetOf(date, ZoneId.systemDefault());
+    } else if (value instanceof Calendar calendar) {
+      return Moment.offsetOf(calendar.getTime(), calendar.getTimeZone().toZoneId());
+    }
+    return ZoneId.systemDefault().getRules().getOffset(Instant.from((TemporalAccessor) value));
   }
 }
