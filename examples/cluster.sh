@@ -60,7 +60,7 @@ start_cluster() {
   done
   await_ports
   # Several examples read a row and then write it, which needs serializable transactions.
-  url="jdbc:lockstep://$clients/shop?dialect=postgresql&isolation=serializable"
+  url="jdbc:lockstep://$clients/shop?dialect=postgresql15&isolation=serializable"
   echo "Started three nodes: $url"
 }
 

@@ -6,7 +6,7 @@
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
             custom="true" embedded="false">
       <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.4.0.jar" custom="true"/>
-      <property name="dialect" value="postgresql"/>
+      <property name="dialect" value="postgresql15"/>
       <!-- Otherwise DBeaver cannot write UUIDs, JSON, intervals and enums, and takes a typed array
            for a single element. -->
       <property name="otherTypes" value="text"/>

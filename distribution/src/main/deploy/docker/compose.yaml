@@ -2,7 +2,7 @@
 # beside this file, and how to found the cluster.
 #
 # Applications that you add as services connect to
-#   jdbc:lockstep://db1:7400,db2:7400,db3:7400/shop?dialect=postgresql&sslrootcert=ca.crt
+#   jdbc:lockstep://db1:7400,db2:7400,db3:7400/shop?dialect=postgresql15&sslrootcert=ca.crt
 name: lockstep
 
 x-settings: &settings

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     footerHeading = "%nExamples:%n",
     footer = {
-      "  lockstep check --dialect postgresql src/main/resources/db/migration",
+      "  lockstep check --dialect postgresql15 src/main/resources/db/migration",
       "  lockstep check common postgresql --placeholder owner=shop"
     })
 public final class CheckCommand implements Callable<Integer> {
@@ -72,12 +72,13 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Option(
       names = "--dialect",
-      paramLabel = "postgresql",
-      description = "Runs the migrations as a connection with dialect=postgresql does.")
+      paramLabel = "postgresql15|postgresql",
+      description = "Runs the migrations as a connection with that dialect does.")
   private Dialect dialect;
 
   /** The values of the driver's property {@code dialect}. */
   enum Dialect {
+    POSTGRESQL15,
     POSTGRESQL
   }
 
@@ -130,9 +131,10 @@ public final class CheckCommand implements Callable<Integer> {
       throws IOException, NodeStartException, SQLException {
     ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
     progress.at("Starting a throwaway node", "");
-    String property = dialect == null ? "" : "&dialect=postgresql";
+    // The check goes on after a failed statement, to report all of them.
+    String properties = "&autosave=always" + (dialect == null ? "" : "&dialect=" + dialect);
     try (ThrowawayNode node = new ThrowawayNode();
-        Connection connection = DriverManager.getConnection(node.start(sqlMode) + property)) {
+        Connection connection = DriverManager.getConnection(node.start(sqlMode) + properties)) {
       for (int i = 0; i < migrations.size(); i++) {
         progress.at("Running file ", (i + 1) + " of " + migrations.size());
         new MigrationTrial(connection, report).run(migrations.get(i));

@@ -163,7 +163,7 @@ public final class DevCommand implements Callable<Integer> {
     out.println(
         "  JDBC URL  "
             + cluster.jdbcUrl()
-            + (mode == SqlModeFlag.STANDARD ? "?dialect=postgresql" : ""));
+            + (mode == SqlModeFlag.STANDARD ? "?dialect=postgresql15" : ""));
     out.println("  SQL mode  " + mode);
     out.println(
         "  Data      "

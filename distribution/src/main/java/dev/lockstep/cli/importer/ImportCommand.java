@@ -225,6 +225,8 @@ public final class ImportCommand implements Callable<Integer> {
   private String send(ProgressLine progress) throws IOException, SQLException, ImportException {
     requireFile();
     Properties properties = login.properties();
+    // The import goes on after some errors, whatever the URL of an application says.
+    properties.setProperty("autosave", "always");
     if (DatabaseUrl.hasPostgresDialect(url)) {
       // The rows must not depend on this machine's time zone, nor their names on the dialect.
       properties.setProperty("dialect", "lockstep");

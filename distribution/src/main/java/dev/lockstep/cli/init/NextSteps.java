@@ -120,7 +120,7 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
         .formatted(
             Hosts.clientAddresses(nodes),
             shared.database(),
-            shared.isStandardMode() ? "dialect=postgresql&" : "",
+            shared.isStandardMode() ? "dialect=postgresql15&" : "",
             authority.replace("%2F", "/").replace("+", "%20"));
   }
 

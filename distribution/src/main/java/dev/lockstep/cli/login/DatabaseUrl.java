@@ -91,7 +91,7 @@ public final class DatabaseUrl {
 
   public static boolean hasPostgresDialect(String given) {
     return given.startsWith(PREFIX + "postgresql:")
-        || given.matches("(?i).*[?&]dialect=postgresql(&.*)?");
+        || given.matches("(?i).*[?&]dialect=postgresql(15)?(&.*)?");
   }
 
   public static boolean namesDatabase(String given) {

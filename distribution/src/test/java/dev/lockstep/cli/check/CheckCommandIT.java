@@ -57,6 +57,14 @@ final class CheckCommandIT {
   }
 
   @Test
+  void goesOnAfterAFailedStatementWithPostgresql15() throws IOException {
+    write("V1__a.sql", "CREATE TABLE a (id INT); SELEKT; INSERT INTO a VALUES (1)");
+
+    assertThat(check("--dialect", "postgresql15")).isOne();
+    assertThat(output.toString()).contains("42601").doesNotContain("25P02");
+  }
+
+  @Test
   void judgesAsTheDialectDoesIfAsked() throws IOException {
     write("V1__a.sql", "CREATE TABLE sale (sold TIMESTAMPTZ); CREATE INDEX ON sale ((sold::date))");
 

@@ -70,7 +70,7 @@ final class DevCommandIT {
       assertThat(page).asString(StandardCharsets.UTF_8).contains("<title>Lockstep");
     }
     String withoutMode =
-        printed(greeting, "JDBC URL").replace("dialect=postgresql", "loginTimeout=300s");
+        printed(greeting, "JDBC URL").replace("dialect=postgresql15", "loginTimeout=300s");
     try (Connection connection = DriverManager.getConnection(withoutMode)) {
       assertThat(connection.getClientInfo("sqlMode")).isEqualTo("standard");
     }

@@ -55,7 +55,8 @@ final class InitCommandIT {
         .contains("ReadWritePaths=/mnt/backup");
     assertThat(contents().values()).containsOnlyOnce(Files.readString(file("ca.key")));
     assertThat(printed)
-        .contains("jdbc:lockstep://db1:7400,db2:7400,db3:8400/club?dialect=postgresql&sslrootcert=")
+        .contains(
+            "jdbc:lockstep://db1:7400,db2:7400,db3:8400/club?dialect=postgresql15&sslrootcert=")
         .doesNotContain(Files.readString(file("admin-password")).strip());
   }
 

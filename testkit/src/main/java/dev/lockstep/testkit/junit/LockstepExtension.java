@@ -124,9 +124,15 @@ public final class LockstepExtension
   }
 
   /**
-   * Gives all URLs and connections the property {@code dialect=postgresql}. That includes the
+   * Gives all URLs and connections the property {@code dialect=postgresql15}. That includes the
    * standard mode. Append further properties to a URL with {@code &}.
    */
+  public LockstepExtension withPostgres15Dialect() {
+    urlProperties = "?dialect=postgresql15";
+    return inStandardMode();
+  }
+
+  /** Like {@link #withPostgres15Dialect}, for an application with {@code dialect=postgresql}. */
   public LockstepExtension withPostgresDialect() {
     urlProperties = "?dialect=postgresql";
     return inStandardMode();

@@ -16,7 +16,7 @@ class PostgresDialectExtensionIT {
   @RegisterExtension
   static final LockstepExtension LOCKSTEP =
       LockstepExtension.oneNode()
-          .withPostgresDialect()
+          .withPostgres15Dialect()
           .withSchema(PostgresDialectExtensionIT::createSchema)
           .withDatabase("billing", PostgresDialectExtensionIT::createSchema);
 
@@ -32,6 +32,7 @@ class PostgresDialectExtensionIT {
 
   @RepeatedTest(2)
   void allConnectionsActAsPostgres(Connection injected) throws SQLException {
+    assertThat(LOCKSTEP.jdbcUrl()).endsWith("?dialect=postgresql15");
     try (Connection first = DriverManager.getConnection(LOCKSTEP.jdbcUrl());
         Connection billing = LOCKSTEP.dataSourceOf("billing").getConnection()) {
       assertActsAsPostgres(injected);

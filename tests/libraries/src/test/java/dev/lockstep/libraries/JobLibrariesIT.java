@@ -40,7 +40,7 @@ final class JobLibrariesIT {
   @BeforeEach
   void openPool() {
     pool = new HikariDataSource();
-    pool.setJdbcUrl(LOCKSTEP.jdbcUrl() + "?dialect=postgresql");
+    pool.setJdbcUrl(LOCKSTEP.jdbcUrl() + "?dialect=postgresql15");
     Effects.keepIn(pool);
   }
 

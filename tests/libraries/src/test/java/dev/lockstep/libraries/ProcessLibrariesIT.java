@@ -41,7 +41,7 @@ final class ProcessLibrariesIT {
   @BeforeEach
   void openPool() {
     pool = new HikariDataSource();
-    pool.setJdbcUrl(LOCKSTEP.jdbcUrl() + "?dialect=postgresql");
+    pool.setJdbcUrl(LOCKSTEP.jdbcUrl() + "?dialect=postgresql15");
     Effects.keepIn(pool);
   }
 

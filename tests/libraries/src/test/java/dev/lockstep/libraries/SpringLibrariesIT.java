@@ -68,7 +68,7 @@ final class SpringLibrariesIT {
     application =
         SpringApplication.run(
             Application.class,
-            "--spring.datasource.url=" + LOCKSTEP.jdbcUrl() + "?dialect=postgresql");
+            "--spring.datasource.url=" + LOCKSTEP.jdbcUrl() + "?dialect=postgresql15");
     Effects.keepIn(application.getBean(DataSource.class));
   }
 

@@ -19,7 +19,7 @@ final class MigrationsIT {
   void programPrintsWhatTheReadmeSays() throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     Migrations.run(
-        LOCKSTEP.jdbcUrl() + "?dialect=postgresql&isolation=serializable",
+        LOCKSTEP.jdbcUrl() + "?dialect=postgresql15&isolation=serializable",
         new PrintStream(output, true, StandardCharsets.UTF_8));
 
     assertThat(output.toString(StandardCharsets.UTF_8)).contains("at once, have applied 4");

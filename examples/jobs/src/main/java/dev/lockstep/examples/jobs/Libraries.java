@@ -27,7 +27,7 @@ final class Libraries {
 
   static HikariDataSource pool(String url) {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url + "?dialect=postgresql&isolation=serializable");
+    config.setJdbcUrl(url + "?dialect=postgresql15&isolation=serializable");
     return new HikariDataSource(config);
   }
 
@@ -46,7 +46,7 @@ final class Libraries {
       settings.load(file);
     }
     settings.setProperty(
-        "org.quartz.dataSource.lockstep.URL", url + "?dialect=postgresql&isolation=serializable");
+        "org.quartz.dataSource.lockstep.URL", url + "?dialect=postgresql15&isolation=serializable");
     // Set the instance id explicitly. Quartz's AUTO setting would give the same id to processes
     // that start on one host in the same millisecond.
     settings.setProperty("org.quartz.scheduler.instanceId", instance);

@@ -23,7 +23,7 @@ final class PlainJdbcIT {
   void programPrintsWhatTheReadmeSays() throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     PlainJdbc.run(
-        LOCKSTEP.jdbcUrl() + "?dialect=postgresql&isolation=serializable",
+        LOCKSTEP.jdbcUrl() + "?dialect=postgresql15&isolation=serializable",
         new PrintStream(output, true, StandardCharsets.UTF_8));
 
     assertThat(output.toString(StandardCharsets.UTF_8)).contains("was run 2 times");

@@ -27,7 +27,7 @@ public final class Orders {
 
   static void run(String url, PrintStream out) throws SQLException, IOException {
     Properties settings = new Properties();
-    settings.setProperty("dialect", "postgresql");
+    settings.setProperty("dialect", "postgresql15");
     try (Connection connection = DriverManager.getConnection(url, settings);
         Statement statement = connection.createStatement();
         InputStream schema = Orders.class.getResourceAsStream("/schema.sql")) {

@@ -19,7 +19,7 @@ final class LocalCatalogIT {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
       LocalCatalog.run(
           cluster.jdbcUrl()
-              + "?dialect=postgresql&isolation=serializable"
+              + "?dialect=postgresql15&isolation=serializable"
               + "&connectTimeout=3m&loginTimeout=3m&maxStaleness=10m&replicaIdleTimeout=0",
           directory.resolve("replica").toString(),
           new PrintStream(output, true, StandardCharsets.UTF_8));

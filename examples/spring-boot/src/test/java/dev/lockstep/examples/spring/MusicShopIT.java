@@ -61,7 +61,7 @@ final class MusicShopIT {
   static void startInstances() throws Exception {
     String url =
         LOCKSTEP.jdbcUrl()
-            + "?dialect=postgresql&isolation=serializable&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+            + "?dialect=postgresql15&isolation=serializable&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
     for (int i = 1; i <= INSTANCES; i++) {
       SHOPS.add(new Instance(directory.resolve("shop" + i + ".log"), url));
     }

@@ -18,9 +18,9 @@ final class LockstepUrl {
     return url != null && url.startsWith(PREFIX) ? url : null;
   }
 
-  /** Whether the URL or the pool's settings choose {@code dialect=postgresql}. */
+  /** Whether the URL or the pool's settings choose one of the dialects of PostgreSQL. */
   static boolean actsAsPostgresql(String url, Environment environment) {
     return url.matches("(?is).*(lockstep:|[?&]dialect=)postgresql.*")
-        || "postgresql".equalsIgnoreCase(environment.getProperty(OF_POOL + "dialect"));
+        || environment.getProperty(OF_POOL + "dialect", "").matches("(?i)postgresql(15)?");
   }
 }

@@ -85,7 +85,10 @@ class LockstepEnvironmentPostProcessorTest {
   @Test
   void applicationForPostgresqlGetsOnlyTheDriverEvenIfItNamesPgjdbc() {
     for (String url :
-        List.of("jdbc:lockstep://a/shop?dialect=postgresql", "jdbc:lockstep:postgresql://a/shop")) {
+        List.of(
+            "jdbc:lockstep://a/shop?dialect=postgresql15",
+            "jdbc:lockstep://a/shop?dialect=postgresql",
+            "jdbc:lockstep:postgresql://a/shop")) {
       StandardEnvironment environment =
           of(Map.of("spring.datasource.url", url, DRIVER, "org.postgresql.Driver"));
       assertThat(environment.getProperty(DRIVER)).isEqualTo("dev.lockstep.jdbc.Driver");
@@ -96,6 +99,20 @@ class LockstepEnvironmentPostProcessorTest {
                   "spring.jpa.database-platform",
                   "spring.quartz.jdbc.platform"))
           .noneMatch(environment::containsProperty);
+    }
+  }
+
+  @Test
+  void poolMayChooseTheDialect() {
+    for (String dialect : List.of("postgresql15", "postgresql")) {
+      StandardEnvironment environment =
+          of(
+              Map.of(
+                  "spring.datasource.url",
+                  "jdbc:lockstep://a/shop",
+                  LockstepUrl.OF_POOL + "dialect",
+                  dialect));
+      assertThat(environment.containsProperty(TARGET)).isFalse();
     }
   }
 

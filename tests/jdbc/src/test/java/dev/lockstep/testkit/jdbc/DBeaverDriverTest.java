@@ -33,7 +33,7 @@ final class DBeaverDriverTest {
   void dbeaverTakesTheStandardModeForPostgresql() throws Exception {
     DBeaverDriver definition = DBeaverDriver.read("generic");
     assertThat(definition.id()).isEqualTo("lockstep-standard");
-    assertThat(definition.properties()).containsEntry("dialect", "postgresql");
+    assertThat(definition.properties()).containsEntry("dialect", "postgresql15");
     assertThat(definition.parameters())
         .containsEntry("meta-model", "postgresql")
         .containsEntry("omit-catalog", "true")

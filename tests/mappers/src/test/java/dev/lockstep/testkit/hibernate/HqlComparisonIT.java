@@ -55,7 +55,7 @@ final class HqlComparisonIT {
     standardNode = LocalCluster.start(directory.resolve("standard"), 1);
     sqliteNode = LocalCluster.start(directory.resolve("sqlite"), 1);
     stockNode = LocalCluster.start(directory.resolve("stock"), 1);
-    stock = open(stockNode.jdbcUrl() + "?dialect=postgresql");
+    stock = open(stockNode.jdbcUrl() + "?dialect=postgresql15");
     TestedMode.STANDARD.applyTo(standardNode.jdbcUrl());
     postgres = open(server.jdbcUrl());
     standard = open(standardNode.jdbcUrl());

@@ -132,7 +132,7 @@ final class StockDialectIT {
   }
 
   private static String url() {
-    return node.jdbcUrl() + "?dialect=postgresql";
+    return node.jdbcUrl() + "?dialect=postgresql15";
   }
 
   private static SessionFactory open(String definitions, HikariDataSource connections) {

@@ -46,7 +46,7 @@ final class FlywayPostgresScriptsIT {
       """;
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "?dialect=postgresql"})
+  @ValueSource(strings = {"", "?dialect=postgresql15"})
   void migratesAndCleansTheSchemaPublic(
       String properties, @TempDir Path data, @TempDir Path scripts) throws Exception {
     Files.writeString(scripts.resolve("V1__note.sql"), SCRIPT);

@@ -26,7 +26,7 @@ final class FlywaySchemasIT {
       Function<String, Flyway> managing =
           schema ->
               Flyway.configure()
-                  .dataSource(node.jdbcUrl() + "?dialect=postgresql", null, null)
+                  .dataSource(node.jdbcUrl() + "?dialect=postgresql15", null, null)
                   .locations("filesystem:" + scripts)
                   .schemas(schema)
                   .cleanDisabled(false)

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("default-version-only")
 final class LiquibaseComparisonIT {
-  private static final String DIALECT = "?dialect=postgresql";
+  private static final String DIALECT = "?dialect=postgresql15";
   private static final TimeZone ORIGINAL_ZONE = TimeZone.getDefault();
 
   @TempDir private static Path directory;

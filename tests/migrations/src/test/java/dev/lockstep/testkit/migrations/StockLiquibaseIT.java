@@ -99,7 +99,7 @@ final class StockLiquibaseIT {
   }
 
   private static Connection connect(LocalCluster node) throws Exception {
-    return DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql");
+    return DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql15");
   }
 
   private Liquibase open(LocalCluster node) throws Exception {
