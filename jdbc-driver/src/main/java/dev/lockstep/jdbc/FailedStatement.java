@@ -2,10 +2,13 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.client.ClusterClient;
+import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.StatementResult;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.util.Arrays;
 
 /**
  * What a failed statement does to the rest of its transaction. A node undoes only that statement.
@@ -23,6 +26,9 @@ final class FailedStatement {
 
   /** The transaction's first error that no rollback has followed, or null. */
   private SQLException failure;
+
+  /** Whether a rollback may discard a change that the application has been told of. */
+  private boolean hasChanged;
 
   /** Tells the connection's transactions apart. */
   private long transaction;
@@ -77,19 +83,42 @@ final class FailedStatement {
   }
 
   /** Follows a request of the transaction that a node has executed. */
-  void executed(ExecutionRequest request) {
+  void executed(ExecutionRequest request, Execution execution) {
+    hasChanged = hasChanged || (aborts && mayHaveChanged(request, execution));
     // The only commit or rollback that a node executes in a transaction is ROLLBACK TO.
     if (failure != null && commitsOrRollsBack(request)) {
       failure = null;
     }
   }
 
+  private static boolean mayHaveChanged(ExecutionRequest request, Execution execution) {
+    SqlTraits first = SqlTraits.of(request.calls().get(0).sql());
+    if (request.calls().size() > 1 || execution.results().size() != 1) {
+      return true;
+    } else if (first.isSelect()) {
+      return execution.wrote();
+    } else if (first.beginsWithChange()) {
+      StatementResult result = execution.results().get(0);
+      return Arrays.stream(result.updateCounts()).anyMatch(count -> count != 0)
+          || (result.rows() != null && result.rows().batch().rowCount() > 0);
+    }
+    return !first.concernsSavepoint();
+  }
+
   private static boolean commitsOrRollsBack(ExecutionRequest request) {
     return SqlTraits.of(request.calls().get(0).sql()).commitsOrRollsBack();
   }
 
-  /** Returns the error for a commit of an aborted transaction. */
+  /**
+   * Returns the error for a commit of an aborted transaction, or null if its rollback loses
+   * nothing. pgjdbc never reports one, and libraries rely on that when they try a statement and
+   * commit: the lock registry of Spring Integration after a duplicate key, and Camel after a
+   * missing table.
+   */
   SQLException refusedCommit() {
+    if (!hasChanged) {
+      return null;
+    }
     return DriverSqlState.TRANSACTION_ABORTED.exception(
         "the transaction was rolled back instead of committed, because a statement had failed: "
             + failure.getMessage(),
@@ -110,6 +139,7 @@ final class FailedStatement {
 
   void transactionEnded() {
     failure = null;
+    hasChanged = false;
     transaction++;
   }
 }

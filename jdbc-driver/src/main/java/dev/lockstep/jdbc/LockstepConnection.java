@@ -229,7 +229,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
           }
           Execution step = client.executeStep(request, follower);
           session.executed(request.calls().get(0).sql());
-          failed.executed(request);
+          failed.executed(request, step);
           return step;
         } catch (SQLException e) {
           if (!SqlModes.SCHEMA_CHANGED.equals(e.getSQLState()) || attempt == ATTEMPTS_MAX) {
@@ -324,24 +324,28 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   }
 
   /**
-   * Ends the transaction.
+   * Ends the transaction. An aborted transaction is always rolled back.
    *
-   * @throws SQLException 25P02 if a rollback has replaced the commit of an aborted transaction
+   * @throws SQLException 25P02 if that rollback has discarded changes that were to be committed
    */
   private void endTransaction(boolean commits, ConnectionSession.Ending ending)
       throws SQLException {
-    SQLException refusal = commits && failed.hasAborted() ? failed.refusedCommit() : null;
+    boolean rollsBackInstead = commits && failed.hasAborted();
+    SQLException refusal = rollsBackInstead ? failed.refusedCommit() : null;
     SQLWarning warning = commits && !hasWarnedOfCommit ? failed.warningOfCommit() : null;
     savepoints.transactionEnded();
     isolation.transactionEnded();
     failed.transactionEnded();
     try {
-      if (refusal != null) {
+      if (rollsBackInstead) {
         explicit.forget();
         session.end(false, client::rollback);
+      } else {
+        ending.run();
+      }
+      if (refusal != null) {
         throw refusal;
       }
-      ending.run();
     } catch (SQLException e) {
       commitFailure = e;
       throw e;

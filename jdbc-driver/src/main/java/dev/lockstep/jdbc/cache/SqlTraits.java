@@ -25,6 +25,7 @@ public final class SqlTraits {
   private static final Set<String> SESSION_VERBS =
       Set.of("SET", "RESET", "DISCARD", "BEGIN", "COMMIT", "END", "ROLLBACK");
   private static final Set<String> SAVEPOINT_VERBS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
+  private static final Set<String> CHANGE_VERBS = Set.of("INSERT", "UPDATE", "DELETE");
   private static final Set<String> ENDING_VERBS = Set.of("COMMIT", "END", "ROLLBACK");
 
   /** The number of tokens in an amount such as {@code 1.5e-3}. */
@@ -119,6 +120,11 @@ public final class SqlTraits {
       concernsSavepoint = beginsWith(SAVEPOINT_VERBS);
     }
     return concernsSavepoint;
+  }
+
+  /** Returns whether the SQL begins with INSERT, UPDATE or DELETE. */
+  public boolean beginsWithChange() {
+    return beginsWith(CHANGE_VERBS);
   }
 
   /** Returns whether the SQL begins with a commit or a rollback, also one to a savepoint. */

@@ -21,6 +21,7 @@ public final class Execution {
 
   private final List<StatementResult> results;
   private final String warning;
+  private final boolean wrote;
 
   /** The cursors of results that have more rows, by cursor id. */
   private final Map<Long, Cursor> cursors = new LinkedHashMap<>(2);
@@ -33,6 +34,7 @@ public final class Execution {
   Execution(ExecutionRequest request, Executed answer, Transaction transaction, Link link) {
     this.results = answer.results();
     this.warning = answer.warning();
+    this.wrote = answer.wrote();
     for (int i = 0; i < results.size(); i++) {
       RowSet rows = results.get(i).rows();
       if (rows != null && rows.cursor() != 0) {
@@ -42,9 +44,11 @@ public final class Execution {
     }
   }
 
-  private Execution(List<StatementResult> results, String warning, Map<Long, Cursor> cursors) {
+  private Execution(
+      List<StatementResult> results, String warning, boolean wrote, Map<Long, Cursor> cursors) {
     this.results = results;
     this.warning = warning;
+    this.wrote = wrote;
     this.cursors.putAll(cursors);
   }
 
@@ -59,7 +63,7 @@ public final class Execution {
     List<StatementResult> all = new ArrayList<>(Collections.nCopies(before, NOTHING));
     all.addAll(results);
     all.addAll(Collections.nCopies(after, NOTHING));
-    return new Execution(all, warning, cursors);
+    return new Execution(all, warning, wrote, cursors);
   }
 
   /** Returns an update count of 0, for a statement that the driver handled itself. */
@@ -100,6 +104,11 @@ public final class Execution {
         .count();
   }
 
+  /** Returns whether the node has reported a write, also one by a query that calls a function. */
+  public boolean wrote() {
+    return wrote;
+  }
+
   /** Returns the node's warning message, or an empty string if there is none. */
   public String warning() {
     return warning;
@@ -114,6 +123,7 @@ public final class Execution {
                 .map(Execution::warning)
                 .filter(warning -> !warning.isEmpty())
                 .collect(Collectors.joining("; ")),
+            parts.stream().anyMatch(part -> part.wrote),
             Map.of());
     parts.forEach(part -> all.cursors.putAll(part.cursors));
     return all;

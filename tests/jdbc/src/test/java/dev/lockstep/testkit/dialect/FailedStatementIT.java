@@ -76,6 +76,41 @@ final class FailedStatementIT {
   }
 
   @Test
+  void commitReportsNoErrorIfItsRollbackLosesNothing() throws SQLException {
+    run(user, "SELECT * FROM wallet");
+    run(user, "SAVEPOINT a");
+    run(user, "UPDATE wallet SET coins = 1 WHERE id = 3");
+    fails("23505", user, "INSERT INTO wallet VALUES (3, 1), (1, 0)");
+    fails(ABORTED, user, CREDIT);
+
+    user.commit();
+
+    assertThat(coins(user)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE TABLE more (id INT)",
+        "SELECT credit()",
+        CREDIT + " RETURNING id",
+        "DELETE FROM wallet WHERE id = 3; " + CREDIT,
+        "WITH changed AS (" + CREDIT + " RETURNING id) DELETE FROM log WHERE false"
+      })
+  void commitReportsEveryKindOfLostChange(String change) throws SQLException {
+    run(other, "CREATE TABLE log (id INT)");
+    run(
+        other,
+        "CREATE FUNCTION credit() RETURNS INT LANGUAGE plpgsql AS 'BEGIN "
+            + CREDIT
+            + "; RETURN 1; END'");
+    run(user, change);
+    fails("23514", user, DEBIT);
+
+    fails(ABORTED, user::commit);
+  }
+
+  @Test
   void locksAreReleasedAtOnce() throws SQLException {
     run(user, CREDIT);
     run(user, "SELECT pg_advisory_xact_lock(1)");
@@ -125,6 +160,7 @@ final class FailedStatementIT {
 
   @Test
   void failedCommitDoesNotAbortTheNextTransaction() throws SQLException {
+    run(user, CREDIT);
     fails("23514", user, DEBIT);
     fails(ABORTED, user, "COMMIT");
 
@@ -163,7 +199,7 @@ final class FailedStatementIT {
     run(user, "SET statement_timeout = 50");
     fails("57014", user, NUMBERS + "SELECT count(*) FROM n");
 
-    fails(ABORTED, user::commit);
+    fails(ABORTED, user, CREDIT);
   }
 
   @ParameterizedTest
@@ -184,9 +220,10 @@ final class FailedStatementIT {
     }
 
     if (isOwn) {
-      fails(ABORTED, user::commit);
+      fails(ABORTED, user, CREDIT);
+    } else {
+      assertThat(coins(user)).isZero();
     }
-    assertThat(coins(user)).isZero();
   }
 
   @Test
