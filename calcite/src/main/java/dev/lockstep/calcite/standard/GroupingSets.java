@@ -232,6 +232,10 @@ final class GroupingSets {
         return identifier;
       }
       if (!contains(all, identifier)) {
+        if (!identifier.isSimple() && !OuterReferences.hasTableOf(select, identifier)) {
+          // A column of an enclosing query is the same in all groups.
+          return identifier;
+        }
         unknown = identifier.toString();
       }
       return Nodes.nothing();

@@ -196,8 +196,16 @@ final class Rewriter {
     SqlNodeList order = rewriteList(ordered.orderList);
     SqlNode query = ordered.query;
     QueryRewriter rewriter = null;
+    boolean ranksTies = false;
     if (query instanceof SqlSelect select) {
       order = rewriteParts(select, order);
+      ranksTies =
+          Operators.isCallOf(ordered.fetch, Operators.WITH_TIES)
+              && Ties.needRanks(this, select, order);
+      if (ranksTies) {
+        SqlNode rows = rewrite(((SqlCall) ordered.fetch).operand(0));
+        select.setQualify(Ties.condition(select, order, rewriteOptional(ordered.offset), rows));
+      }
       rewriter = new QueryRewriter(this, select, order);
       query = rewriter.query();
       order = rewriter.order();
@@ -205,7 +213,7 @@ final class Rewriter {
       query = rewrite(query.getKind() == SqlKind.VALUES ? Nodes.all(query) : query);
     }
     SqlNode offset = rewriteOptional(ordered.offset);
-    SqlNode fetch = rewriteOptional(ordered.fetch);
+    SqlNode fetch = ranksTies ? null : rewriteOptional(ordered.fetch);
     if (Operators.isCallOf(fetch, Operators.WITH_TIES)) {
       if (rewriter == null || !rewriter.isPlain() || order.isEmpty()) {
         throw new UntranslatableException("WITH TIES of a query that is not one ordered SELECT");

@@ -2,17 +2,21 @@ package dev.lockstep.calcite.standard;
 
 import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
  * Translates {@code FETCH FIRST n ROWS WITH TIES} to a LIMIT whose subquery counts the rows with a
- * rank of at most n. The main query is unchanged.
+ * rank of at most n. The main query is unchanged. SQLite's LIMIT cannot see an enclosing query, so
+ * a correlated query is filtered by that rank instead.
  */
 final class Ties {
   private static final String RANK = "lockstep_rank";
@@ -24,18 +28,7 @@ final class Ties {
     if (select.isDistinct()) {
       throw new UntranslatableException("WITH TIES of SELECT DISTINCT");
     }
-    SqlNode[] compared = new SqlNode[order.size()];
-    for (int i = 0; i < compared.length; i++) {
-      compared[i] =
-          OrderItem.with(order.get(i), expression(select, OrderItem.expression(order.get(i))));
-    }
-    SqlCall rank =
-        SqlStdOperatorTable.OVER.createCall(
-            Nodes.POS,
-            Nodes.call("rank"),
-            ((SqlCall) Nodes.over(Nodes.call("rank"), SqlNodeList.EMPTY, Nodes.list(compared)))
-                .operand(1));
-    SqlSelect ranked = Queries.copy(select, Nodes.list(Nodes.as(rank, RANK)));
+    SqlSelect ranked = Queries.copy(select, Nodes.list(Nodes.as(rank(select, order), RANK)));
     SqlNode last = offset == null ? fetch : Nodes.plus(fetch, offset);
     SqlNode counted =
         Nodes.select(
@@ -46,6 +39,46 @@ final class Ties {
         ? counted
         : Template.fill(
             "CASE WHEN ?3 + 0 = 0 THEN 0 ELSE max(?1 - ?2, 0) END", counted, offset, fetch);
+  }
+
+  /** Whether the query is correlated, and simple enough to be filtered by a {@link #condition}. */
+  static boolean needRanks(Rewriter rewriter, SqlSelect select, SqlNodeList order) {
+    if (order.isEmpty()
+        || select.isDistinct()
+        || select.getQualify() != null
+        || GroupingSets.areIn(select.getGroup())) {
+      return false;
+    }
+    List<SqlIdentifier> outer = new ArrayList<>();
+    OuterReferences.replace(
+        new SqlOrderBy(Nodes.POS, select, order, null, null),
+        column -> {
+          outer.add(column);
+          return column;
+        },
+        call -> false,
+        new UnqualifiedNames(rewriter));
+    return !outer.isEmpty();
+  }
+
+  /** Returns the QUALIFY condition that keeps the rows up to the last tie. */
+  static SqlNode condition(SqlSelect select, SqlNodeList order, SqlNode offset, SqlNode fetch)
+      throws UntranslatableException {
+    SqlNode last = offset == null ? fetch : Nodes.plus(fetch, offset);
+    return Template.fill("?1 <= ?2 + 0 AND ?3 + 0 > 0", rank(select, order), last, fetch);
+  }
+
+  private static SqlCall rank(SqlSelect select, SqlNodeList order) throws UntranslatableException {
+    SqlNode[] compared = new SqlNode[order.size()];
+    for (int i = 0; i < compared.length; i++) {
+      compared[i] =
+          OrderItem.with(order.get(i), expression(select, OrderItem.expression(order.get(i))));
+    }
+    return SqlStdOperatorTable.OVER.createCall(
+        Nodes.POS,
+        Nodes.call("rank"),
+        ((SqlCall) Nodes.over(Nodes.call("rank"), SqlNodeList.EMPTY, Nodes.list(compared)))
+            .operand(1));
   }
 
   /**

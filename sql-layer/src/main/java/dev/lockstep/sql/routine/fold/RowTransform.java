@@ -10,8 +10,11 @@ import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition.Event;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
@@ -145,8 +148,26 @@ final class RowTransform {
           || !(step.from().get(0).source() instanceof QueryTree.Named)) {
         throw Refusal.unsupported(label() + " uses a set as a value; put it in a subquery");
       }
-      bindings.replace(computed.get(i), step.outputs().get(0).expression().span().in(sql));
+      bindings.replace(computed.get(i), withBareBindings(step.outputs().get(0).expression(), sql));
     }
+  }
+
+  /**
+   * Returns a lowered expression that stands without the chain. The translation may have qualified
+   * a binding with the name of its common table.
+   */
+  private static String withBareBindings(Expression value, String sql) {
+    EditedText text = new EditedText(sql);
+    new TreeWalker<RuntimeException>() {
+      @Override
+      public void expression(Expression node) {
+        if (OuterReferences.isBinding(node)) {
+          text.replace(node.span(), node.name());
+        }
+        super.expression(node);
+      }
+    }.expression(value);
+    return text.current(value.span());
   }
 
   String label() {
