@@ -28,6 +28,7 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,14 +89,19 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     return calls().block(block);
   }
 
-  /** Refuses a CREATE FUNCTION or PROCEDURE that no call could run. The schema has its effect. */
-  void check(Routine routine) throws StatementException, SQLException {
+  /**
+   * Refuses a CREATE FUNCTION or PROCEDURE that no call could run, or returns its warnings. The
+   * schema has its effect.
+   */
+  List<String> check(Routine routine) throws StatementException, SQLException {
     Catalog catalog = compiler.mode().catalog();
+    List<String> warnings = new ArrayList<>();
     for (Routine stored : catalog.routines().named(routine.name())) {
       if (stored.source().equals(routine.source())) {
-        ProgramCompiler.check(stored, catalog, this);
+        warnings.addAll(ProgramCompiler.check(stored, catalog, this));
       }
     }
+    return warnings;
   }
 
   TriggeredWrite triggers() {

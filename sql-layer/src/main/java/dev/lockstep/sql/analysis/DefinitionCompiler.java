@@ -7,6 +7,7 @@ import dev.lockstep.sql.ddl.plan.ColumnTyping;
 import dev.lockstep.sql.ddl.plan.CompoundDefinition;
 import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
 import dev.lockstep.sql.ddl.plan.ExpressionTranslator;
+import dev.lockstep.sql.ddl.plan.IdentityColumn;
 import dev.lockstep.sql.ddl.plan.IgnoredClauses;
 import dev.lockstep.sql.ddl.plan.ParentKeys;
 import dev.lockstep.sql.ddl.plan.Plan;
@@ -85,6 +86,7 @@ final class DefinitionCompiler {
     }
     List<String> warnings = new ArrayList<>(IgnoredClauses.warnings(definition.tree()));
     warnings.addAll(ParentKeys.warnings(definition.tree(), compiler.mode().catalog()));
+    warnings.addAll(IdentityColumn.warnings(definition, compiler.mode().catalog()));
     if (!warnings.isEmpty()) {
       analyzed.set(
           0, analyzed.get(0).withMode(ModeEffects.ofWarnings(warnings, List.of()), List.of()));

@@ -19,7 +19,7 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.text.StatementShape;
 import java.sql.Connection;
@@ -200,9 +200,24 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     return present.dialect();
   }
 
-  /** Refuses a routine that has just been added, if no call could run it. */
-  void checkBody(Routine routine) throws StatementException, SQLException {
-    new CallCompiler(new StatementCompiler(schema(), present.dialect())).check(routine);
+  /** Returns a compiler of its own for the present {@link #schema}, which has cached nothing. */
+  StatementCompiler newCompiler() throws StatementException, SQLException {
+    return new StatementCompiler(schema(), present.dialect());
+  }
+
+  /** Returns a table of the present {@link #schema} or null, often without building the schema. */
+  StoredDefinition table(String name) throws StatementException, SQLException {
+    return copy != null
+        ? new Catalog(schema()).definition(name)
+        : objects().stream()
+            .filter(each -> each.type().equals("table") && SqlNames.same(name, each.name()))
+            .findAny()
+            .orElse(null);
+  }
+
+  /** Returns a database that has only this table. The caller must close it. */
+  SchemaCopy copyOfOnly(StoredDefinition table) throws SQLException {
+    return SchemaCopy.ofOnly(connection, List.of(table.sql()));
   }
 
   /** Executes the added DDL on the copy. */

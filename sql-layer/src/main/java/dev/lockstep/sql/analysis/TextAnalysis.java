@@ -6,6 +6,7 @@ import dev.lockstep.sql.ddl.handler.Dispatcher;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.ddl.hint.MissingFeatures;
 import dev.lockstep.sql.ddl.source.SchemaQuery;
+import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.temporary.TemporarySchema;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -16,6 +17,7 @@ import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.DefaultSchema;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Respelling;
 import dev.lockstep.sql.syntax.SelectBy;
 import dev.lockstep.sql.syntax.SelectInto;
@@ -256,7 +258,16 @@ public final class TextAnalysis implements AutoCloseable {
 
   private List<AnalyzedStatement> next(String piece, boolean isLast)
       throws StatementException, SQLException {
-    return new TriggerRenewal(schema).around(piece, () -> nextWithHints(piece, isLast));
+    List<AnalyzedStatement> statements =
+        new TriggerRenewal(schema).around(piece, () -> nextWithHints(piece, isLast));
+    return schema.isStandard() && isDefinition(piece)
+        ? warned(statements, new TrialUse(schema).of(RoutineCommandParser.parse(piece)))
+        : statements;
+  }
+
+  private static List<AnalyzedStatement> warned(
+      List<AnalyzedStatement> statements, List<String> warnings) {
+    return warnings.isEmpty() ? statements : new Hints("", warnings).addedTo(statements);
   }
 
   private List<AnalyzedStatement> nextWithHints(String piece, boolean isLast)
@@ -265,11 +276,12 @@ public final class TextAnalysis implements AutoCloseable {
       return nextOrRespelled(piece, null, isLast);
     } else if (dispatcher.defineRoutine(piece)) {
       RoutineCommand command = RoutineCommandParser.parse(piece);
+      List<String> warnings = new ArrayList<>();
       if (command instanceof RoutineCommand.Create create) {
-        schema.checkBody(create.routine());
+        warnings.addAll(new CallCompiler(schema.newCompiler()).check(create.routine()));
       }
-      schema.calls().triggers().check(command);
-      return schema.takeStatements();
+      warnings.addAll(schema.calls().triggers().check(command));
+      return warned(schema.takeStatements(), warnings);
     }
     Hints hints =
         Hints.mayBeIn(piece)
@@ -311,15 +323,18 @@ public final class TextAnalysis implements AutoCloseable {
   private List<AnalyzedStatement> nextPiece(String piece, StatementTree tree, boolean isLast)
       throws StatementException, SQLException {
     boolean needsEffect = schema.isCopied() || !isLast;
+    List<String> warnings = List.of();
     if (schema.isStandard() && isDefinition(piece)) {
-      dispatcher.define(piece, tree);
+      StatementTree definition = tree == null ? SqlTexts.tryParse(piece, Dialect.EXTENDED) : tree;
+      dispatcher.define(piece, definition);
+      warnings = new TrialUse(schema).of(piece, definition);
     } else {
       add(schema.compile(piece));
     }
     if (needsEffect) {
       schema.catchUp();
     }
-    return schema.takeStatements();
+    return warned(schema.takeStatements(), warnings);
   }
 
   private void add(List<AnalyzedStatement> analyzed) throws StatementException, SQLException {

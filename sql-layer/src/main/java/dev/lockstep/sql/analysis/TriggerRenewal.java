@@ -142,13 +142,7 @@ record TriggerRenewal(ScriptSchema schema) {
     TriggerFolding folding = schema.triggerFolding();
     TriggerRestrictions restrictions = new TriggerRestrictions(folding);
     for (FunctionTrigger trigger : folding.catalog().routines().triggers()) {
-      boolean isNew =
-          command instanceof RoutineCommand.CreateTrigger create
-              ? create.trigger().name().equals(trigger.name())
-                  && SqlNames.same(create.trigger().table(), trigger.table())
-              : command instanceof RoutineCommand.Create function
-                  && SqlNames.same(function.routine().name(), trigger.function());
-      if (isNew && trigger.isBefore()) {
+      if (trigger.isDefinedBy(command) && trigger.isBefore()) {
         restrictions.checkFoldable(trigger);
         for (String warning : restrictions.warnings(trigger)) {
           schema.add(warning(warning));

@@ -17,6 +17,7 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.syntax.TypeName;
 import dev.lockstep.sql.text.SourceText;
@@ -78,6 +79,28 @@ public final class IdentityColumn {
     return table.tree().head().ifNotExists() && catalog.isUsed(table.name())
         ? statements.subList(0, 1)
         : statements;
+  }
+
+  /** Warns if a new table of the standard mode gets a primary key that it does not declare. */
+  public static List<String> warnings(ParsedStatement definition, Catalog catalog)
+      throws SQLException {
+    if (!(definition.tree() instanceof Definition.CreateTable tree)) {
+      return List.of();
+    }
+    TableModel table = new TableModel(new SourceText(definition.sql()), tree);
+    List<Definition.Column> numbered =
+        table.columns().stream().filter(each -> isIdentity(table.source(), each, true)).toList();
+    boolean becomesKey =
+        table.clauses(TableModel.Kind.PRIMARY_KEY).isEmpty()
+            && numbered.size() == 1
+            && suitsCounter(table, numbered.get(0), true)
+            && !catalog.isUsed(table.name());
+    return becomesKey
+        ? List.of(
+            ("%s has no primary key, so its column %s becomes the key and refuses equal values;"
+                    + " declare a key, or run ALTER TABLE %1$s DROP PRIMARY KEY")
+                .formatted(table.name(), numbered.get(0).name()))
+        : List.of();
   }
 
   public static boolean isIdentity(SourceText text, Definition.Column column, boolean standard) {

@@ -99,6 +99,11 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
     FoldedAssignments.fold(assignments, target.alias(), transform, text);
   }
 
+  /** Throws the error that {@link DerivedTriggers} would raise for each deleted row. */
+  public void checkDeletion(String table) throws StatementException, SQLException {
+    transform(table, Event.DELETE, List.of());
+  }
+
   /** Returns the effect of the triggers for a write of these columns, or null if none fires. */
   RowTransform transform(String table, Event event, List<String> columns)
       throws StatementException, SQLException {

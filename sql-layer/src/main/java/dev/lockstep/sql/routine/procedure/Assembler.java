@@ -43,6 +43,9 @@ final class Assembler {
 
   private record Postponed(int line, Runnable writer) implements Entry {}
 
+  /** A step that could not be bound, with the message of its error. */
+  record Unbound(int line, String message) {}
+
   private final List<Entry> entries = new ArrayList<>();
   private final Map<String, Slot> slotsBySql = new HashMap<>();
   private int registers;
@@ -50,6 +53,9 @@ final class Assembler {
 
   /** The line of the source that the next instructions come from. */
   int line;
+
+  /** Null if all steps were bound. Later errors may only follow from the first. */
+  Unbound firstUnbound;
 
   int register() {
     return registers++;
@@ -161,6 +167,9 @@ final class Assembler {
         throw e;
       }
       entries.subList(start, entries.size()).clear();
+      if (firstUnbound == null) {
+        firstUnbound = new Unbound(line, e.error().message());
+      }
       String state = e.error().sqlState();
       postpone(
           () ->

@@ -61,13 +61,31 @@ public final class ProgramCompiler {
     entries.add(new Entry("", main, () -> {}));
   }
 
-  /** Refuses a new routine if it needs a missing feature, as far as the schema shows that yet. */
-  public static void check(Routine routine, Catalog catalog, StatementTranslator translator)
+  /**
+   * Refuses a new routine if it needs a missing feature, as far as the schema shows that yet.
+   *
+   * @return a warning if the routine has a statement that can only fail
+   */
+  public static List<String> check(Routine routine, Catalog catalog, StatementTranslator translator)
       throws StatementException, SQLException {
+    ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
     if (!routine.isTriggerFunction()) {
-      ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
       compile(program.entries.get(program.add(routine, false)));
     }
+    return program.warnings();
+  }
+
+  /** Names the first statement of each compiled routine that could not be bound. */
+  List<String> warnings() {
+    Set<String> warnings = new LinkedHashSet<>();
+    for (Entry entry : entries) {
+      Assembler.Unbound first = entry.unit().code.firstUnbound;
+      if (first != null) {
+        String place = first.line() == 0 ? "" : " if it reaches line " + first.line();
+        warnings.add(entry.name() + " will fail" + place + ": " + first.message());
+      }
+    }
+    return List.copyOf(warnings);
   }
 
   /** Returns the index of a routine's unit, which is compiled later. */

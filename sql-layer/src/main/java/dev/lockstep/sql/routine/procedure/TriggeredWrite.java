@@ -8,7 +8,6 @@ import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.ProgramFacts;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
-import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -39,20 +38,19 @@ public record TriggeredWrite(Catalog catalog, StatementTranslator translator) {
     return program.build(List.of()).inPlaceOf(write).withLock(write.lock());
   }
 
-  /** Refuses a new AFTER trigger, or a new function of one, that needs a missing feature. */
-  public void check(RoutineCommand command) throws StatementException, SQLException {
+  /**
+   * Refuses a new AFTER trigger, or a new function of one, that needs a missing feature.
+   *
+   * @return a warning for each function that has a statement which can only fail
+   */
+  public List<String> check(RoutineCommand command) throws StatementException, SQLException {
     ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
     for (FunctionTrigger trigger : catalog.routines().triggers()) {
-      boolean isNew =
-          command instanceof RoutineCommand.CreateTrigger create
-              ? create.trigger().name().equals(trigger.name())
-                  && SqlNames.same(create.trigger().table(), trigger.table())
-              : command instanceof RoutineCommand.Create function
-                  && SqlNames.same(function.routine().name(), trigger.function());
-      if (isNew && !trigger.isBefore()) {
+      if (trigger.isDefinedBy(command) && !trigger.isBefore()) {
         trigger.events().stream().sorted().forEach(event -> program.addTrigger(trigger, event));
       }
     }
     program.build(List.of());
+    return program.warnings();
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.syntax.routine;
 
 import dev.lockstep.sql.syntax.Definition.Event;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,14 @@ public record FunctionTrigger(
     String function,
     List<String> arguments,
     boolean isEnabled) {
+
+  /** Whether a command creates this trigger, or its function. */
+  public boolean isDefinedBy(RoutineCommand command) {
+    return command instanceof RoutineCommand.CreateTrigger create
+        ? create.trigger().name.equals(name) && SqlNames.same(create.trigger().table, table)
+        : command instanceof RoutineCommand.Create routine
+            && SqlNames.same(routine.routine().name(), function);
+  }
 
   public FunctionTrigger withName(String name) {
     return new FunctionTrigger(
