@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.sql.file.FileIntegrity;
 import dev.lockstep.sql.file.PlainFile;
 import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -64,6 +66,34 @@ final class DefinitionStepsTest {
         """);
 
     assertThat(db.texts()).hasSize(2).noneMatch(text -> text.contains("CONSTRAINT"));
+  }
+
+  @Test
+  void olderColumnNamedAsAnArrayKeepsItsValuesUntilItIsConverted() throws Exception {
+    String stored = "CREATE TABLE t (things _text, sizes _int4, flags LOCKSTEP_BLOB_OTHER__bool)";
+    db.apply(new Analysis(List.of(AnalyzedStatement.ofDefinition(stored))));
+    db.run("INSERT INTO t VALUES ('{map}torch', '{ 1 }', '{true}'); CREATE TABLE u (fresh _text)");
+    String older =
+        """
+        SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c
+        WHERE t.type = 'table' AND replace(c.type, 'LOCKSTEP_BLOB_OTHER_', '') GLOB '_*'
+        """;
+
+    db.run("ALTER TABLE t ADD id INT UNIQUE DEFAULT abs(1)");
+    assertThat(db.query("SELECT things || '!' FROM t")).containsExactly("{map}torch!");
+    assertThat(db.query(older)).containsExactly("t things", "t sizes", "t flags");
+    assertThatThrownBy(() -> db.run("ALTER TABLE t ALTER things TYPE text[] USING things::text[]"))
+        .hasMessageContaining("{map}torch");
+
+    db.run(
+        """
+        UPDATE t SET things = '{map,torch}';
+        ALTER TABLE t ALTER things TYPE text[] USING things::text[];
+        ALTER TABLE t ALTER sizes TYPE _int4;
+        ALTER TABLE t ALTER flags TYPE bool[] USING flags::bool[]
+        """);
+    assertThat(db.query("SELECT things[2], sizes, flags FROM t")).containsExactly("torch {1} {t}");
+    assertThat(db.query(older)).isEmpty();
   }
 
   @Test

@@ -49,7 +49,7 @@ final class ArrayOperators {
               .when(call -> call.size() <= ELEMENTS_MAX),
           Overload.of("ARRAY", ELEMENT).variadic().definedBy(ArrayOperators::halves),
           Overload.of("CAST", ParameterType.ANY)
-              .when(call -> TypeNames.elementOf(call.syntax().name()) != null)
+              .when(call -> elementOfCast(call) != null)
               .returns(ArrayOperators::castType)
               .loweredBy(ArrayOperators::cast),
           ArraySignature.of(ARRAY, INDEX)
@@ -161,8 +161,15 @@ final class ArrayOperators {
         .collect(Collectors.joining(", ", "ARRAY[", "]"));
   }
 
+  /** A stored definition that casts to {@code _text} is from a version that read it as a text. */
+  private static @Nullable String elementOfCast(Application call) {
+    String name = call.syntax().name();
+    return TypeNames.elementOf(
+        call.site().isStored() ? name : TypeNames.withBrackets(name, call.site().catalog()));
+  }
+
   private static SqlType castType(Application call) throws StatementException {
-    String name = Objects.requireNonNull(TypeNames.elementOf(call.syntax().name()));
+    String name = Objects.requireNonNull(elementOfCast(call));
     ColumnType element = TypeNames.resolve(name, call.site().catalog());
     if (element.equals(ColumnType.ANY)) {
       throw Refusal.unsupported("cannot cast to the type " + name + "[]");

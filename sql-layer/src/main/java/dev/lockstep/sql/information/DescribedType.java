@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +54,8 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
   }
 
   /** Describes a type in a routine's signature, where it may also be a domain or a table's row. */
-  public static DescribedType ofRoutine(String written, Catalog catalog) throws SQLException {
+  public static DescribedType ofRoutine(String type, Catalog catalog) throws SQLException {
+    String written = TypeNames.withBrackets(type, catalog);
     Words words = Words.of(written);
     String name = SqlNames.lower(words.unquoted(0));
     String dimension = written.endsWith("]") || words.are(words.size() - 1, "ARRAY") ? "_" : "";

@@ -44,6 +44,10 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   private final Set<String> names = new TreeSet<>(SqlNames.ORDER);
   private final Set<Expression> lookups = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Set<Expression> vectors = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The results of the queries after EXISTS. A star among them needs no column. */
+  private final Set<Expression> unread = Collections.newSetFromMap(new IdentityHashMap<>());
+
   private final List<QueryTree.Named> views = new ArrayList<>();
   private final Map<String, View<?>> built = new HashMap<>();
   private boolean needsAllColumns;
@@ -183,8 +187,11 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
 
   @Override
   public void expression(Expression node) {
+    if (node.form() == Form.EXISTS && onlyCountsRows(node.query())) {
+      node.query().selects().get(0).outputs().forEach(each -> unread.add(each.expression()));
+    }
     super.expression(node);
-    needsAllColumns |= node.form() == Form.STAR;
+    needsAllColumns |= node.form() == Form.STAR && !unread.contains(node);
     if (Vectors.takesArrays(node)) {
       node.operands().stream().filter(Vectors::isVector).forEach(vectors::add);
     } else if (Vectors.isElement(node)) {
@@ -197,5 +204,15 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
       // These functions read the name in nextval('s'::regclass) themselves.
       node.operands().forEach(lookups::remove);
     }
+  }
+
+  /** Whether a query has the same number of rows whatever its results are. */
+  private static boolean onlyCountsRows(QueryTree query) {
+    QueryTree.Select select = query.selects().get(0);
+    return query.selects().size() == 1
+        && query.orderBy().isEmpty()
+        && select.groupBy().isEmpty()
+        && select.distinctOn().isEmpty()
+        && !select.distinct();
   }
 }

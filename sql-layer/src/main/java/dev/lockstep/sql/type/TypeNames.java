@@ -49,6 +49,12 @@ public final class TypeNames {
   /** Table editors propose a length for every type. As for a BLOB, it has no effect. */
   private static final Pattern SIZED_BYTEA = Pattern.compile("(?i)BYTEA\\s*+\\(\\s*+\\d++\\s*+\\)");
 
+  /** PostgreSQL's internal names of types. With a leading underscore, each names its array. */
+  private static final Pattern INTERNAL =
+      Pattern.compile(
+          "(?i)bool|int[248]|float[48]|numeric|money|oid|text|citext|(var|bp)?char|name|date"
+              + "|time(stamp)?(tz)?|interval|uuid|jsonb?|xml|bytea|inet|cidr|macaddr8?");
+
   private TypeNames() {}
 
   /**
@@ -56,6 +62,32 @@ public final class TypeNames {
    * name, and for an array of several dimensions.
    */
   public static ColumnType resolve(String written, Catalog catalog) throws StatementException {
+    return resolveBracketed(withBrackets(written, catalog), catalog);
+  }
+
+  /** Turns {@code _varchar(5)}, PostgreSQL's other name for an array, into {@code varchar(5)[]}. */
+  public static String withBrackets(String written, Catalog catalog) {
+    if (!hasUnderscore(written)) {
+      return written;
+    }
+    Words words = Words.of(written);
+    String element = words.unquoted(0).substring(1);
+    boolean isOneName =
+        words.size() == 1 || (words.isSymbol(1, '(') && words.close(1) == words.size() - 1);
+    if (!isOneName || catalog.types().contains(words.unquoted(0))) {
+      return written;
+    } else if (INTERNAL.matcher(element).matches()) {
+      return element + written.substring(words.tokens().get(0).end()) + "[]";
+    }
+    return catalog.types().enumType(element) == null ? written : SqlNames.quoted(element) + "[]";
+  }
+
+  private static boolean hasUnderscore(String written) {
+    return written.startsWith("_") || written.startsWith("\"_");
+  }
+
+  private static ColumnType resolveBracketed(String written, Catalog catalog)
+      throws StatementException {
     if (FULL_INTERVAL.matcher(written).matches()) {
       return ColumnType.of(IntervalType.INTERVAL);
     } else if (SIZED_BYTEA.matcher(written).matches()) {
@@ -65,7 +97,7 @@ public final class TypeNames {
     String element = DIMENSION.matcher(written).replaceAll("").strip();
     CustomType custom =
         dimensions == 1
-            ? ArrayType.of(resolve(element, catalog))
+            ? ArrayType.of(resolveBracketed(element, catalog))
             : dimensions == 0 ? named(Words.of(element), catalog) : null;
     return custom == null ? ColumnType.of(written) : ColumnType.of(custom);
   }
@@ -79,6 +111,7 @@ public final class TypeNames {
   /** Whether a client's name may mean another type than the same name in a stored definition. */
   public static boolean mayBeCustom(String written) {
     return BUILT_IN.containsKey(SqlNames.upper(written))
+        || hasUnderscore(written)
         || ColumnType.of(written).equals(ColumnType.ANY);
   }
 

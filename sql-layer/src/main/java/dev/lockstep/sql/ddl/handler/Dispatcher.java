@@ -60,6 +60,15 @@ public final class Dispatcher {
    */
   public void define(String sql, StatementTree parsed) throws StatementException, SQLException {
     StatementTree tree = parsed == null ? SqlTexts.tryParse(sql, Dialect.EXTENDED) : parsed;
+    String unqualified = OwnColumns.withoutQualifiers(sql, tree);
+    if (!unqualified.equals(sql)) {
+      try {
+        define(unqualified, null);
+        return;
+      } catch (StatementException e) {
+        throw e.tracedBack(unqualified, sql);
+      }
+    }
     boolean concernsCompanions = companions.mayBeAffectedBy(sql);
     if (concernsCompanions) {
       companions.makeRoomFor(tree);

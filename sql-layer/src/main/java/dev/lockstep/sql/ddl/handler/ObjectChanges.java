@@ -13,6 +13,7 @@ import dev.lockstep.sql.ddl.split.TruncatedTables;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.text.SourceText;
 import java.sql.SQLException;
@@ -54,11 +55,17 @@ final class ObjectChanges {
   }
 
   void createView(String sql, Definition.CreateView view) throws StatementException, SQLException {
-    if (!view.head().orReplace()) {
-      create(sql, view);
-      return;
-    }
     sequences.prepareCalls(sql, view);
+    ParsedStatement named = new ViewColumns(workspace).completed(sql, view);
+    if (view.head().orReplace()) {
+      replaceView(named.sql(), (Definition.CreateView) named.tree());
+    } else {
+      written.create(named.sql(), (Definition) named.tree());
+    }
+  }
+
+  private void replaceView(String sql, Definition.CreateView view)
+      throws StatementException, SQLException {
     String name = view.head().name().name();
     Recompilation triggers = new Recompilation("replace view " + name, written.texts(), workspace);
     Recompilation users = new Recompilation("replace view " + name, written.texts(), workspace);
