@@ -272,6 +272,16 @@ SELECT count(*) FROM suspect
 SELECT sender FROM mail WHERE NOT is_blocked(sender)
 > sender text
 > amy
+CREATE FUNCTION padded(x INT) RETURNS numeric LANGUAGE plpgsql AS $$
+  DECLARE y INT := x + (random() * 0)::int;
+  BEGIN RETURN (SELECT sum(n) FROM
+  (SELECT count(*) + y + y AS n FROM blocked GROUP BY ROLLUP (size)) r); END $$
+SELECT padded(size) FROM blocked ORDER BY 1
+> padded numeric
+> 16
+> 24
+> 48
+> 48
 
 -- The same forms in correlated subqueries.
 SELECT n, (SELECT string_agg(sender, ',' ORDER BY sender) FROM (SELECT sender, size AS s

@@ -232,13 +232,22 @@ final class GroupingSets {
         return identifier;
       }
       if (!contains(all, identifier)) {
-        if (!identifier.isSimple() && !OuterReferences.hasTableOf(select, identifier)) {
-          // A column of an enclosing query is the same in all groups.
+        if (isOuter(identifier)) {
           return identifier;
         }
         unknown = identifier.toString();
       }
       return Nodes.nothing();
+    }
+
+    /** Whether a column belongs to an enclosing query, and so is the same in all groups. */
+    private boolean isOuter(SqlIdentifier column) {
+      // Only in the standard mode has the binder made sure that an unqualified name exists.
+      return column.isSimple()
+          ? rewriter.schema().convertsValues()
+              && !columns.isEmpty()
+              && !columns.contains(column.getSimple())
+          : !OuterReferences.hasTableOf(select, column);
     }
 
     private static boolean isClock(SqlIdentifier identifier) {
