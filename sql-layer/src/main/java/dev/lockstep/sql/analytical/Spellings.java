@@ -106,6 +106,18 @@ final class Spellings extends TreeWalker<UntranslatableException> {
     }
   }
 
+  /** SQLite needs parentheses around the joins between another JOIN and its condition. */
+  @Override
+  protected void join(QueryTree.Join join) throws UntranslatableException {
+    super.join(join);
+    if (join.source() instanceof QueryTree.Nested nested) {
+      Span first = nested.joins().get(0).span();
+      if (first.start() == join.span().start()) {
+        enclose("(", first.through(nested.joins().get(nested.joins().size() - 1).span()));
+      }
+    }
+  }
+
   private void row(Select row) throws UntranslatableException {
     for (Output value : row.outputs()) {
       expression(value.expression());

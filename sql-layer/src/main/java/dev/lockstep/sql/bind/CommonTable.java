@@ -1,6 +1,7 @@
 package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
@@ -8,6 +9,7 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ final class CommonTable {
   private final Scope scope;
   private final QueryBinder queries;
   private final Set<String> tablesRead = new HashSet<>();
+  private final List<Reference> correlations = new ArrayList<>();
+  private @Nullable String otherName;
   private boolean isBegun;
   private boolean isPassed;
   private @Nullable Relation firstSelect;
@@ -41,17 +45,55 @@ final class CommonTable {
 
   /** Binds the table in its turn. */
   BoundQuery.CommonTable bind() throws StatementException, SQLException {
+    if (tree.cycle() != null) {
+      throw Refusal.unsupported("CYCLE is not supported in this place");
+    }
     relation();
     isPassed = true;
     BoundQuery bound = Objects.requireNonNull(query);
     List<String> names = names(bound.result());
     return new BoundQuery.CommonTable(
-        tree, bound, names.subList(tree.columns().size(), names.size()));
+        tree, bound, names.subList(tree.columns().size(), names.size()), otherName);
   }
 
   /** Whether PostgreSQL lets the present place use the name. SQLite lets the whole clause do so. */
   boolean isVisible() {
     return isPassed || tree.recursive();
+  }
+
+  /**
+   * Returns the common table that PostgreSQL finds under this one's name. If that belongs to an
+   * outer query, this one gets another name in SQLite.
+   */
+  CommonTable meantHere() {
+    Scope outer = scope.outer();
+    CommonTable next = isVisible() || outer == null ? null : outer.commonTable(name());
+    CommonTable meant = next == null ? null : next.meantHere();
+    if (meant == null || !meant.isVisible()) {
+      return this;
+    }
+    otherName = "lockstep_common_" + tree.nameSpan().start();
+    return meant;
+  }
+
+  @Nullable String otherName() {
+    return otherName;
+  }
+
+  /** SQLite seeks the outer columns of a common table where the table is used. */
+  void checkUse(Scope use, Span place) throws StatementException {
+    for (Reference column : isBeingBound() ? List.<Reference>of() : correlations) {
+      if (!use.findsQualified(column)) {
+        throw queries
+            .expressions()
+            .located(
+                Refusal.unsupported(
+                    "another table named %s hides the one that %s reads; give it another alias"
+                        .formatted(column.source().alias(), name())),
+                place);
+      }
+      use.noteUse(column);
+    }
   }
 
   /** Returns null while the table is being bound. */
@@ -81,7 +123,7 @@ final class CommonTable {
               () ->
                   queries.query(
                       tree.query(),
-                      scope,
+                      Scope.ofCommonTable(scope, correlations),
                       first -> firstSelect = first.renamed(names(first)).nullable()));
       Widths.checkNames(tree, query.result());
       if (assumed != null) {

@@ -39,6 +39,7 @@ final class ExpressionBinder {
   private final QueryBinder queries;
   private final Inliner inliner;
   private final ComparisonBinder comparisons = new ComparisonBinder(this);
+  private final WholeRows rows = new WholeRows(this);
   private final StoredExpressions stored = new StoredExpressions(this);
   private Site site;
   private @Nullable StoredCallBinder storedCalls;
@@ -83,6 +84,10 @@ final class ExpressionBinder {
 
   void setViews(SchemaViews ofStatement) {
     views = ofStatement;
+  }
+
+  WholeRows rows() {
+    return rows;
   }
 
   Inliner inliner() {
@@ -148,6 +153,8 @@ final class ExpressionBinder {
       List<Bound> name = values(node.operands(), scope);
       Application call = new Application(node.name(), node, name, List.of(), name, site);
       return inliner.inline(Template.of(lookup), call, scope).inlinedFor(node);
+    } else if (WholeRows.isNullTest(node, scope)) {
+      return rows.nullTest(node, scope);
     }
     return switch (node.form()) {
       case NULL -> leaf(node, SqlType.NULL);
@@ -270,6 +277,9 @@ final class ExpressionBinder {
   /** Binds an operand, in parentheses if SQLite would group it otherwise than the tree does. */
   Bound operand(Expression operator, int index, Scope scope)
       throws StatementException, SQLException {
+    if (WholeRows.isHiddenArgument(operator, index, scope) && queries.names().standard().apply()) {
+      return queries.names().wholeRow(operator.operand(index), scope);
+    }
     Bound operand = bind(operator.operand(index), scope);
     return Precedence.needsParentheses(operator, index) ? Inliner.parenthesized(operand) : operand;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
@@ -22,17 +23,26 @@ import dev.lockstep.sql.type.Site;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Binds one FROM clause: first its sources, and later the conditions, which see all of them. */
+/** Binds one FROM clause: first its sources, and later the conditions. */
 final class FromBinder {
+  /** An ON or the argument of a function, with the range of the {@link #names} that it sees. */
+  private record Pending(Expression node, int start, int end) {}
+
   private final QueryBinder queries;
   private final Scope outer;
   private final Scope scope;
-  private final List<Expression> pending = new ArrayList<>();
+  private final List<Pending> pending = new ArrayList<>();
+
+  /** The lower-case names of the sources so far, also of those in parentheses. */
+  private final List<String> names = new ArrayList<>();
+
   private final List<BoundJoin> joins;
   private BoundJoin.@Nullable Inlined sets;
 
@@ -47,7 +57,15 @@ final class FromBinder {
 
   /** Binds the ON conditions and the arguments of functions. */
   BoundFrom finish() throws StatementException, SQLException {
-    return new BoundFrom(joins, queries.values(pending, scope), sets);
+    List<Bound> values = new ArrayList<>();
+    for (Pending each : pending) {
+      Set<String> invisible = new HashSet<>(names);
+      names.subList(each.start(), each.end()).forEach(invisible::remove);
+      scope.setInvisible(invisible);
+      values.addAll(queries.values(List.of(each.node()), scope));
+    }
+    scope.setInvisible(Set.of());
+    return new BoundFrom(joins, values, sets);
   }
 
   /** Adds the set-returning functions of the select list as the last source. */
@@ -62,17 +80,22 @@ final class FromBinder {
     Site site = queries.expressions().site();
     boolean followsPostgres = !site.isStored() && site.dialect().isPostgresql();
     int start = 0;
+    int firstName = names.size();
     for (Join join : from) {
       if (join.words().isEmpty()) {
         start = into.slots(null).size();
+        firstName = names.size();
       }
       BoundJoin entry = join(join, hasRightJoin || join.isLeftOuter(), into);
       bound.add(entry);
+      if (join.name() != null) {
+        names.add(SqlNames.lower(join.name()));
+      }
       if (followsPostgres && !entry.merged().isEmpty()) {
         arrange(entry, start, into);
       }
       if (join.on() != null) {
-        pending.add(join.on());
+        pending.add(new Pending(join.on(), firstName, names.size()));
       }
     }
     if (followsPostgres
@@ -240,9 +263,16 @@ final class FromBinder {
 
   private Rows named(QueryTree.Named named) throws StatementException, SQLException {
     CommonTable common = named.schema() == null ? outer.commonTable(named.name()) : null;
+    boolean isStandard = queries.names().standard().apply();
+    if (common != null && isStandard) {
+      common = common.meantHere();
+    }
     if (common != null && (common.isVisible() || !isTable(named.name()))) {
       Relation relation = common.relation();
-      return new Rows(new BoundJoin.Common(common.query()), relation);
+      if (isStandard) {
+        common.checkUse(outer, named.span());
+      }
+      return new Rows(new BoundJoin.Common(common.query(), common.otherName()), relation);
     } else if (named.schema() != null && !SqlNames.same("main", named.schema())) {
       return new Rows(new BoundJoin.Table(false), Relation.UNKNOWN);
     }
@@ -260,7 +290,7 @@ final class FromBinder {
       throws StatementException, SQLException {
     QueryTree packed = LateralRows.queryOf(named);
     if (packed == null) {
-      pending.addAll(named.arguments());
+      named.arguments().forEach(each -> pending.add(new Pending(each, 0, names.size())));
       return function;
     }
     BoundQuery query = queries.query(packed, into);
@@ -293,9 +323,7 @@ final class FromBinder {
         Source source =
             !join.isRightOuter()
                 ? left.source()
-                : join.isLeftOuter()
-                    ? new Source(null, new Relation(List.of(merged), true))
-                    : right;
+                : join.isLeftOuter() ? Source.merging(left.source(), right, merged) : right;
         into.replace(left, new Scope.Slot(source, merged));
         matches.add(new BoundJoin.Match(left.column(), other));
       } else if (!join.natural() && into.isComplete(null) && right.relation().complete()) {

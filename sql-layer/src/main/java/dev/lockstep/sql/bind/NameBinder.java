@@ -46,6 +46,7 @@ final class NameBinder {
 
   private final ExpressionBinder expressions;
   private final NameErrors errors;
+  private final StandardNames standard;
   private boolean hasRowAddresses;
   private @Nullable Span sortName;
   private @Nullable Reference sortResult;
@@ -53,6 +54,11 @@ final class NameBinder {
   NameBinder(ExpressionBinder expressions, NameErrors errors) {
     this.expressions = expressions;
     this.errors = errors;
+    this.standard = new StandardNames(expressions);
+  }
+
+  StandardNames standard() {
+    return standard;
   }
 
   /**
@@ -93,18 +99,24 @@ final class NameBinder {
   Bound bind(Expression node, Scope scope) throws StatementException, SQLException {
     if (sortResult != null && node.span().equals(sortName)) {
       return column(node, sortResult);
-    } else if (node.form() == Form.STAR) {
-      return wholeRow(node, Objects.toString(node.qualifier(), "*"), scope);
     } else if (node.isWord("LOCALTIMESTAMP") && !expressions.site().isStored()) {
       return inlined("CAST(CURRENT_TIMESTAMP AS TIMESTAMP)", node, scope);
     } else if (node.isWord(DomainCasts.ANY_COLUMN) && expressions.inliner().isInlining()) {
       return inlined(anyColumn(scope), node, scope);
+    }
+    Bound asInPostgres = standard.bind(node, scope);
+    if (asInPostgres != null) {
+      return asInPostgres;
+    } else if (node.form() == Form.STAR) {
+      return wholeRow(node, scope);
     }
     Reference column = scope.resolve(node.qualifier(), node.name());
     if (column == null) {
       return otherThanColumn(node, scope);
     } else if (!expressions.site().isStored() && scope.isAmbiguous(node.qualifier(), node.name())) {
       throw errors.ambiguous(node);
+    } else if (column.isOuter() && node.qualifier() != null) {
+      scope.noteUse(column);
     }
     return column(node, column);
   }
@@ -125,10 +137,6 @@ final class NameBinder {
     String word = node.isWord(node.name()) ? SqlNames.lower(node.name()) : "";
     if (word.equals("true") || word.equals("false")) {
       return new Bound(node, expressions.source(), SqlType.BOOLEAN, List.of());
-    } else if (BARE_FUNCTIONS.containsKey(word)) {
-      return inlined(BARE_FUNCTIONS.get(word), node, scope);
-    } else if (word.equals("current_catalog")) {
-      return aboutSession(node, scope);
     } else if (hasRowAddresses
         && SqlNames.same("ctid", node.name())
         && scope.resolve(node.qualifier(), "_rowid_") != null) {
@@ -136,30 +144,49 @@ final class NameBinder {
       return inlined(table + "_rowid_", node, scope);
     }
     Reference assumed = scope.assume(node.qualifier(), node.name());
-    if (assumed != null) {
+    Bound value = assumed == null || isFunction(node) ? withoutColumn(node, scope) : null;
+    if (value != null) {
+      return value;
+    } else if (assumed != null) {
       return column(node, assumed);
     } else if (node.qualifier() == null && scope.source(node.name()) != null) {
-      Source source = Objects.requireNonNull(scope.source(node.name()));
-      return source.role() == Source.Role.SCALAR
-          ? inlined(
-              Words.name(node.name()) + "." + Words.name(source.relation().columns().get(0).name()),
-              node,
-              scope)
-          : wholeRow(node, node.name(), scope);
+      return wholeRow(node, scope);
+    } else if (node.isWord("user")) {
+      // The word is a common name of columns, aliases and tables, which all come first.
+      return inlined(USER, node, scope);
     }
     throw errors.noColumn(node, scope);
   }
 
-  private Bound column(Expression node, Reference reference) {
+  private static boolean isFunction(Expression node) {
+    return node.isWord("current_catalog")
+        || (node.isWord(node.name()) && BARE_FUNCTIONS.containsKey(SqlNames.lower(node.name())));
+  }
+
+  /** Binds a function without parentheses, or the value of one in FROM. Else returns null. */
+  @Nullable Bound withoutColumn(Expression node, Scope scope)
+      throws StatementException, SQLException {
+    if (isFunction(node)) {
+      String definition = BARE_FUNCTIONS.get(SqlNames.lower(node.name()));
+      return definition == null ? aboutSession(node, scope) : inlined(definition, node, scope);
+    }
+    Source source = node.qualifier() == null ? scope.source(node.name()) : null;
+    return source == null || source.role() != Source.Role.SCALAR
+        ? null
+        : inlined(
+            Words.name(node.name()) + "." + Words.name(source.relation().columns().get(0).name()),
+            node,
+            scope);
+  }
+
+  Bound column(Expression node, Reference reference) {
     return new Bound(
         node, expressions.source(), reference.column().type(), List.of(), List.of(), reference);
   }
 
-  private Bound wholeRow(Expression node, String alias, Scope scope) throws StatementException {
-    Source source = scope.source(alias);
-    if (source == null) {
-      throw errors.noSource(alias, node.span(), scope);
-    }
+  Bound wholeRow(Expression node, Scope scope) throws StatementException {
+    Source source = expressions.rows().sourceOf(node, scope);
+    String alias = Objects.requireNonNullElse(node.qualifier(), node.name());
     return new Bound(
         node,
         expressions.source(),

@@ -14,13 +14,26 @@ import dev.lockstep.sql.type.TypeErrors;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Binds the ORDER BY of a query. A key is an expression, or the position or label of a result. */
-record OrderBinder(QueryBinder queries, List<Scope> scopes, Results first, Relation result) {
+/**
+ * Binds the ORDER BY of a query. A key is an expression, or the position or label of a result.
+ *
+ * @param keepsRows whether each result row is a row of FROM, so that any column can be a key
+ */
+record OrderBinder(
+    QueryBinder queries, List<Scope> scopes, Results first, Relation result, boolean keepsRows) {
   BoundQuery.SortKey bind(Expression key) throws StatementException, SQLException {
     Expression value = key.operand(0).bare();
     int index =
         value.form() == Form.COLUMN && value.qualifier() == null ? labelled(value.name()) : -1;
-    BoundQuery.SortKey bound = index < 0 ? withoutLabel(key) : byLabel(key, value.name(), index);
+    BoundQuery.SortKey bound;
+    if (index < 0) {
+      bound = withoutLabel(key);
+    } else if (keepsRows
+        && queries.names().standard().sortsByColumn(key.operand(0), scopes.get(0))) {
+      bound = byExpression(key);
+    } else {
+      bound = byLabel(key, value.name(), index);
+    }
     if (bound.node().is(SqlType.Kind.PERIOD)) {
       TypeErrors.refuseInterval(bound.node().type());
     }

@@ -116,7 +116,9 @@ final class QueryBinder {
     }
     Widths.checkCompound(query, selects);
     Relation result = union(selects);
-    OrderBinder order = new OrderBinder(this, scopes, selects.get(0).results(), result);
+    BoundSelect first = selects.get(0);
+    boolean keepsRows = selects.size() == 1 && !first.tree().mergesRows() && !first.hasAggregate();
+    OrderBinder order = new OrderBinder(this, scopes, first.results(), result, keepsRows);
     List<BoundQuery.SortKey> orderBy = new ArrayList<>();
     for (Expression key : query.orderBy()) {
       orderBy.add(order.bind(key));
@@ -183,6 +185,11 @@ final class QueryBinder {
 
   private BoundSelect select(Select select, ResultBinder.Kind kind, Scope scope, Scope outer)
       throws StatementException, SQLException {
+    for (Output output : select.outputs()) {
+      if (output.alias() != null) {
+        scope.addAlias(output.alias(), output.expression());
+      }
+    }
     FromBinder from = new FromBinder(this, select.from(), scope, outer);
     from.addSetsOf(select);
     scope.setWhere(select.where());
@@ -194,6 +201,13 @@ final class QueryBinder {
       results = withOptionalKeys(results);
     }
     scope.setResults(results.relation());
+    for (Results.Item item : results.items()) {
+      // The lowering turns the label of any result but a column into an alias.
+      if (item.tree().expression().form() != Form.COLUMN && !item.label().isEmpty()) {
+        scope.addAlias(item.label(), item.tree().expression());
+      }
+    }
+    names.standard().noteGroupKeys(select.groupBy(), false, results, scope);
     Aggregates aggregates = new Aggregates(scope);
     BoundFrom sources = from.finish();
     List<Bound> clauses = new DistinctOn(this, select, results, scope).keys();

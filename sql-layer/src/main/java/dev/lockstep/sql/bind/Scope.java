@@ -9,6 +9,7 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,15 @@ final class Scope {
   /** The SQL of the columns that stand for the calls of set-returning functions. */
   private final Map<Span, String> sets = new HashMap<>(0);
 
+  /** The lower-case aliases of the results, apart from those that repeat a column's name. */
+  private final Set<String> aliases = new HashSet<>(0);
+
+  /** The lower-case names of the sources that PostgreSQL does not show to the present ON. */
+  private Set<String> invisible = Set.of();
+
+  /** For the body of a common table, the qualified names that it takes from enclosing queries. */
+  private @Nullable List<Reference> correlations;
+
   private boolean hasGroupingSets;
   private boolean complete = true;
   private boolean listsStars;
@@ -45,6 +55,13 @@ final class Scope {
   static Scope of(String alias, Relation table, @Nullable Scope outer) {
     Scope scope = new Scope(outer);
     scope.add(new Source(alias, table), List.of());
+    return scope;
+  }
+
+  /** Returns the scope around the body of a common table, which collects its outer columns. */
+  static Scope ofCommonTable(Scope outer, List<Reference> correlations) {
+    Scope scope = new Scope(outer);
+    scope.correlations = correlations;
     return scope;
   }
 
@@ -122,6 +139,45 @@ final class Scope {
   /** Lets the later clauses use the labels of the results. */
   void setResults(Relation relation) {
     results = new Source(null, relation);
+  }
+
+  /** Notes the label of a result, which SQLite prefers to a column of an enclosing query. */
+  void addAlias(String label, Expression result) {
+    Expression value = result.bare();
+    if (value.form() != Expression.Form.COLUMN
+        || value.qualifier() != null
+        || !SqlNames.same(label, value.name())) {
+      aliases.add(SqlNames.lower(label));
+    }
+  }
+
+  boolean hasAlias(String name) {
+    return aliases.contains(SqlNames.lower(name));
+  }
+
+  /** Whether this query or an enclosing one has a result with this alias, and none a column. */
+  boolean hasOnlyAlias(String name) {
+    boolean hasAlias = false;
+    for (Scope scope = this; scope != null; scope = scope.outer) {
+      if (!scope.complete || scope.slot(null, name) != null) {
+        return false;
+      }
+      hasAlias |= scope.hasAlias(name);
+    }
+    return hasAlias;
+  }
+
+  void setInvisible(Set<String> sourceNames) {
+    invisible = sourceNames;
+  }
+
+  /** Notes the use of a column in the common tables that stand between it and its query. */
+  void noteUse(Reference name) {
+    for (Scope scope = this; scope != null && !scope.owns(name); scope = scope.outer) {
+      if (scope.correlations != null) {
+        scope.correlations.add(name);
+      }
+    }
   }
 
   Source results() {
@@ -215,6 +271,79 @@ final class Scope {
   /** Whether a name belongs to this query or an enclosing one. */
   boolean sees(Reference name) {
     return owns(name) || (outer != null && outer.sees(name));
+  }
+
+  /**
+   * As PostgreSQL does, finds a name without a qualifier among the columns of FROM, and then among
+   * those of the outer queries. Returns null unless there is just one such column.
+   */
+  @Nullable Reference column(String name) {
+    for (Scope scope = this; scope != null; scope = scope.outer) {
+      List<Slot> found = scope.visibleSlots(name);
+      if (!found.isEmpty()) {
+        Slot slot = found.get(0);
+        return found.stream().allMatch(each -> each.source() == slot.source())
+            ? new Reference(
+                slot.source(), slot.column(), isNotNull(null, slot.column()), scope != this)
+            : null;
+      } else if (!scope.complete) {
+        return null;
+      }
+    }
+    return null;
+  }
+
+  private List<Slot> visibleSlots(String name) {
+    List<Slot> found = new ArrayList<>(1);
+    boolean hasInvisible = false;
+    for (Slot slot : slots) {
+      if (SqlNames.same(slot.column().name(), name)) {
+        hasInvisible |= isInvisible(slot.source());
+        if (!isInvisible(slot.source())) {
+          found.add(slot);
+        }
+      }
+    }
+    // A later RIGHT JOIN with USING may have replaced the slot of a visible source.
+    for (Source source : found.isEmpty() && hasInvisible ? sources : List.<Source>of()) {
+      Relation.Column column = source.relation().column(name);
+      if (column != null && source.alias() != null && !isInvisible(source)) {
+        found.add(new Slot(source, column));
+      }
+    }
+    return found;
+  }
+
+  private boolean isInvisible(Source source) {
+    String alias = source.alias();
+    return alias != null && invisible.contains(SqlNames.lower(alias));
+  }
+
+  /**
+   * Whether SQLite may find something else before a {@link #column}: an alias, a rowid, a source
+   * that ON cannot see, or whatever surrounds the use of a common table.
+   */
+  boolean mayHide(Reference column) {
+    String name = column.column().name();
+    if (!invisible.isEmpty()
+        && slots.stream()
+            .anyMatch(
+                slot -> isInvisible(slot.source()) && SqlNames.same(slot.column().name(), name))) {
+      return true;
+    }
+    return outer != null
+        && !owns(column)
+        && (correlations != null
+            || hasAlias(name)
+            || (isRowid(name) && !sources.isEmpty())
+            || outer.mayHide(column));
+  }
+
+  /** Whether SQLite finds a column under the name of its source. */
+  boolean findsQualified(Reference column) {
+    String table = column.source().alias();
+    Reference found = table == null ? null : resolve(table, column.column().name());
+    return found != null && found.source() == column.source();
   }
 
   /** As SQLite does, tries the columns of FROM, the rowid, the results, and then outer queries. */

@@ -23,11 +23,13 @@ final class ConditionFunctions {
   static final List<SqlFunction> ALL =
       List.of(
           scalar(
-                  "coalesce(a, b, ...)",
+                  "coalesce(value, ...)",
                   "The first value that is not NULL",
                   "coalesce(name, 'none')",
                   "coalesce(price, qty, 0)")
-              .with(Choices.among(takes(ANY, ANY).variadic(), Choices::all)),
+              .with(
+                  takes(ANY).definedAs("coalesce(?1, NULL)"),
+                  Choices.among(takes(ANY, ANY).variadic(), Choices::all)),
           scalar(
                   "greatest(value, ...)",
                   "The greatest value that is not NULL",

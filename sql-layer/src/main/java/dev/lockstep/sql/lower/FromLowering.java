@@ -28,6 +28,11 @@ record FromLowering(QueryLowering queries, EditedText text) {
         queries.digits().read(join.source(), derived.query());
       } else if (origin instanceof BoundJoin.Common common && common.query() != null) {
         queries.digits().read(join.source(), common.query());
+        if (common.otherName() != null) {
+          Span name = ((QueryTree.Named) join.tree().source()).span();
+          String alias = join.tree().alias() == null ? " AS " + text.original(name) : "";
+          text.replace(name, common.otherName() + alias);
+        }
       } else if (origin instanceof BoundJoin.Packed packed) {
         text.replace(packed.query().tree().span(), queries.query(packed.query()));
       } else if (origin instanceof BoundJoin.Pivot pivot) {

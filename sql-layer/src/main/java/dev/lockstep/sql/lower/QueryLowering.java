@@ -199,6 +199,9 @@ final class QueryLowering {
     for (BoundQuery.CommonTable table : tables) {
       Span span = table.query().tree().span();
       text.replace(span, source(table.query()));
+      if (table.otherName() != null) {
+        text.replace(table.tree().nameSpan(), table.otherName());
+      }
       if (!table.unlisted().isEmpty()) {
         int closing = table.query().source().lastIndexOf(')', span.start());
         text.replace(

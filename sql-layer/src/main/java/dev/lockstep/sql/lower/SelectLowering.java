@@ -57,15 +57,26 @@ final class SelectLowering {
         continue;
       }
       queries.context().setComputesResults(hasSets && !clause.equals(select.where()));
-      Operand value = queries.expressions().checked(clause);
       text.replace(
-          clause.place(), (select.groupBy().contains(clause) ? keyOf(value) : value).sql());
+          clause.place(),
+          select.groupBy().contains(clause)
+              ? keysOf(clause)
+              : queries.expressions().checked(clause).sql());
     }
     queries.context().setComputesResults(false);
   }
 
   ResultList results() {
     return results;
+  }
+
+  /** A whole row is bound as the list of its columns. */
+  private String keysOf(Bound key) throws StatementException {
+    StringJoiner keys = new StringJoiner(", ");
+    for (Bound each : key.is(Form.ROW) ? key.ungrouped().operands() : List.of(key)) {
+      keys.add(keyOf(queries.expressions().checked(each)).sql());
+    }
+    return keys.toString();
   }
 
   private Operand keyOf(Operand key) {

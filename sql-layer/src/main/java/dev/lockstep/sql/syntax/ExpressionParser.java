@@ -364,6 +364,8 @@ final class ExpressionParser {
               && !tokens.peek(1).equals(":")
           ? node(Form.NUMBER, start, "-" + tokens.next())
           : node(Form.SIGN, start, word, expression(PREFIX));
+    } else if (atTestedRow()) {
+      return wholeRow();
     } else if (tokens.isExtended() && atTableInParentheses()) {
       return column();
     } else if (tokens.at("(")) {
@@ -379,6 +381,22 @@ final class ExpressionParser {
       value = standard.operand();
     }
     return value == null ? named() : value;
+  }
+
+  /** Whether the standard mode's {@code t.*} comes next. */
+  boolean atWholeRow() {
+    return tokens.isStandardMode() && tokens.peek(1).equals(".") && tokens.peek(2).equals("*");
+  }
+
+  boolean atTestedRow() {
+    return atWholeRow() && tokens.peek(3).equals("IS");
+  }
+
+  Expression wholeRow() throws StatementException {
+    int start = tokens.start();
+    String table = queries.names.name();
+    tokens.skip(2);
+    return Expression.ofName(Form.STAR, tokens.since(start), table, "*");
   }
 
   /** Parses a literal or parameter. Returns null if something else comes next. */

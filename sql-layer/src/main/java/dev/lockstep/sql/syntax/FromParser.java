@@ -4,8 +4,11 @@ import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.QueryTree.IndexHint;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.text.Span;
 import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,12 +39,70 @@ final class FromParser {
   List<Join> joins() throws StatementException {
     List<Join> joins = new ArrayList<>();
     do {
-      joins.add(join(Set.of()));
-      while (tokens.at("JOIN") || Keywords.BEFORE_JOIN.contains(tokens.peek())) {
-        joins.add(join(joinWords()));
-      }
+      joins.addAll(joinsBeforeComma());
     } while (tokens.accept(","));
     return joins;
+  }
+
+  /** Reads {@code a JOIN b JOIN c ON x ON y} as {@code a JOIN (b JOIN c ON x) ON y}. */
+  private List<Join> joinsBeforeComma() throws StatementException {
+    List<Join> joins = new ArrayList<>(List.of(join(Set.of())));
+    // The indexes of the joins that a later condition may belong to, with the last one first.
+    Deque<Integer> open = new ArrayDeque<>();
+    int depth = 0;
+    while (tokens.at("JOIN") || Keywords.BEFORE_JOIN.contains(tokens.peek())) {
+      Set<String> words = joinWords();
+      boolean takesCondition = !words.contains("CROSS") && !words.contains("NATURAL");
+      // SQLite lets every join have a condition. After an inner join, that gives the same rows.
+      boolean leavesCondition =
+          !takesCondition
+              && !open.isEmpty()
+              && tokens.isStandardMode()
+              && (words.contains("NATURAL") || isOuter(joins.get(open.peek())));
+      Join join = leavesCondition ? withoutCondition(words) : join(words);
+      if (takesCondition && join.on() == null && join.using().isEmpty()) {
+        open.push(joins.size());
+      }
+      joins.add(join);
+      while (!open.isEmpty() && tokens.isExtended() && atCondition()) {
+        tokens.descend();
+        depth++;
+        nest(joins.subList(open.pop(), joins.size()));
+      }
+    }
+    while (depth-- > 0) {
+      tokens.ascend();
+    }
+    return joins;
+  }
+
+  private static boolean isOuter(Join join) {
+    return join.isLeftOuter() || join.isRightOuter();
+  }
+
+  /** Replaces joins with one that has them as its source, and parses its condition. */
+  private void nest(List<Join> joins) throws StatementException {
+    Join first = joins.get(0);
+    List<Join> inner = new ArrayList<>(joins);
+    inner.set(0, withWords(Set.of(), first));
+    Span span = tokens.since(first.span().start());
+    QueryTree.Source nested = new QueryTree.Nested(inner);
+    joins.clear();
+    joins.add(
+        withCondition(
+            new Join(span, first.words(), nested, null, List.of(), null, null, List.of())));
+  }
+
+  private static Join withWords(Set<String> words, Join table) {
+    return new Join(
+        table.span(),
+        words,
+        table.source(),
+        table.alias(),
+        table.columns(),
+        table.hint(),
+        null,
+        List.of());
   }
 
   private Set<String> joinWords() throws StatementException {
@@ -56,6 +117,10 @@ final class FromParser {
 
   /** Parses one source with its alias and its condition. */
   Join join(Set<String> words) throws StatementException {
+    return withCondition(withoutCondition(words));
+  }
+
+  private Join withoutCondition(Set<String> words) throws StatementException {
     int start = tokens.start();
     Join table = aliased(start, source());
     if (tokens.acceptExtended("PIVOT")) {
@@ -63,19 +128,27 @@ final class FromParser {
     } else if (tokens.acceptExtended("UNPIVOT")) {
       table = aliased(start, unpivot(table));
     }
+    return withWords(words, table);
+  }
+
+  private boolean atCondition() {
     boolean atUpsert =
         tokens.isExtended()
             && (tokens.at("ON", "CONFLICT", "(")
                 || tokens.at("ON", "CONFLICT", "DO")
                 || tokens.at("ON", "CONFLICT", "ON"));
-    Expression on = atUpsert ? null : expressions.conditionAfter("ON");
+    return tokens.atAny("ON", "USING") && !atUpsert;
+  }
+
+  private Join withCondition(Join table) throws StatementException {
+    Expression on = atCondition() ? expressions.conditionAfter("ON") : null;
     List<String> using =
         on == null && tokens.accept("USING")
             ? tokens.listInParentheses(queries.names::name)
             : List.of();
     return new Join(
-        tokens.since(start),
-        words,
+        tokens.since(table.span().start()),
+        table.words(),
         table.source(),
         table.alias(),
         table.columns(),

@@ -20,6 +20,9 @@ final class QueryParser {
   private static final Set<String> AFTER_TERM =
       Keywords.setOf("UNION INTERSECT EXCEPT MINUS ORDER LIMIT OFFSET FETCH");
 
+  private static final Set<String> AFTER_OPERAND =
+      Keywords.setOf("AT BETWEEN ILIKE IN LIKE SIMILAR");
+
   final ExpressionParser expressions;
   final FromParser from;
   final NameParser names;
@@ -37,10 +40,26 @@ final class QueryParser {
   /** Whether a query in parentheses is next, which may itself begin with one. */
   boolean atSubquery() {
     return tokens.at("(")
-        && (QUERY_STARTS.contains(tokens.peek(1))
+        && ((QUERY_STARTS.contains(tokens.peek(1)) && !atColumnNamedValues())
             || (tokens.isExtended()
                 && tokens.at("(", "(")
                 && AFTER_TERM.contains(tokens.peek(tokens.afterGroup(1)))));
+  }
+
+  /** Whether the VALUES after a parenthesis is a name, because no row follows it. */
+  private boolean atColumnNamedValues() {
+    if (!tokens.isStandardMode() || !tokens.peek(1).equals("VALUES")) {
+      return false;
+    }
+    return switch (tokens.peek(2)) {
+      // In VALUES -1 the sign touches only its number.
+      case "-", "+" ->
+          tokens.touchesNext(1) || !tokens.touchesNext(2) || tokens.peek(3).equals(">");
+      case "NOT" -> AFTER_OPERAND.contains(tokens.peek(3));
+      case "DEFAULT" -> false;
+      case "~" -> true;
+      default -> AFTER_OPERAND.contains(tokens.peek(2)) || !expressions.beginsOperand(2);
+    };
   }
 
   QueryTree subquery() throws StatementException {
@@ -177,7 +196,9 @@ final class QueryParser {
   }
 
   private CommonTable commonTable(boolean recursive) throws StatementException {
+    int start = tokens.start();
     String name = names.name();
+    Span nameSpan = tokens.since(start);
     List<String> columns = names.list();
     tokens.expect("AS");
     QueryTree.Materialization hint = tokens.acceptOneOf(QueryTree.Materialization.values());
@@ -190,7 +211,31 @@ final class QueryParser {
               + name
               + " as a statement of its own, in the same transaction");
     }
-    return new CommonTable(name, columns, recursive, hint, subquery());
+    QueryTree query = subquery();
+    return new CommonTable(nameSpan, name, columns, recursive, hint, query, cycle());
+  }
+
+  /** Parses the clauses after a common table's query. Returns null if there is no CYCLE. */
+  private QueryTree.Cycle cycle() throws StatementException {
+    int start = tokens.start();
+    if (!tokens.isStandardMode()) {
+      return null;
+    } else if (tokens.at("SEARCH", "DEPTH") || tokens.at("SEARCH", "BREADTH")) {
+      throw Refusal.unsupported(
+          "SEARCH %s FIRST is not supported; compute a path or a depth in the query, and sort by it"
+              .formatted(tokens.peek(1)));
+    } else if (!tokens.accept("CYCLE")) {
+      return null;
+    }
+    List<String> columns = tokens.list(names::name);
+    tokens.expect("SET");
+    String mark = names.name();
+    Expression ifCycle = tokens.accept("TO") ? expressions.operand() : null;
+    tokens.require(ifCycle == null || tokens.accept("DEFAULT"));
+    Expression otherwise = ifCycle == null ? null : expressions.operand();
+    tokens.expect("USING");
+    String path = names.name();
+    return new QueryTree.Cycle(tokens.since(start), columns, mark, ifCycle, otherwise, path);
   }
 
   private Select select() throws StatementException {
@@ -229,6 +274,9 @@ final class QueryParser {
 
   private Expression groupingKey() throws StatementException {
     int start = tokens.start();
+    if (expressions.atWholeRow()) {
+      return expressions.wholeRow();
+    }
     String name = tokens.at("GROUPING") ? "GROUPING SETS" : tokens.peek();
     if (!tokens.acceptExtended("GROUPING", "SETS", "(")
         && !tokens.acceptExtended("ROLLUP", "(")
@@ -262,7 +310,7 @@ final class QueryParser {
     if (tokens.peek(3).equals(".") && tokens.peek(4).equals("*")) {
       acceptSynonym("", "MAIN", ".");
     }
-    if (tokens.peek(1).equals(".") && tokens.peek(2).equals("*")) {
+    if (tokens.peek(1).equals(".") && tokens.peek(2).equals("*") && !expressions.atTestedRow()) {
       table = names.name();
       tokens.skip(1);
     }

@@ -64,13 +64,29 @@ public record QueryTree(
    * A common table expression.
    *
    * @param recursive whether its WITH clause says RECURSIVE
+   * @param cycle its CYCLE clause, or null
    */
   public record CommonTable(
-      String name, List<String> columns, boolean recursive, Materialization hint, QueryTree query) {
+      Span nameSpan,
+      String name,
+      List<String> columns,
+      boolean recursive,
+      Materialization hint,
+      QueryTree query,
+      Cycle cycle) {
     public boolean materialized() {
       return hint == Materialization.MATERIALIZED;
     }
   }
+
+  /** {@code CYCLE columns SET mark [TO ifCycle DEFAULT otherwise] USING path}. */
+  public record Cycle(
+      Span span,
+      List<String> columns,
+      String mark,
+      Expression ifCycle,
+      Expression otherwise,
+      String path) {}
 
   /**
    * One SELECT, or one row of VALUES. The span of a first row includes the word VALUES.
@@ -191,7 +207,7 @@ public record QueryTree(
   /** A subquery. */
   public record Derived(QueryTree query, boolean lateral) implements Source {}
 
-  /** Joins in parentheses. */
+  /** Joins in parentheses, or those that stand between another JOIN and its condition. */
   public record Nested(List<Join> joins) implements Source {}
 
   /** {@code input PIVOT (aggregates FOR keys IN (values))}. */

@@ -25,9 +25,9 @@ public final class Respelling {
   /** The words after which a name is due. After others, it could pass for an alias or a type. */
   private static final Set<String> BEFORE_NAMES =
       Keywords.setOf(
-          "ADD ALTER AND AS BETWEEN BY CASE COLUMN DISTINCT DROP ELSE EXISTS FROM HAVING INTO JOIN"
-              + " NOT ON ONLY OR REFERENCES RENAME RETURNING SELECT SET TABLE THEN TO TRUNCATE"
-              + " UPDATE USING VIEW WHEN WHERE");
+          "ADD ALTER AND AS BETWEEN BY CASE COLUMN DISTINCT DROP ELSE EXISTS FROM HAVING ILIKE INTO"
+              + " JOIN LIKE NOT ON ONLY OR REFERENCES RENAME RETURNING SELECT SET TABLE THEN TO"
+              + " TRUNCATE UPDATE USING VIEW WHEN WHERE");
 
   private static final Pattern STRING_ON_NEW_LINE = Pattern.compile("\\n[ \\t]*+'");
 

@@ -211,6 +211,12 @@ final class TokenCursor {
         && tokens.get(last).end() == start() + symbol.length();
   }
 
+  /** Whether nothing stands between a token and the one after it. */
+  boolean touchesNext(int ahead) {
+    return type(ahead + 1) != null
+        && tokens.get(position + ahead).end() == tokens.get(position + ahead + 1).start();
+  }
+
   /** Whether a token can be a name. For SQLite, a string can. */
   boolean isName(int ahead) {
     SqlToken.Type type = type(ahead);

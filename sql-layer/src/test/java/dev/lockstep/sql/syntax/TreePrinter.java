@@ -108,7 +108,26 @@ final class TreePrinter {
                 join(n.locks().toArray())));
     add(
         CommonTable.class,
-        n -> join(name(n.name()), names("(%s)", n.columns()), "AS", n.hint(), "(", n.query(), ")"));
+        n ->
+            join(
+                name(n.name()),
+                names("(%s)", n.columns()),
+                "AS",
+                n.hint(),
+                "(",
+                n.query(),
+                ")",
+                n.cycle()));
+    add(
+        QueryTree.Cycle.class,
+        n ->
+            join(
+                names("CYCLE %s SET", n.columns()),
+                name(n.mark()),
+                optional("TO %s", n.ifCycle()),
+                optional("DEFAULT %s", n.otherwise()),
+                "USING",
+                name(n.path())));
     add(QueryTree.NamedWindow.class, n -> join(name(n.name()), "AS", n.definition()));
     add(Output.class, n -> join(n.expression(), optional("AS %s", name(n.alias()))));
     add(

@@ -20,8 +20,12 @@ public record BoundJoin(Join tree, Source source, Origin origin, List<Match> mer
    */
   public record Table(boolean isHidden) implements Origin {}
 
-  /** A common table. The query is null if the reference stands in it, and so is recursive. */
-  public record Common(@Nullable BoundQuery query) implements Origin {
+  /**
+   * A common table. The query is null if the reference stands in it, and so is recursive.
+   *
+   * @param otherName see {@link BoundQuery.CommonTable}
+   */
+  public record Common(@Nullable BoundQuery query, @Nullable String otherName) implements Origin {
     public boolean isRecursive() {
       return query == null;
     }

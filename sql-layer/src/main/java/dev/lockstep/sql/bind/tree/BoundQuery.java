@@ -2,6 +2,7 @@ package dev.lockstep.sql.bind.tree;
 
 import dev.lockstep.sql.syntax.QueryTree;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query whose names are resolved.
@@ -17,8 +18,17 @@ public record BoundQuery(
     List<SortKey> orderBy,
     List<Bound> limits,
     Relation result) {
-  /** An entry of a WITH clause, with the names that its list of columns lacks. */
-  public record CommonTable(QueryTree.CommonTable tree, BoundQuery query, List<String> unlisted) {}
+  /**
+   * An entry of a WITH clause.
+   *
+   * @param unlisted the names that its list of columns lacks
+   * @param otherName its name in SQLite, if its own would hide a common table of an outer query
+   */
+  public record CommonTable(
+      QueryTree.CommonTable tree,
+      BoundQuery query,
+      List<String> unlisted,
+      @Nullable String otherName) {}
 
   /**
    * A key of ORDER BY.

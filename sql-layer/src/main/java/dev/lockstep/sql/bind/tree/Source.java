@@ -22,15 +22,33 @@ public final class Source {
   private final @Nullable String alias;
   private final Relation relation;
   private final Role role;
+  private final List<Source> sides;
 
   public Source(@Nullable String alias, Relation relation) {
     this(alias, relation, Role.TABLE);
   }
 
   public Source(@Nullable String alias, Relation relation, Role role) {
+    this(alias, relation, role, List.of());
+  }
+
+  private Source(@Nullable String alias, Relation relation, Role role, List<Source> sides) {
+    this.sides = sides;
     this.role = role;
     this.alias = alias;
     this.relation = relation;
+  }
+
+  /** Returns the source of a column that a FULL join takes from either side. */
+  public static Source merging(Source left, Source right, Relation.Column column) {
+    return new Source(null, new Relation(List.of(column), true), Role.TABLE, List.of(left, right));
+  }
+
+  /** Returns the sources that this one is {@link #merging}, or else only itself. */
+  public List<Source> sides() {
+    return sides.isEmpty()
+        ? List.of(this)
+        : sides.stream().flatMap(side -> side.sides().stream()).toList();
   }
 
   /** Returns the name that qualifies its columns, if it has one. */

@@ -146,6 +146,7 @@ final class TableExpressions {
       case "localtimestamp" -> "CURRENT_TIMESTAMP";
       case "localtime" -> "CURRENT_TIME";
       case "current_schema" -> "current_schema()";
+      case "user" -> "current_user";
       default -> function;
     };
   }

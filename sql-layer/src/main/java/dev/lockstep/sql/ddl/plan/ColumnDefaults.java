@@ -32,7 +32,8 @@ public final class ColumnDefaults extends DefaultsWalker {
           "current_user",
           "localtime",
           "localtimestamp",
-          "session_user");
+          "session_user",
+          "user");
 
   private ColumnDefaults(String sql) {
     super(sql);

@@ -174,6 +174,9 @@ public final class VariableResolver {
     } else {
       outputs(select.outputs(), scope);
     }
+    if (!select.hasGroupingSets()) {
+      scope.addAliases(select.outputs());
+    }
     for (Expression clause : select.clauses()) {
       boolean mayNameResult =
           select.distinctOn().contains(clause)
@@ -285,7 +288,20 @@ public final class VariableResolver {
       throw Refusal.unsupported(
           "the whole record " + node.name() + " cannot be used here; name its fields");
     }
-    return value;
+    return value != null || isColumn || qualifier != null ? value : shielded(node, scope);
+  }
+
+  /**
+   * Keeps a column of the calling statement from taking a name, once the body is folded into it. In
+   * brackets, an alias comes before the columns of outer queries. Returns null for other names.
+   */
+  private static String shielded(Expression name, VisibleColumns scope) {
+    if (scope.mayMeanSource(name.name())) {
+      return null;
+    } else if (scope.hasAlias(name.name()) && !name.isWord("TRUE") && !name.isWord("FALSE")) {
+      return name.name().contains("]") ? null : "([" + name.name() + "])";
+    }
+    return name.isWord("user") ? "current_user" : null;
   }
 
   private String onRecords(Expression node, VisibleColumns scope) throws StatementException {

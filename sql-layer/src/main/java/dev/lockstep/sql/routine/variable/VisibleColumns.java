@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The names of the columns that an expression can see in its query and in the enclosing ones. */
@@ -32,6 +33,9 @@ public final class VisibleColumns {
   private final Catalog catalog;
   private final List<Source> sources = new ArrayList<>();
   private final Map<String, List<String>> commonTables = new TreeMap<>(SqlNames.ORDER);
+
+  private final Set<String> aliases = new TreeSet<>(SqlNames.ORDER);
+  private boolean hasOtherSchema;
 
   VisibleColumns(Catalog catalog, VisibleColumns outer) {
     this.catalog = catalog;
@@ -50,8 +54,28 @@ public final class VisibleColumns {
         || (outer != null && outer.contains(qualifier, name));
   }
 
+  /** Notes the aliases of the results, which SQLite lets the later clauses use. */
+  void addAliases(List<Output> outputs) {
+    outputs.stream().map(Output::alias).filter(Objects::nonNull).forEach(aliases::add);
+  }
+
+  boolean hasAlias(String name) {
+    return aliases.contains(name) || (outer != null && outer.hasAlias(name));
+  }
+
+  /** Whether a name may be that of a source, or a column of a system table. */
+  boolean mayMeanSource(String name) {
+    return hasOtherSchema
+        || sources.stream().anyMatch(source -> SqlNames.same(name, source.alias()))
+        || (outer != null && outer.mayMeanSource(name));
+  }
+
   void add(CommonTable table) throws SQLException {
-    commonTables.put(table.name(), renamed(labels(table.query()), table.columns()));
+    List<String> columns = new ArrayList<>(renamed(labels(table.query()), table.columns()));
+    if (table.cycle() != null) {
+      columns.addAll(List.of(table.cycle().mark(), table.cycle().path()));
+    }
+    commonTables.put(table.name(), columns);
   }
 
   void addTable(String alias, String table) throws SQLException {
@@ -61,6 +85,7 @@ public final class VisibleColumns {
   void add(Join join) throws SQLException {
     if (join.source() instanceof QueryTree.Named named) {
       String alias = Objects.requireNonNullElse(join.alias(), named.name());
+      hasOtherSchema |= named.schema() != null;
       sources.add(new Source(alias, renamed(columnsOf(named, alias), join.columns())));
     } else if (join.source() instanceof QueryTree.Derived derived) {
       sources.add(new Source(join.alias(), renamed(labels(derived.query()), join.columns())));
