@@ -4,6 +4,7 @@ import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.ddl.source.SqlTexts;
+import dev.lockstep.sql.ddl.split.OwnColumns;
 import dev.lockstep.sql.ddl.split.Step;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;

@@ -150,7 +150,7 @@ record LikeClause(
       if (clause.rule() instanceof Constraint.Check check && includes("CONSTRAINTS")) {
         copied.add(
             TableEditor.named(
-                names.of(clause), "CHECK (" + written.text(check.condition().span()) + ")"));
+                names.of(clause), "CHECK (" + OwnColumns.withoutQualifiers(check, written) + ")"));
       } else if (clause.kind() == Kind.PRIMARY_KEY && includes("INDEXES")) {
         copied.add("PRIMARY KEY " + Additions.list(clause.columns()));
       } else if (clause.kind() == Kind.UNIQUE && includes("INDEXES")) {

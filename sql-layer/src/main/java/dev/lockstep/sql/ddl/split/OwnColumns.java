@@ -1,5 +1,7 @@
-package dev.lockstep.sql.ddl.handler;
+package dev.lockstep.sql.ddl.split;
 
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
@@ -13,7 +15,7 @@ import dev.lockstep.sql.text.SqlNames;
  * lower(member.mail)}. SQLite refuses it in keys and generated columns, and it would be wrong in a
  * check that LIKE copies to another table.
  */
-final class OwnColumns extends TreeWalker<RuntimeException> {
+public final class OwnColumns extends TreeWalker<RuntimeException> {
   private final String table;
   private final EditedText text;
 
@@ -23,7 +25,7 @@ final class OwnColumns extends TreeWalker<RuntimeException> {
   }
 
   /** Edits CREATE INDEX, CREATE TABLE and ALTER TABLE. The tree is null after a syntax error. */
-  static String withoutQualifiers(String sql, StatementTree tree) {
+  public static String withoutQualifiers(String sql, StatementTree tree) {
     String table;
     if (tree instanceof Definition.CreateIndex index) {
       table = index.table().name();
@@ -37,6 +39,21 @@ final class OwnColumns extends TreeWalker<RuntimeException> {
     OwnColumns columns = new OwnColumns(table, sql);
     columns.statement(tree);
     return columns.text.current();
+  }
+
+  /** Returns the condition of a check in a table's text, for a copy of that table. */
+  static String withoutQualifiers(Constraint.Check check, TableModel written) {
+    OwnColumns columns = new OwnColumns(written.name(), written.sql());
+    columns.expression(check.condition());
+    return columns.text.current(check.condition().span());
+  }
+
+  /** Leaves a check as it is written, since SQLite accepts it. */
+  @Override
+  protected void constraint(Constraint constraint) {
+    if (!(constraint.rule() instanceof Constraint.Check)) {
+      super.constraint(constraint);
+    }
   }
 
   @Override
