@@ -75,7 +75,11 @@ final class DateArithmetic {
                   (later, earlier) -> IntervalTypes.INTERVAL),
               operation(orUntyped(DATED), "-", INTERVAL, DateArithmetic::timestamp),
               operation(TIME, "-", INTERVAL, DateArithmetic::time),
+              // Beside a timestamp, a time counts as the interval since midnight.
               List.of(
+                  Overload.of("+", TIMESTAMP, TIME).definedAs("(?1 + (?2 - TIME '00:00'))"),
+                  Overload.of("+", TIME, TIMESTAMP).definedAs("(?2 + (?1 - TIME '00:00'))"),
+                  Overload.of("-", DATED, TIME).definedAs("(?1 - (?2 - TIME '00:00'))"),
                   Overload.takes(ANY, ANY)
                       .named("+", "-", "*", "/", "%")
                       .when(DateArithmetic::isTemporal)

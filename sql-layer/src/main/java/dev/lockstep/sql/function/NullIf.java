@@ -49,9 +49,13 @@ final class NullIf {
               .formatted(decimals.digits(call.argument(0)).sql(), number);
       return result.with(Calculation.of(result.with(exact, call.node().type())));
     }
-    return result.is(Kind.DATE) && call.argument(1).is(Kind.TIMESTAMP)
-        ? call.marked("substr(" + result.sql() + ", 1, 10)")
-        : result;
+    if (!result.is(Kind.DATE) || !call.argument(1).is(Kind.TIMESTAMP)) {
+      return result;
+    }
+    // The date has become a timestamp for the comparison, and beside an instant an instant.
+    Operand midnight =
+        call.zones().toward(result.with(result.sql(), call.argument(1).type()), SqlType.TIMESTAMP);
+    return call.marked("substr(" + midnight.sql() + ", 1, 10)");
   }
 
   /** Returns the type that the comparison with a CHAR leaves to the first value. */
