@@ -89,11 +89,8 @@ final class BatchParts {
       return List.of(calls.subList(0, half), calls.subList(half, calls.size()));
     }
     StatementCall call = calls.get(0);
-    List<Object[]> rows = call.parameterRows();
-    int half = rows.size() / 2;
-    return List.of(
-        List.of(new StatementCall(call.sql(), rows.subList(0, half))),
-        List.of(new StatementCall(call.sql(), rows.subList(half, rows.size()))));
+    int rows = call.parameterRows().size();
+    return List.of(List.of(call.withRows(0, rows / 2)), List.of(call.withRows(rows / 2, rows)));
   }
 
   static boolean isDivisible(List<StatementCall> calls) {
@@ -113,7 +110,7 @@ final class BatchParts {
       if (call.parameterRows().size() > Limits.BATCH_ROWS_MAX) {
         return false;
       }
-      most += CALL_BYTES + 3L * call.sql().length();
+      most += CALL_BYTES + 3L * call.sql().length() + call.types().size();
       for (Object[] row : call.parameterRows()) {
         for (Object value : row) {
           most += ParameterCodec.sizeBound(value);
@@ -129,7 +126,7 @@ final class BatchParts {
   private void add(StatementCall call, int entriesBefore) throws SQLException {
     measure.reset();
     measure.writeString(call.sql());
-    int callBytes = CALL_BYTES + measure.size();
+    int callBytes = CALL_BYTES + measure.size() + call.types().size();
     List<Object[]> rows = call.parameterRows();
     int begin = 0;
     int rowsBytes = 0;
@@ -174,7 +171,7 @@ final class BatchParts {
     if (begin == 0 && end == call.parameterRows().size()) {
       part.add(call);
     } else if (begin < end) {
-      part.add(new StatementCall(call.sql(), call.parameterRows().subList(begin, end)));
+      part.add(call.withRows(begin, end));
     }
   }
 

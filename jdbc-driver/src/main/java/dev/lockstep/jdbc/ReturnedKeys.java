@@ -37,8 +37,7 @@ final class ReturnedKeys {
         keys.columns().isEmpty()
             ? "*"
             : keys.columns().stream().map(SqlText::quotedName).collect(Collectors.joining(", "));
-    return new StatementCall(
-        call.sql().substring(0, place) + " RETURNING " + columns, call.parameterRows());
+    return call.withSql(call.sql().substring(0, place) + " RETURNING " + columns);
   }
 
   private static int placeIn(String sql) {

@@ -86,7 +86,10 @@ final class SessionScript {
       if (end > values.length) {
         return null;
       }
-      calls.add(new StatementCall(part, List.<Object[]>of(Arrays.copyOfRange(values, start, end))));
+      List<Object[]> rows = List.<Object[]>of(Arrays.copyOfRange(values, start, end));
+      calls.add(
+          new StatementCall(
+              part, rows, call.types().isEmpty() ? List.of() : call.types().subList(start, end)));
       start = end;
     }
     return start == values.length ? calls : null;

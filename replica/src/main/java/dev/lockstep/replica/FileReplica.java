@@ -62,7 +62,7 @@ final class FileReplica implements LocalReplica {
   public long schemaId(String sql, Requirements requirements) {
     ReplicaReaders readers = copy.readers();
     try {
-      admit(readers, sql, requirements);
+      admit(readers, sql, List.of(), requirements);
       return readers.isClosed() ? 0 : readers.schemaId();
     } catch (RemoteReadException e) {
       return 0;
@@ -74,14 +74,17 @@ final class FileReplica implements LocalReplica {
    *
    * @throws RemoteReadException if the replica cannot run the query or is out of date
    */
-  private LocalQuery admit(ReplicaReaders readers, String sql, Requirements requirements)
+  private LocalQuery admit(
+      ReplicaReaders readers, String sql, List<String> types, Requirements requirements)
       throws RemoteReadException {
     if (readers == null || readers.isStandardMode() != requirements.standardMode()) {
       throw new RemoteReadException(RemoteReason.NOT_READY);
     }
     LocalQuery query =
         readers.plan(
-            sql, requirements.postgresql() ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP);
+            sql,
+            types,
+            requirements.postgresql() ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP);
     confirmations.require(requirements);
     return query;
   }
@@ -124,9 +127,14 @@ final class FileReplica implements LocalReplica {
     private boolean faulted;
 
     @Override
-    public Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements) {
+    public Result query(
+        String sql,
+        Object[] parameters,
+        List<String> types,
+        long rowsMax,
+        Requirements requirements) {
       try {
-        LocalQuery query = admit(readers, sql, requirements);
+        LocalQuery query = admit(readers, sql, types, requirements);
         List<Object[]> rows = read(query, parameters, rowsMax);
         localReads.increment();
         return new Result(query.columns(), rows, query.warning(), readers.contentIndex());

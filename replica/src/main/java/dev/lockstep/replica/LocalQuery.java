@@ -2,6 +2,7 @@ package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.LocalReplica.Column;
 import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.sql.analysis.OpenParameters;
 import dev.lockstep.sql.analysis.StatementCompiler;
 import dev.lockstep.sql.analysis.TextAnalysis;
 import dev.lockstep.sql.error.StatementException;
@@ -151,6 +152,11 @@ final class LocalQuery {
   /** Returns the SQL for values that {@link #convert} has returned. */
   String sql(Object[] values) {
     return statement.chosenFor(List.<Object[]>of(values)).sql();
+  }
+
+  /** See {@link OpenParameters#convertsText}. */
+  boolean convertsText(OpenParameters open) {
+    return open.convertsText(statement);
   }
 
   List<Column> columns() {

@@ -1,6 +1,7 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.sql.analysis.OpenParameters;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.rows.TableUse;
@@ -48,6 +49,7 @@ final class ReplicaReaders {
   private final Set<String> tables;
   private final boolean standardMode;
   private final Map<Text, Optional<LocalQuery>> plans = new ConcurrentHashMap<>();
+  private final Map<String, OpenParameters> openParameters = new ConcurrentHashMap<>();
 
   // The connections that are not borrowed. Guarded by {@code this}.
   private final Deque<ReplicaReader> idle = new ArrayDeque<>();
@@ -91,7 +93,23 @@ final class ReplicaReaders {
     return contentIndex;
   }
 
-  LocalQuery plan(String sql, ClientDialect dialect) throws RemoteReadException {
+  /** Returns the query for its bound types. If they do not suit it, a node must answer. */
+  LocalQuery plan(String sql, List<String> types, ClientDialect dialect)
+      throws RemoteReadException {
+    if (types.isEmpty() || sql.length() > TableUse.CHARACTERS_MAX) {
+      return plan(sql, dialect);
+    } else if (openParameters.size() >= PLANS_MAX) {
+      openParameters.clear();
+    }
+    OpenParameters open = openParameters.computeIfAbsent(sql, OpenParameters::of);
+    LocalQuery query = plan(open.typed(sql, types), dialect);
+    if (query.convertsText(open)) {
+      throw new RemoteReadException(RemoteReason.UNSUPPORTED);
+    }
+    return query;
+  }
+
+  private LocalQuery plan(String sql, ClientDialect dialect) throws RemoteReadException {
     Text text = new Text(sql, dialect);
     Optional<LocalQuery> plan =
         sql.length() > TableUse.CHARACTERS_MAX ? Optional.empty() : plans.get(text);

@@ -2,6 +2,7 @@ package dev.lockstep.protocol;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.zip.CRC32;
 
@@ -13,8 +14,13 @@ import java.util.zip.CRC32;
  * @param sql the text as the application gave it
  * @param parameterRows values in the order of the parameters; all rows have the same length. {@link
  *     ParameterCodec} lists their classes; owned by this record
+ * @param types the type of each parameter in all rows; empty if none has one. They only serve the
+ *     translation, so the log holds none
  */
-public record StatementCall(String sql, List<Object[]> parameterRows) {
+public record StatementCall(String sql, List<Object[]> parameterRows, List<BoundType> types) {
+  /** In place of the number of rows, this announces the types. The number follows them. */
+  private static final int HAS_TYPES = 0;
+
   /** The most bytes that a {@linkplain WireWriter#shareSql shared} text takes when it recurs. */
   private static final int SQL_REFERENCE_BYTES_MAX = 4;
 
@@ -26,8 +32,10 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
    */
   private static final int LENGTH_BYTES_MAX = 3;
 
-  /** The maximum size of the two varints that count parameters and rows. */
-  private static final int COUNTS_BYTES_MAX = 10;
+  /**
+   * The maximum size of the two varints that count parameters and rows, and of {@link #HAS_TYPES}.
+   */
+  private static final int COUNTS_BYTES_MAX = 11;
 
   /**
    * The maximum size of a message whose parameters are decoded immediately. In larger messages the
@@ -48,10 +56,29 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
         }
       }
     }
+    types = Collections.frequency(types, BoundType.NONE) == types.size() ? List.of() : types;
+    if (!types.isEmpty() && types.size() != parameterCount(parameterRows)) {
+      throw new IllegalArgumentException(
+          types.size() + " types for " + parameterCount(parameterRows) + " parameters");
+    }
+  }
+
+  public StatementCall(String sql, List<Object[]> parameterRows) {
+    this(sql, parameterRows, List.of());
   }
 
   public StatementCall(String sql) {
     this(sql, NO_PARAMETERS);
+  }
+
+  /** Returns a copy with another text that has the same parameters. */
+  public StatementCall withSql(String other) {
+    return new StatementCall(other, parameterRows, types);
+  }
+
+  /** Returns a copy with the rows from {@code begin} to {@code end}, exclusive. */
+  public StatementCall withRows(int begin, int end) {
+    return new StatementCall(sql, parameterRows.subList(begin, end), types);
   }
 
   /**
@@ -109,6 +136,10 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   }
 
   public int parameterCount() {
+    return parameterCount(parameterRows);
+  }
+
+  private static int parameterCount(List<Object[]> parameterRows) {
     return parameterRows instanceof EncodedRows encoded
         ? encoded.columns()
         : parameterRows.get(0).length;
@@ -125,16 +156,20 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
             || parameterCount() == 0
             || parameterRows instanceof EncodedRows
         ? this
-        : new StatementCall(sql, EncodedRows.of(parameterRows));
+        : new StatementCall(sql, EncodedRows.of(parameterRows), types);
   }
 
   /**
-   * Writes this statement and its parameters in the format that {@link #decode} reads.
+   * Writes this statement and its parameters, without their types, as {@link #decode} reads them.
    *
    * @throws ProtocolException if the SQL exceeds the size limit. SQL that was within the limit can
    *     exceed it after the node has rewritten it
    */
   public void encode(WireWriter out) {
+    encode(out, /* withTypes= */ false);
+  }
+
+  private void encode(WireWriter out, boolean withTypes) {
     int start = out.size();
     out.writeSql(sql);
     if (out.size() - start - LENGTH_BYTES_MAX > Limits.SQL_BYTES_MAX) {
@@ -145,6 +180,10 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
               + abbreviated());
     }
     out.writeVarInt(parameterCount());
+    if (withTypes && !types.isEmpty()) {
+      out.writeVarInt(HAS_TYPES);
+      types.forEach(type -> type.encode(out));
+    }
     out.writeVarInt(parameterRows.size());
     boolean instantsAsTexts = out.version() < BoundInstant.VERSION && hasTypedValues();
     if (parameterRows instanceof EncodedRows encoded && !instantsAsTexts) {
@@ -163,7 +202,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
 
   /** Returns an upper bound for the bytes that {@link #encode} writes, without reading any text. */
   public long sizeBound() {
-    long bytes = ParameterCodec.sizeBound(sql) + COUNTS_BYTES_MAX;
+    long bytes = ParameterCodec.sizeBound(sql) + COUNTS_BYTES_MAX + types.size();
     for (Object[] row : parameterRows) {
       for (Object value : row) {
         bytes += ParameterCodec.sizeBound(value);
@@ -176,6 +215,14 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     String sql = in.readSql();
     int parameters = in.readNonNegativeInt(Limits.PARAMETERS_MAX, "number of parameters");
     int rowCount = in.readNonNegativeInt(Limits.BATCH_ROWS_MAX, "number of rows");
+    List<BoundType> types = List.of();
+    if (rowCount == HAS_TYPES && parameters > 0 && parameters < in.remaining()) {
+      types = new ArrayList<>(parameters);
+      for (int i = 0; i < parameters; i++) {
+        types.add(BoundType.decode(in));
+      }
+      rowCount = in.readNonNegativeInt(Limits.BATCH_ROWS_MAX, "number of rows");
+    }
     if (rowCount == 0) {
       throw new ProtocolException("a statement with no row of parameters");
     }
@@ -190,19 +237,19 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
           (long) parameters * rowCount + " parameters in " + in.remaining() + " bytes");
     }
     if (in.buffer().length > SMALL_MESSAGE_BYTES) {
-      return new StatementCall(sql, EncodedRows.read(in, parameters, rowCount));
+      return new StatementCall(sql, EncodedRows.read(in, parameters, rowCount), types);
     }
     List<Object[]> rows = new ArrayList<>(rowCount);
     for (int i = 0; i < rowCount; i++) {
       rows.add(ParameterCodec.readRow(in, parameters));
     }
-    return new StatementCall(sql, rows);
+    return new StatementCall(sql, rows, types);
   }
 
   static void encodeAll(WireWriter out, List<StatementCall> calls) {
     out.writeVarInt(calls.size());
     for (StatementCall call : calls) {
-      call.encode(out);
+      call.encode(out, out.version() >= BoundType.VERSION);
     }
   }
 
@@ -227,6 +274,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   public boolean equals(Object other) {
     return other instanceof StatementCall that
         && sql.equals(that.sql)
+        && types.equals(that.types)
         && Arrays.deepEquals(parameterRows.toArray(), that.parameterRows.toArray());
   }
 

@@ -166,7 +166,7 @@ public record ExecutionRequest(
 
   /** Returns a copy of a single-call request with different SQL and the same parameters. */
   public ExecutionRequest with(String sql) {
-    return with(expectation, new StatementCall(sql, calls.get(0).parameterRows()));
+    return with(expectation, calls.get(0).withSql(sql));
   }
 
   /** Returns a copy with another call. */

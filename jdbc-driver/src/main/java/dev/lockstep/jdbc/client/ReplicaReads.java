@@ -6,6 +6,7 @@ import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.jdbc.spi.LocalReplica.Requirements;
 import dev.lockstep.jdbc.spi.LocalReplica.Snapshot;
 import dev.lockstep.jdbc.spi.RemoteReason;
+import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.Expectation;
@@ -178,7 +179,11 @@ final class ReplicaReads {
     StatementCall call = request.calls().get(0);
     LocalReplica.Result result =
         snapshot.query(
-            call.sql(), call.parameterRows().get(0), request.maxRows(), requirements(floor));
+            call.sql(),
+            call.parameterRows().get(0),
+            BoundType.names(call.types()),
+            request.maxRows(),
+            requirements(floor));
     if (result == null) {
       return null;
     }

@@ -34,11 +34,18 @@ public interface LocalReplica extends AutoCloseable {
     /**
      * Runs a query on the caller's thread.
      *
+     * @param types the SQL name of each parameter's bound type, or null where it has none; empty if
+     *     no parameter has one
      * @param rowsMax the maximum number of rows, or 0 for no limit
      * @return the complete result, or null if the query must be sent to a cluster node instead.
      *     After a null result the caller must close this snapshot
      */
-    Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements);
+    Result query(
+        String sql,
+        Object[] parameters,
+        List<String> types,
+        long rowsMax,
+        Requirements requirements);
 
     /** Returns the feed's position in this snapshot, or 0 if that is unknown. */
     default long position() {

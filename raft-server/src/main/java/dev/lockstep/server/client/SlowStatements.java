@@ -1,5 +1,6 @@
 package dev.lockstep.server.client;
 
+import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ServerMessage;
@@ -14,6 +15,7 @@ import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.statement.Analysis;
@@ -215,13 +217,23 @@ final class SlowStatements {
     }
   }
 
+  /** Returns the analysis for the call's types, or else for its text as written, or null. */
+  private static Analysis cached(StatementCall call, StatementAnalyzer analyzer) {
+    String sql = call.sql();
+    Analysis typed =
+        call.types().isEmpty()
+            ? null
+            : analyzer.cached(
+                analyzer.openParameters(sql).typed(sql, BoundType.names(call.types())));
+    return typed == null ? analyzer.cached(sql) : typed;
+  }
+
   /** Returns SQLite's current query plan, or an empty string if it is unavailable. */
   private String plan(Execute execute, Hello hello) {
     List<String> steps = new ArrayList<>();
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
       for (StatementCall call : execute.calls()) {
-        Analysis analysis =
-            database.analyzer().in(ClientTraits.dialectOf(hello)).cached(call.sql());
+        Analysis analysis = cached(call, database.analyzer().in(ClientTraits.dialectOf(hello)));
         if (analysis == null || steps.size() >= STATEMENTS_MAX) {
           break;
         }

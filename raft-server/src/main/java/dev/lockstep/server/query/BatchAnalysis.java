@@ -1,6 +1,7 @@
 package dev.lockstep.server.query;
 
 import com.google.common.collect.Lists;
+import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
@@ -36,17 +37,19 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
   }
 
   /** Returns an analysis for each call, after checking the client's permissions. */
-  public List<Analysis> of(List<StatementCall> calls) throws RefusedException, SQLException, A, B {
-    List<Analysis> analyses = analyze(Lists.transform(calls, StatementCall::sql));
+  public List<Analysis> of(Execute execute) throws RefusedException, SQLException, A, B {
+    List<Analysis> analyses = analyze(execute.calls(), new TypedAnalysis(traits, execute));
     permissions.check(analyses);
     analyses.replaceAll(permissions::guardOwnPassword);
     return analyses;
   }
 
-  private List<Analysis> analyze(List<String> texts) throws RefusedException, SQLException, A, B {
+  private List<Analysis> analyze(List<StatementCall> calls, TypedAnalysis typed)
+      throws RefusedException, SQLException, A, B {
+    List<String> texts = Lists.transform(calls, StatementCall::sql);
     List<Analysis> analyses = new ArrayList<>(texts.size());
     for (int i = 0; i < texts.size(); i++) {
-      Analysis alone = analyzeAlone(texts.get(i), i);
+      Analysis alone = analyzeAlone(calls.get(i), typed, i);
       if (i + 1 < texts.size() && defines(alone)) {
         analyses.addAll(analyzeTogether(texts, i));
         break;
@@ -56,15 +59,21 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
     return analyses;
   }
 
-  private Analysis analyzeAlone(String text, int call) throws RefusedException, SQLException, A, B {
+  private Analysis analyzeAlone(StatementCall call, TypedAnalysis typed, int number)
+      throws RefusedException, SQLException, A, B {
+    try {
+      return typed.<A, B>of(call, text -> analyzeText(text, number));
+    } catch (StatementException e) {
+      throw refusal(e, number);
+    }
+  }
+
+  private Analysis analyzeText(String text, int call)
+      throws StatementException, RefusedException, SQLException, A, B {
     if (traits.analyzer().cached(text) == null) {
       permissions.checkMayDefine(text, call);
     }
-    try {
-      return analyzer.analyze(List.of(text)).get(0);
-    } catch (StatementException e) {
-      throw refusal(e, call);
-    }
+    return analyzer.analyze(List.of(text)).get(0);
   }
 
   private List<Analysis> analyzeTogether(List<String> texts, int first)
@@ -84,10 +93,13 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
   private RefusedException withProbe(RefusedException refusal, String text, int call)
       throws SQLException, A, B {
     try {
-      analyzeAlone(text, call);
+      analyzeText(text, call);
       return refusal;
-    } catch (RefusedException alone) {
+    } catch (StatementException e) {
+      RefusedException alone = refusal(e, call);
       return alone.failure().equals(refusal.failure()) ? alone : refusal;
+    } catch (RefusedException denied) {
+      return refusal;
     }
   }
 

@@ -43,9 +43,10 @@ public final class Statements {
    * way.
    */
   public Plan knownPlan(Execute execute) {
+    TypedAnalysis typed = new TypedAnalysis(traits, execute);
     List<Analysis> analyses = new ArrayList<>(execute.calls().size());
     for (StatementCall call : execute.calls()) {
-      Analysis analysis = traits.analyzer().cached(call.sql());
+      Analysis analysis = typed.cached(call);
       if (analysis == null) {
         return null;
       }
@@ -149,7 +150,7 @@ public final class Statements {
     BatchAnalysis<RuntimeException, RuntimeException> batch =
         new BatchAnalysis<>(
             traits, permissions, texts -> traits.analyzer().analyzeBatch(texts, patience));
-    return Plan.of(execute, batch.of(execute.calls()), purpose, traits);
+    return Plan.of(execute, batch.of(execute), purpose, traits);
   }
 
   /**
@@ -168,9 +169,12 @@ public final class Statements {
       return plan;
     }
     List<Analysis> analyses = new ArrayList<>(execute.calls().size());
+    TypedAnalysis typed = new TypedAnalysis(traits, execute);
     for (StatementCall call : execute.calls()) {
       try {
-        analyses.add(under(schemaVersion, reader, call.sql()));
+        analyses.add(
+            typed.<RuntimeException, RuntimeException>of(
+                call, text -> under(schemaVersion, reader, text)));
       } catch (StatementException e) {
         throw new RefusedException(Failures.ofAnalysis(e, analyses.size()));
       }

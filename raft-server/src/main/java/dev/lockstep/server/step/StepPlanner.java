@@ -9,6 +9,7 @@ import dev.lockstep.server.query.BatchAnalysis;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.query.TypedAnalysis;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -56,7 +57,7 @@ final class StepPlanner {
     try {
       BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> own =
           texts -> schema.analyze(analyzer, texts);
-      analyses = new BatchAnalysis<>(traits, permissions, own).of(execute.calls());
+      analyses = new BatchAnalysis<>(traits, permissions, own).of(execute);
     } catch (RefusedException e) {
       // The refusal may become a step, because the client learns about the schema from it.
       schema.planQueries(analyzer, translator, version, translationOf(e));
@@ -81,7 +82,7 @@ final class StepPlanner {
     BatchAnalysis.Analyzer<RuntimeException, RuntimeException> other = analyzer::analyze;
     try {
       return translationOf(
-          planOf(execute, new BatchAnalysis<>(traits, permissions, other).of(execute.calls())));
+          planOf(execute, new BatchAnalysis<>(traits, permissions, other).of(execute)));
     } catch (RefusedException e) {
       return translationOf(e);
     }
@@ -129,29 +130,40 @@ final class StepPlanner {
    * on an error, which is reported later when the request runs.
    */
   EarlyPlan planEarly(Request request, Execute execute, ActiveTransaction active) {
-    String text = execute.calls().get(0).sql();
-    StatementAnalyzer analyzer = traits.analyzer();
-    boolean isNew = analyzer.cached(text) == null;
+    StatementCall call = execute.calls().get(0);
     if (execute.calls().size() > 1
-        || text.length() > RowAccesses.CHARACTERS_MAX
-        || active.definesSchema()
-        || (isNew && StatementAnalyzer.defines(text))) {
+        || call.sql().length() > RowAccesses.CHARACTERS_MAX
+        || active.definesSchema()) {
       return null;
     }
-    if (isNew) {
-      active.beginAnalysis();
-    }
     try {
-      Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
-      return analysis.statements().size() != 1 || analysis.statements().get(0).access() != null
+      Analysis analysis =
+          new TypedAnalysis(traits, execute)
+              .<RuntimeException, RuntimeException>of(
+                  call, text -> analyzeEarly(text, request, active));
+      return analysis == null
+              || analysis.statements().size() != 1
+              || analysis.statements().get(0).access() != null
           ? null
           : new EarlyPlan(analysis, planOf(execute, List.of(analysis)));
     } catch (StatementException | RefusedException | SQLException e) {
       return null;
+    }
+  }
+
+  /** Returns null for a new definition, whose author's rights have not been checked yet. */
+  private Analysis analyzeEarly(String text, Request request, ActiveTransaction active)
+      throws StatementException, SQLException {
+    StatementAnalyzer analyzer = traits.analyzer();
+    Analysis known = analyzer.cached(text);
+    if (known != null || StatementAnalyzer.defines(text)) {
+      return known;
+    }
+    active.beginAnalysis();
+    try {
+      return analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
     } finally {
-      if (isNew) {
-        active.endAnalysis();
-      }
+      active.endAnalysis();
     }
   }
 

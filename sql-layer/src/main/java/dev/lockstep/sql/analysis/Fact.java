@@ -42,6 +42,9 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
   static final Fact<Optional<FlooredInsert>> FLOORED =
       new Fact<>("floored", true, (text, insert) -> weighInsert(text));
 
+  static final Fact<OpenParameters> OPEN_PARAMETERS =
+      new Fact<>("open parameters", false, (text, open) -> weighNote(text, open.size()));
+
   private static final Weigher<DescribedStatement> DESCRIPTION = Fact::weighDescription;
 
   /** What is known about one column, parameter or table counts as this many characters. */
@@ -56,6 +59,11 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
   /** Returns the fact for the translation of a text. */
   static Fact<Analysis> analysis(ClientDialect dialect) {
     return new Fact<>("analysis " + dialect, false, (text, analysis) -> weighAnalysis(analysis));
+  }
+
+  /** Returns the fact that a text cannot be translated. */
+  static Fact<Boolean> refusal(ClientDialect dialect) {
+    return new Fact<>("refusal " + dialect, false, (text, isRefused) -> weighNote(text, 0));
   }
 
   /** Returns the fact for the types of the statement with this 0-based index in its text. */
@@ -95,6 +103,10 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
 
   private static long weighRanges(String sql, StatementRanges ranges) {
     return ranges.isOpaque() && changesAccess(sql) ? UNCACHED : TERM_CHARACTERS * ranges.size();
+  }
+
+  private static long weighNote(String text, int parameters) {
+    return changesAccess(text) ? UNCACHED : TERM_CHARACTERS * parameters;
   }
 
   private static long weighInsert(String sql) {

@@ -56,12 +56,14 @@ public final class StatementAnalyzer implements AutoCloseable {
   private final AnalysisPool pool;
   private final ClientDialect dialect;
   private final Fact<Analysis> translation;
+  private final Fact<Boolean> refusal;
 
   private StatementAnalyzer(Shared shared, ClientDialect dialect) {
     this.shared = shared;
     this.pool = shared.pool;
     this.dialect = dialect;
     this.translation = Fact.analysis(dialect);
+    this.refusal = Fact.refusal(dialect);
   }
 
   /** Opens read-only connections to the file, which must exist and be in WAL mode. */
@@ -104,6 +106,35 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public Analysis cached(String sql) {
     return shared.cache.get(translation, sql);
+  }
+
+  /** Returns and caches the parameters of a text whose bound types decide its translation. */
+  public OpenParameters openParameters(String sql) {
+    AnalysisCache present = shared.cache;
+    OpenParameters open = present.get(Fact.OPEN_PARAMETERS, sql);
+    if (open == null) {
+      open = OpenParameters.of(sql);
+      present.put(Fact.OPEN_PARAMETERS, sql, open);
+    }
+    return open;
+  }
+
+  /** Whether the result of {@link #openParameters} is cached. */
+  public boolean knowsOpenParameters(String sql) {
+    return shared.cache.get(Fact.OPEN_PARAMETERS, sql) != null;
+  }
+
+  /** Remembers that a text cannot be translated, for as long as the schema has this version. */
+  public void noteRefused(String sql, int schemaVersion) {
+    AnalysisCache present = shared.cache;
+    if (present.accepts(refusal, schemaVersion) && present.get(refusal, sql) == null) {
+      present.put(refusal, sql, true);
+    }
+  }
+
+  /** Whether {@link #noteRefused} is remembered for the current schema. */
+  public boolean isRefused(String sql) {
+    return shared.cache.get(refusal, sql) != null;
   }
 
   /** Like {@link #analyze(String, Cancellation)}, but cannot be cancelled. */

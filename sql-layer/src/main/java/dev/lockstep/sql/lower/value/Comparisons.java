@@ -31,6 +31,7 @@ public final class Comparisons {
    * Columns stay unconverted where possible, so that SQLite can use their indexes.
    */
   public List<Operand> compare(String operator, List<Operand> sides) throws StatementException {
+    context.parameters().noteCastsBesideText(sides);
     SqlType custom = CommonTypes.customAmong(sides);
     if (custom != null) {
       return context.representation(custom).compare(operator, sides, custom);
@@ -139,6 +140,7 @@ public final class Comparisons {
    * Converts alternatives, such as the branches of a CASE, to their {@link CommonTypes#of type}.
    */
   public List<Operand> unify(List<Operand> alternatives) throws StatementException {
+    context.parameters().noteCastsBesideText(alternatives);
     SqlType custom = CommonTypes.customAmong(alternatives);
     List<Operand> converted =
         custom == null

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Collects what must happen to a statement's parameters when values are bound to them.
  *
  * <p>In PostgreSQL, {@code price * ?} is a decimal or a floating-point number, depending on the
- * value. Lockstep lowers a statement once for all values. So a type records the parameters that it
- * depends on, and a place where the SQL would be wrong for some values has them refused.
+ * value. A parameter without a cast is lowered once for all values. So a type records the
+ * parameters that it depends on, and a place where the SQL would be wrong for some values has them
+ * refused.
  */
 public final class Parameters {
   /** One place of a parameter in the lowered SQL. */
@@ -142,6 +143,24 @@ public final class Parameters {
       if (numbers.size() > 1) {
         checks.add(new ParameterCheck(Rule.ONE_DATE_TYPE, numbers));
       }
+    }
+  }
+
+  /** Notes the cast parameters that would force their type on a text among the operands. */
+  void noteCastsBesideText(List<Operand> operands) {
+    if (operands.stream().noneMatch(each -> each.is(Kind.TEXT) && !each.adapts())) {
+      return;
+    }
+    List<Integer> numbers = new ArrayList<>();
+    for (Operand operand : operands) {
+      if (operand.is(Form.CAST)
+          && operand.bound().ungrouped().operand(0).is(Form.PARAMETER)
+          && !operand.type().isUntyped()) {
+        numbers.add(Integer.valueOf(operand.bound().ungrouped().operand(0).ungrouped().name()));
+      }
+    }
+    if (!numbers.isEmpty()) {
+      checks.add(new ParameterCheck(Rule.CAST_CONVERTS_TEXT, numbers));
     }
   }
 

@@ -5,9 +5,9 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * A check on parameter values whose types cannot be inferred from the SQL. PostgreSQL plans a
- * statement for the types of the values that are bound. Lockstep rewrites a statement only once,
- * for all values. This check rejects values for which the rewritten SQL would be wrong.
+ * A check on parameter values whose types cannot be inferred from the SQL. If a client does not
+ * tell the types, one translation must serve all values. This check rejects the values for which
+ * that translation would be wrong.
  *
  * @param numbers the numbers of the parameters, from 1
  */
@@ -49,7 +49,13 @@ public record ParameterCheck(Rule rule, List<Integer> numbers) {
      * should make the division a decimal one, but SQLite would still truncate the quotient whenever
      * it uses the integer {@code qty}.
      */
-    NO_DECIMAL
+    NO_DECIMAL,
+    /**
+     * Refuses no value. It marks a parameter whose cast makes the SQL convert a text beside it, as
+     * in {@code coalesce(name, CAST(? AS UUID))}. A node must not add such a cast, because the text
+     * may not fit the type.
+     */
+    CAST_CONVERTS_TEXT
   }
 
   /** Checks one row of bound values. */
