@@ -4,6 +4,7 @@ import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.cache.SqlCache;
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.DescribedColumn;
 import dev.lockstep.protocol.Expectation;
@@ -31,6 +32,7 @@ import java.sql.SQLException;
 import java.sql.SQLType;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -58,10 +60,12 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   /** The classes that the values had when they were set, or null where that says nothing. */
   private final Class<?>[] classes;
 
+  private final BoundType[] types;
+
   /** Whether the text calls an overloaded routine, and so is sent with {@link ArgumentCasts}. */
   private boolean needsCasts;
 
-  private final List<Object[]> batch = new ArrayList<>();
+  private TypedBatch batch = new TypedBatch();
   private Described description;
 
   /** The indexes of the values that a {@linkplain #replaceText replaced} text takes; else null. */
@@ -102,6 +106,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     }
     this.values = new Object[count];
     this.classes = new Class<?>[count];
+    this.types = new BoundType[count];
     Arrays.fill(values, UNSET);
   }
 
@@ -140,27 +145,28 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void addBatch() throws SQLException {
-    batch.add(given());
+    batch.add(given(), givenTypes());
   }
 
   @Override
   public void clearBatch() throws SQLException {
     super.clearBatch();
-    batch.clear();
+    batch = new TypedBatch();
   }
 
   @Override
   public long[] executeLargeBatch() throws SQLException {
     checkOpen();
-    List<Object[]> rows = List.copyOf(batch);
-    batch.clear();
+    TypedBatch entries = batch;
+    List<Object[]> rows = entries.rows();
+    batch = new TypedBatch();
     if (rows.isEmpty()) {
       return executeBatch(List.of(), keys);
     }
     if (values.length == 0) {
       return executeBatch(rows.stream().map(row -> new StatementCall(sql)).toList(), keys);
     }
-    return warningOfShift(() -> executeBatch(List.of(new StatementCall(sql, sent(rows))), keys));
+    return warningOfShift(() -> executeBatch(entries.calls(sql, sent(rows)), keys));
   }
 
   private interface Run<T> {
@@ -263,7 +269,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     description = null;
     return row.length == 0
         ? new StatementCall(sql)
-        : new StatementCall(sql, List.<Object[]>of(row));
+        : new StatementCall(sql, List.<Object[]>of(row), Arrays.asList(givenTypes()));
   }
 
   /** Returns the current parameter values, converted for sending. */
@@ -330,6 +336,19 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     return row;
   }
 
+  /**
+   * Returns the types of the {@link #given} values. Without PostgreSQL's dialect they have none,
+   * because a type would change the label and the class of a result such as {@code SELECT ?}.
+   */
+  private BoundType[] givenTypes() {
+    boolean isTyped = moments().hasSessionZone();
+    BoundType[] row = new BoundType[selection == null ? types.length : selection.length];
+    for (int i = 0; i < row.length; i++) {
+      row[i] = isTyped ? types[selection == null ? i : selection[i] - 1] : BoundType.NONE;
+    }
+    return row;
+  }
+
   final boolean isSet(int index) {
     return values[index - 1] != UNSET;
   }
@@ -337,7 +356,7 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   /** Sends another text from now on. Its markers take the values with the given indexes. */
   final void replaceText(String text, int[] indexes) throws SQLException {
     String replacement = prepared(text);
-    if (!replacement.equals(sql) && !batch.isEmpty()) {
+    if (!replacement.equals(sql) && !batch.rows().isEmpty()) {
       throw DriverSqlState.INVALID_ARGUMENT.exception(
           "all calls of a batch must name their parameters alike");
     }
@@ -418,7 +437,8 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     dependent |= value instanceof DependentValue;
     values[index - 1] = value;
     classes[index - 1] = type;
-    if (batch.isEmpty()) {
+    types[index - 1] = BoundTypes.of(type, value);
+    if (batch.rows().isEmpty()) {
       shifted.clear(index);
     }
   }
@@ -565,6 +585,9 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
             ? TypedParameters.of(value, moments())
             : Parameters.of(value, moments()),
         value == null ? null : value.getClass());
+    if (value instanceof Array array) {
+      types[index - 1] = BoundTypes.of(array);
+    }
   }
 
   @Override
@@ -580,6 +603,11 @@ class LockstepPreparedStatement extends UnsupportedPreparedStatement {
             ? TypedParameters.of(value, jdbcType, scale, moments())
             : Parameters.of(value, jdbcType, scale, moments()),
         ArgumentCasts.classOf(jdbcType));
+    if (value instanceof Array array) {
+      types[index - 1] = BoundTypes.of(array);
+    } else if (value != null && (jdbcType == Types.OTHER || jdbcType == Types.ARRAY)) {
+      types[index - 1] = BoundTypes.of(value.getClass(), values[index - 1]);
+    }
   }
 
   @Override

@@ -114,6 +114,35 @@ final class PostgresTypesReplicaIT {
     }
   }
 
+  @Test
+  void boundValuesKeepTheirTypes(@TempDir Path directory) throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1);
+        Connection node = connect(url(cluster))) {
+      execute(
+          node,
+          "ALTER DATABASE SET sql_mode = standard",
+          "CREATE TABLE t (id INT PRIMARY KEY)",
+          "INSERT INTO t VALUES (1)",
+          "CREATE FEED catalog ON t KEEP 1 HOUR");
+      try (Connection replica =
+              connect(url(url(cluster), directory.resolve("replica")) + "&dialect=postgresql");
+          PreparedStatement query =
+              replica.prepareStatement("SELECT to_jsonb(ARRAY[?, ?]) FROM t")) {
+        query.setLong(1, 10);
+        query.setLong(2, 9);
+
+        assertThat(locally(replica, () -> firstValue(query))).isEqualTo("[10, 9]");
+      }
+    }
+  }
+
+  private static String firstValue(PreparedStatement query) throws SQLException {
+    try (ResultSet rows = query.executeQuery()) {
+      assertThat(rows.next()).isTrue();
+      return rows.getString(1);
+    }
+  }
+
   private static List<String> types(Connection connection, String query) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(query)) {

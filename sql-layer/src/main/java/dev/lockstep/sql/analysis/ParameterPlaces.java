@@ -55,8 +55,8 @@ final class ParameterPlaces {
     /** Whether the next AND belongs to a BETWEEN whose subject has a type. */
     boolean isInBetween;
 
-    /** Whether the parentheses are those of {@code SET column = coalesce(…)}. */
-    boolean choosesNewValue;
+    /** Whether the parentheses are those of {@code SET a = (…)} or {@code SET a = f(…)}. */
+    boolean beginsNewValue;
 
     Level(Items items) {
       this.items = items;
@@ -125,7 +125,7 @@ final class ParameterPlaces {
     String word = at(index);
     if (word.equals("(") || word.equals("[")) {
       Level inner = new Level(word.equals("(") ? itemsAfter(index - 1) : Items.OPEN);
-      inner.choosesNewValue = at(index - 1).equals("COALESCE") && isAssignment(index - 2);
+      inner.beginsNewValue = isAssignment(isName(index - 1) ? index - 2 : index - 1);
       levels.push(inner);
     } else if ((word.equals(")") || word.equals("]")) && levels.size() > 1) {
       levels.pop();
@@ -189,7 +189,7 @@ final class ParameterPlaces {
             || after.equals("FOLLOWING"));
   }
 
-  /** Whether a test for NULL begins at a token, or a comparison with a name or a call. */
+  /** Whether a test for NULL begins at a token, or a comparison with a name, a call or a number. */
   private boolean beginsTest(int index) {
     String word = at(index);
     if (word.equals("IS")) {
@@ -200,7 +200,8 @@ final class ParameterPlaces {
       return isName(word.equals("IN") ? index + 2 : index + 1);
     }
     int length = COMPARISONS.contains(word + at(index + 1)) ? 2 : 1;
-    return (length == 2 || COMPARISONS.contains(word)) && isName(index + length);
+    int other = at(index + length).equals("-") ? index + length + 1 : index + length;
+    return (length == 2 || COMPARISONS.contains(word)) && (isName(other) || is(other, Type.NUMBER));
   }
 
   /** Whether a token ends a comparison's operator, and the left side has a type. */
@@ -247,13 +248,20 @@ final class ParameterPlaces {
     return levels.element().clause.equals("SET") && at(index).equals("=");
   }
 
+  /** See {@link Place#updatesColumn}. Hibernate puts the sum into parentheses. */
   private boolean updatesColumn(int index) {
-    if (levels.element().choosesNewValue) {
-      return beginsItem(index) && endsOperand(index);
+    boolean beginsNewValue = levels.element().beginsNewValue;
+    if (at(index - 1).equals("(") && at(index - 2).equals("COALESCE")) {
+      int close = at(index + 3).equals(".") ? index + 5 : index + 3;
+      return beginsNewValue && isName(index + 2) && at(close).equals(")") && endsOperand(close);
     }
-    boolean isAdded = at(index - 1).equals("+") || at(index - 1).equals("-");
     int column = at(index - 3).equals(".") ? index - 4 : index - 2;
-    return isAdded && isName(column) && isAssignment(column - 1) && endsOperand(index);
+    if (!isName(column) || !(at(index - 1).equals("+") || at(index - 1).equals("-"))) {
+      return false;
+    }
+    return at(column - 1).equals("(") && at(column - 2).equals("=")
+        ? beginsNewValue && at(index + 1).equals(")") && endsOperand(index + 1)
+        : isAssignment(column - 1) && endsOperand(index);
   }
 
   /** See {@link Place#resultEnd}. */

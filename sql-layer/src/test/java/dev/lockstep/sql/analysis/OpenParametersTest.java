@@ -23,6 +23,7 @@ final class OpenParametersTest {
         "SELECT CAST(? AS date), ?::int, '?' FROM t WHERE a = ? WAIT ? SECONDS",
         "INSERT INTO t (a, b) VALUES (?, ?), (?, ?) ON CONFLICT (a) DO UPDATE SET b = ?",
         "UPDATE t SET a = ?, b = b + ?, c = t.c - ?, d = coalesce(?, d) WHERE id = ?",
+        "UPDATE t SET a = (t.a + ?), b = (b + #) / 2, c = coalesce(#, c) / 2 WHERE ? = -1 OR d = ?",
         "CALL pay(?, amount => ?)",
         "SELECT pay(?, ?)",
         "SELECT # <= #, # + 1, -#, abs(#), ARRAY[#, #], # IN (#, #), '1' = #",
