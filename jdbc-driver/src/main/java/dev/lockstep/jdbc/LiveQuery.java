@@ -93,11 +93,14 @@ public final class LiveQuery implements AutoCloseable {
     if (result == null) {
       return null;
     }
-    RowStream rows = result.unwrap(LockstepResultSet.class).rows;
+    LockstepResultSet own = result.unwrap(LockstepResultSet.class);
+    RowStream rows = own.rows;
     return new RawResult(
+        own.ownStatement().lockstepConnection(),
         StatementResult.ofRows(
             new StatementResult.RowSet(false, rows.columns(), rows.firstBatch(), 0)),
-        rows);
+        rows,
+        "");
   }
 
   private ResultSet changedResult(long waitMillis) throws SQLException {

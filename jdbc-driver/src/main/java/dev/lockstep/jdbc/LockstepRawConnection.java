@@ -42,12 +42,13 @@ final class LockstepRawConnection implements RawConnection {
             List.of(new StatementCall(statement.prepared(sql), List.<Object[]>of(copyOf(values)))),
             Expectation.ANY,
             generatedKeys ? GeneratedKeys.KEY : GeneratedKeys.NONE);
-    RawResult last = new RawResult(StatementResult.ofCounts(0), null);
+    RawResult last = new RawResult(connection, StatementResult.ofCounts(0), null, "");
     for (StatementResult result : execution.results()) {
       last.close();
       StatementResult.RowSet rows = result.rows();
       last =
           new RawResult(
+              connection,
               result,
               rows == null ? null : new RowStream(rows, execution.cursorOf(rows), statement),
               execution.warning());

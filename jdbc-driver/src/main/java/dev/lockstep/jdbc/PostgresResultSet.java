@@ -3,7 +3,6 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.PostgresType;
 import dev.lockstep.jdbc.metadata.PostgresType.Kind;
-import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.Values;
 import java.math.BigDecimal;
 import java.sql.Date;
@@ -64,19 +63,7 @@ final class PostgresResultSet extends LockstepResultSet {
   }
 
   private String arrayText(Cell cell) throws SQLException {
-    String stored = Conversions.toText(cell);
-    if (stored == null
-        || PostgresType.of(StandardTypes.of(cell.type().elementName())).kind()
-            != Kind.TIMESTAMPTZ) {
-      return stored;
-    }
-    Object[] instants =
-        ArrayLiteral.parse(stored).stream()
-            .map(
-                each ->
-                    each == null ? null : PostgresText.ofText(each, Kind.TIMESTAMPTZ, sessionZone))
-            .toArray();
-    return ArrayLiteral.format(instants, moments());
+    return PostgresText.ofArray(cell, sessionZone, moments());
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.metadata.PostgresType;
 import dev.lockstep.jdbc.metadata.PostgresType.Kind;
+import dev.lockstep.jdbc.metadata.StandardTypes;
 import dev.lockstep.protocol.Values;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -34,6 +36,21 @@ final class PostgresText {
       case Values.TEXT -> ofText(cell.text(), kind, zone);
       default -> "\\x" + HexFormat.of().formatHex(cell.blob());
     };
+  }
+
+  /** Returns the literal of an array, with instants in the session's zone, or null for NULL. */
+  static String ofArray(Cell cell, ZoneId zone, MomentFormat moments) throws SQLException {
+    String stored = Conversions.toText(cell);
+    if (stored == null
+        || PostgresType.of(StandardTypes.of(cell.type().elementName())).kind()
+            != Kind.TIMESTAMPTZ) {
+      return stored;
+    }
+    Object[] instants =
+        ArrayLiteral.parse(stored).stream()
+            .map(each -> each == null ? null : ofText(each, Kind.TIMESTAMPTZ, zone))
+            .toArray();
+    return ArrayLiteral.format(instants, moments);
   }
 
   private static String ofNumber(Cell cell, Kind kind) throws SQLException {

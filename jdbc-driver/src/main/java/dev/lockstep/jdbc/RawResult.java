@@ -1,9 +1,14 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.cache.ResultLayout;
+import dev.lockstep.jdbc.metadata.PostgresType.Kind;
 import dev.lockstep.protocol.StatementResult;
 import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /** The result of a statement of a {@link RawConnection}. Used by one thread at a time. */
 public final class RawResult implements AutoCloseable {
@@ -25,11 +30,15 @@ public final class RawResult implements AutoCloseable {
 
   private final String warning;
 
-  RawResult(StatementResult result, RowStream rows) {
-    this(result, rows, "");
-  }
+  private final LockstepConnection connection;
 
-  RawResult(StatementResult result, RowStream rows, String warning) {
+  /** The columns' types, and a view of one value; null until a text is asked for. */
+  private ResultLayout layout;
+
+  private Cell cell;
+
+  RawResult(LockstepConnection connection, StatementResult result, RowStream rows, String warning) {
+    this.connection = connection;
     this.warning = warning;
     this.result = result;
     this.rows = rows;
@@ -68,6 +77,25 @@ public final class RawResult implements AutoCloseable {
     Object[] values = new Object[rows.columns().size()];
     Arrays.setAll(values, rows.row()::value);
     return values;
+  }
+
+  /**
+   * Returns a value of the current row as PostgreSQL writes it, or null for NULL. An instant is in
+   * the session's time zone, or in UTC if the session has none.
+   *
+   * @param index the zero-based column
+   */
+  public String postgresText(int index) throws SQLException {
+    if (layout == null) {
+      layout = new ResultLayout(rows.columns(), connection.isStandardMode());
+      cell = new Cell(rows.columns(), new ColumnFacts(connection, null, 0, rows.columns()));
+    }
+    cell.at(rows.row(), index, layout.type(index));
+    Kind kind = layout.postgresType(index).kind();
+    ZoneId zone = Objects.requireNonNullElse(connection.sessionZone(), ZoneOffset.UTC);
+    return kind == Kind.ARRAY
+        ? PostgresText.ofArray(cell, zone, connection.moments())
+        : PostgresText.of(cell, kind, zone);
   }
 
   /** Returns the size in bytes of the batch of rows that the driver currently buffers. */
