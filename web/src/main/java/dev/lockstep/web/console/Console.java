@@ -14,6 +14,7 @@ import dev.lockstep.web.server.ClusterAddress;
 import dev.lockstep.web.server.Handler;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.Routes;
+import dev.lockstep.web.server.SessionOptions;
 import dev.lockstep.web.server.WebExchange;
 import dev.lockstep.web.server.WebService;
 import java.io.IOException;
@@ -85,6 +86,9 @@ public final class Console implements WebService {
 
   private void describeSetup(WebExchange exchange) throws IOException {
     String driver = DriverDownloads.jar().map(jar -> jar.getFileName().toString()).orElse(null);
+    // The browser may know a zone that is too new for this Java.
+    String timeZone =
+        exchange.parameter("timeZone").filter(SessionOptions::isTimeZone).orElse("UTC");
     exchange.respondJson(
         json -> {
           json.writeStartObject();
@@ -92,6 +96,7 @@ public final class Console implements WebService {
               "development", demo != null && exchange.account().isOfFirstDatabase());
           json.writeBooleanField("tls", cluster.usesTls());
           json.writeStringField("driver", driver);
+          json.writeStringField("timeZone", timeZone);
           json.writeEndObject();
         });
   }

@@ -3,6 +3,7 @@ package dev.lockstep.web.events;
 import dev.lockstep.web.hrana.TimestampFormat;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.Routes;
+import dev.lockstep.web.server.SessionOptions;
 import dev.lockstep.web.server.WaitingConnections;
 import dev.lockstep.web.server.WebExchange;
 import dev.lockstep.web.server.WebService;
@@ -41,24 +42,30 @@ public final class EventRoutes implements WebService {
     // Last-Event-ID takes precedence over the "after" parameter, because a reconnecting client
     // repeats its original URL with an outdated position.
     String after = lastEventId(exchange).or(() -> exchange.parameter("after")).orElse("end");
-    serve(exchange, ChangeSubscription.opener(exchange.path().substring(FEEDS.length()), after));
+    serve(
+        exchange,
+        SessionOptions.DEFAULT,
+        ChangeSubscription.opener(exchange.path().substring(FEEDS.length()), after));
   }
 
   private void query(WebExchange exchange) throws HttpException, IOException, SQLException {
+    SessionOptions options = SessionOptions.of(exchange);
     serve(
         exchange,
-        QuerySubscription.opener(exchange.json(), lastEventId(exchange).orElse(null), timestamps));
+        options,
+        QuerySubscription.opener(
+            exchange.json(), lastEventId(exchange).orElse(null), options, timestamps));
   }
 
   private static Optional<String> lastEventId(WebExchange exchange) {
     return exchange.header("Last-Event-ID").filter(id -> !id.isEmpty());
   }
 
-  private void serve(WebExchange exchange, Subscription.Opener opener)
+  private void serve(WebExchange exchange, SessionOptions options, Subscription.Opener opener)
       throws HttpException, IOException, SQLException {
     String database = exchange.account().database();
     waiting.acquire(database);
-    try (Connection connection = exchange.account().connect()) {
+    try (Connection connection = exchange.account().connect(options)) {
       EventStream stream = new EventStream(exchange, connection);
       streams.add(stream);
       try {

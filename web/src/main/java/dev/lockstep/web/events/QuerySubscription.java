@@ -5,16 +5,17 @@ import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
 import dev.lockstep.web.hrana.HranaArguments;
 import dev.lockstep.web.hrana.HranaValues;
+import dev.lockstep.web.hrana.ResultRows;
 import dev.lockstep.web.hrana.TimestampFormat;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonContent;
 import dev.lockstep.web.server.JsonObject;
 import dev.lockstep.web.server.MemoryLease;
+import dev.lockstep.web.server.SessionOptions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Sends a query's whole result as an event whenever the result changes. The event id is the
@@ -26,11 +27,17 @@ final class QuerySubscription implements Subscription {
 
   private final LiveQuery query;
   private final RawConnection connection;
+  private final SessionOptions options;
   private final TimestampFormat timestamps;
 
-  private QuerySubscription(LiveQuery query, RawConnection connection, TimestampFormat timestamps) {
+  private QuerySubscription(
+      LiveQuery query,
+      RawConnection connection,
+      SessionOptions options,
+      TimestampFormat timestamps) {
     this.query = query;
     this.connection = connection;
+    this.options = options;
     this.timestamps = timestamps;
   }
 
@@ -41,7 +48,8 @@ final class QuerySubscription implements Subscription {
    *     "named_args"
    * @param fingerprint the hash of the result that the client already has, or null
    */
-  static Opener opener(JsonObject statement, String fingerprint, TimestampFormat timestamps)
+  static Opener opener(
+      JsonObject statement, String fingerprint, SessionOptions options, TimestampFormat timestamps)
       throws HttpException {
     String sql = statement.string("sql");
     HranaArguments arguments = HranaArguments.parse(statement);
@@ -51,7 +59,7 @@ final class QuerySubscription implements Subscription {
       if (fingerprint != null) {
         query.resumeFrom(fingerprint);
       }
-      return new QuerySubscription(query, raw, timestamps);
+      return new QuerySubscription(query, raw, options, timestamps);
     };
   }
 
@@ -70,13 +78,10 @@ final class QuerySubscription implements Subscription {
     memory.take((long) Character.BYTES * result.bufferedBytes());
     List<RawResult.Column> columns = result.columns();
     List<Object[]> rows = new ArrayList<>();
-    Consumer<Object[]> formatter = timestamps.formatter(connection, result);
+    ResultRows values = ResultRows.of(connection, result, options, timestamps);
     while (result.next()) {
       memory.take((long) VALUE_BYTES * columns.size());
-      Object[] row = result.row();
-      HranaValues.checkRow(row);
-      formatter.accept(row);
-      rows.add(row);
+      rows.add(values.current());
     }
     return json -> {
       json.writeStartObject();

@@ -64,7 +64,8 @@ final class BufferedBatch implements JsonContent {
               && inTransaction
               && HranaError.isConflict(e)
               && !followsRollback(e)
-              && HranaBatch.isOneTransaction(batch.texts(executor.stream()));
+              && HranaBatch.isOneTransaction(
+                  batch.texts(executor.stream()), executor.stream().options());
       return StepCondition.Outcome.ERROR;
     }
   }

@@ -2,6 +2,7 @@ package dev.lockstep.web.hrana;
 
 import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.SessionOptions;
 import dev.lockstep.web.server.WaitingConnections;
 import dev.lockstep.web.server.WebLimits;
 import java.sql.SQLException;
@@ -17,8 +18,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A pool of connections to one database. Each connection belongs to one account, and all accounts
- * share one size limit. Thread-safe; connections are opened and closed without holding the lock.
+ * A pool of connections to one database. Each connection belongs to one account and has fixed
+ * {@link SessionOptions}. All connections share one size limit. Thread-safe; connections are opened
+ * and closed without holding the lock.
  *
  * <p>An idle connection can be reserved for a baton (the token with which a client continues its
  * stream, or session), so that {@code last_insert_rowid()} still works in the client's next
@@ -71,11 +73,11 @@ final class ConnectionPool implements AutoCloseable {
    * Borrows the connection reserved for a baton (a stream's continuation token). Returns null if no
    * connection is reserved, or if other threads are waiting for connections.
    */
-  StreamConnection reclaim(Account account, String baton) {
+  StreamConnection reclaim(Account account, SessionOptions options, String baton) {
     if (permits.hasQueuedThreads() || !permits.tryAcquire()) {
       return null;
     }
-    StreamConnection reserved = takeIdle(account, baton);
+    StreamConnection reserved = takeIdle(account, options, baton);
     if (reserved == null) {
       permits.release();
     }
@@ -86,7 +88,8 @@ final class ConnectionPool implements AutoCloseable {
    * Borrows a connection that carries no session state from its previous user, waiting if all
    * connections are in use.
    */
-  StreamConnection borrow(Account account) throws HttpException, SQLException {
+  StreamConnection borrow(Account account, SessionOptions options)
+      throws HttpException, SQLException {
     try {
       if (!permits.tryAcquire(limits.connectionTimeout().toNanos(), TimeUnit.NANOSECONDS)) {
         throw HttpException.unavailable(
@@ -99,7 +102,7 @@ final class ConnectionPool implements AutoCloseable {
     }
     StreamConnection connection = null;
     try {
-      connection = reuseOrOpen(account);
+      connection = reuseOrOpen(account, options);
       connection.forgetStream();
       return connection;
     } finally {
@@ -109,16 +112,17 @@ final class ConnectionPool implements AutoCloseable {
     }
   }
 
-  private StreamConnection reuseOrOpen(Account account) throws HttpException, SQLException {
+  private StreamConnection reuseOrOpen(Account account, SessionOptions options)
+      throws HttpException, SQLException {
     StreamConnection evicted = null;
     synchronized (this) {
-      StreamConnection free = takeIdle(account, null);
+      StreamConnection free = takeIdle(account, options, null);
       if (free != null) {
         return free;
       }
       if (open.size() - waiting.size() + opening >= limits.connectionsMax() && !idle.isEmpty()) {
         evicted = idle.removeLast().connection();
-        if (evicted.account().equals(account)) {
+        if (evicted.serves(account, options)) {
           return evicted;
         }
         open.remove(evicted);
@@ -129,7 +133,7 @@ final class ConnectionPool implements AutoCloseable {
       if (evicted != null) {
         evicted.close();
       }
-      return register(new StreamConnection(account, lostPragmas));
+      return register(new StreamConnection(account, options, lostPragmas));
     } finally {
       synchronized (this) {
         opening--;
@@ -148,10 +152,11 @@ final class ConnectionPool implements AutoCloseable {
     throw HttpException.unavailable("the web port is closing");
   }
 
-  private synchronized StreamConnection takeIdle(Account account, String baton) {
+  private synchronized StreamConnection takeIdle(
+      Account account, SessionOptions options, String baton) {
     for (Iterator<Idle> entries = idle.iterator(); entries.hasNext(); ) {
       Idle entry = entries.next();
-      if (entry.connection().account().equals(account) && Objects.equals(entry.baton(), baton)) {
+      if (entry.connection().serves(account, options) && Objects.equals(entry.baton(), baton)) {
         entries.remove();
         return entry.connection();
       }

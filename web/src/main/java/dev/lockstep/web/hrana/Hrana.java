@@ -99,7 +99,8 @@ public final class Hrana implements WebService {
           new StreamExecutor(stream, cancellation, exchange.memory(), timestamps);
       List<StatementText> texts = batch.texts(stream);
       boolean stateless =
-          stream.isStateless() && texts.stream().noneMatch(StatementText::mayLeaveState);
+          stream.isStateless()
+              && texts.stream().noneMatch(text -> text.mayLeaveState(stream.options()));
       baton = Streams.newBaton(stateless);
       if (!stateless
           || !texts.stream().allMatch(text -> text.verb() == StatementText.Verb.SELECT)) {

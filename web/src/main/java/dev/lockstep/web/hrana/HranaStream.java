@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
+import dev.lockstep.web.server.SessionOptions;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,6 +18,7 @@ final class HranaStream {
   private static final int STORED_TEXTS_MAX = 1_000;
 
   private final Account account;
+  private final SessionOptions options;
   private final ConnectionPool pool;
   private final MemoryLease memory;
   private final Map<Long, String> storedSql = new HashMap<>();
@@ -27,8 +29,13 @@ final class HranaStream {
   private boolean ended;
 
   HranaStream(
-      Account account, ConnectionPool pool, StreamConnection connection, MemoryLease memory) {
+      Account account,
+      SessionOptions options,
+      ConnectionPool pool,
+      StreamConnection connection,
+      MemoryLease memory) {
     this.account = account;
+    this.options = options;
     this.pool = pool;
     this.connection = connection;
     this.memory = memory;
@@ -38,9 +45,13 @@ final class HranaStream {
     return account;
   }
 
+  SessionOptions options() {
+    return options;
+  }
+
   void connect() throws HttpException, SQLException {
     if (connection == null) {
-      connection = pool.borrow(account);
+      connection = pool.borrow(account, options);
     }
   }
 
@@ -62,7 +73,7 @@ final class HranaStream {
 
   /**
    * Whether this client session has nothing to keep between requests: no open transaction, stored
-   * SQL or named lock, and foreign keys are still enforced.
+   * SQL, named lock or setting, and foreign keys are still enforced.
    */
   boolean isStateless() {
     return storedSql.isEmpty() && (connection == null || connection.isStateless());

@@ -19,6 +19,9 @@ public final class HranaValues {
   private static final Base64Variant BASE64 =
       Base64Variants.MIME_NO_LINEFEEDS.withWritePadding(false);
 
+  /** A number with PostgreSQL's text for it, such as {@code 12.50}, or {@code t} for a boolean. */
+  record NumberWithText(Number number, String text) {}
+
   private HranaValues() {}
 
   public static Object parse(JsonObject value) throws HttpException {
@@ -61,7 +64,7 @@ public final class HranaValues {
    * Throws if the row has a value that JSON cannot represent. Called before any part of the row is
    * written.
    */
-  public static void checkRow(Object[] row) throws SQLException {
+  static void checkRow(Object[] row) throws SQLException {
     for (Object value : row) {
       if (value instanceof Double real && !Double.isFinite(real)) {
         throw new SQLException(
@@ -74,14 +77,18 @@ public final class HranaValues {
   public static void writeRow(JsonGenerator json, Object[] row) throws IOException {
     json.writeStartArray();
     for (Object value : row) {
-      writeValue(json, value);
+      json.writeStartObject();
+      writeFields(json, value);
+      json.writeEndObject();
     }
     json.writeEndArray();
   }
 
-  private static void writeValue(JsonGenerator json, Object value) throws IOException {
-    json.writeStartObject();
-    if (value instanceof Long integer) {
+  private static void writeFields(JsonGenerator json, Object value) throws IOException {
+    if (value instanceof NumberWithText both) {
+      writeFields(json, both.number());
+      json.writeStringField("text", both.text());
+    } else if (value instanceof Long integer) {
       json.writeStringField("type", "integer");
       json.writeStringField("value", integer.toString());
     } else if (value instanceof Double real) {
@@ -97,7 +104,6 @@ public final class HranaValues {
     } else {
       json.writeStringField("type", "null");
     }
-    json.writeEndObject();
   }
 
   /** Writes the names and declared types of a result's columns as the JSON array {@code cols}. */

@@ -33,6 +33,8 @@ final class ResultBudget {
     for (Object value : values) {
       if (value instanceof String text) {
         bytes += text.length();
+      } else if (value instanceof HranaValues.NumberWithText both) {
+        bytes += VALUE_BYTES + both.text().length();
       } else if (value instanceof byte[] blob) {
         bytes += blob.length * 4L / 3;
       }

@@ -6,6 +6,7 @@ import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.StatementSplitter;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
+import dev.lockstep.web.server.SessionOptions;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +58,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     TABLE_INFO,
     FOREIGN_KEYS,
     NAMED_LOCK,
+    /** The statement changes a setting, or takes an advisory lock that outlasts a transaction. */
+    SESSION,
     LAST_INSERT_ROWID,
     CHANGES,
     TOTAL_CHANGES
@@ -101,10 +104,21 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
 
   /**
    * Whether this statement may leave session state on the connection: an open transaction, a
-   * foreign key setting or a named lock.
+   * setting or a lock.
    */
-  boolean mayLeaveState() {
-    return verb == Verb.BEGIN || has(Trait.FOREIGN_KEYS) || has(Trait.NAMED_LOCK);
+  boolean mayLeaveState(SessionOptions options) {
+    return verb == Verb.BEGIN
+        || has(Trait.FOREIGN_KEYS)
+        || has(Trait.NAMED_LOCK)
+        || changesSession(options);
+  }
+
+  /**
+   * Whether the stream must keep its connection for a setting or an advisory lock. Without the
+   * dialect, those end with the request or the transaction.
+   */
+  boolean changesSession(SessionOptions options) {
+    return options.hasDialect() && has(Trait.SESSION);
   }
 
   private static final class Scanner {
@@ -137,7 +151,7 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
       String text = matters ? token.unquoted(sql).toUpperCase(Locale.ROOT) : "";
       if (token.isSymbol(sql, '(')) {
         depth++;
-        noteCall(previous.equals("LOCKSTEP_LOCK") ? Trait.NAMED_LOCK : null);
+        noteCall(effectOfCall(previous));
       } else if (token.isSymbol(sql, ')')) {
         depth--;
         noteCall(previous.equals("(") ? sessionFunction(beforePrevious) : null);
@@ -179,6 +193,9 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
         // The main statement follows the closing parenthesis of the last common table expression.
         if (afterWith ? previous.equals(")") && !word.equals("AS") : !word.equals("WITH")) {
           verb = verbOf(word);
+          if (word.equals("SET")) {
+            traits.add(Trait.SESSION);
+          }
         } else {
           afterWith = true;
         }
@@ -203,6 +220,14 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
       if (function != null && verb != Verb.CREATE && verb != Verb.EXPLAIN) {
         traits.add(function);
       }
+    }
+
+    private static Trait effectOfCall(String function) {
+      return switch (function) {
+        case "LOCKSTEP_LOCK" -> Trait.NAMED_LOCK;
+        case "SET_CONFIG", "PG_ADVISORY_LOCK", "PG_TRY_ADVISORY_LOCK" -> Trait.SESSION;
+        default -> null;
+      };
     }
 
     private static Trait sessionFunction(String name) {

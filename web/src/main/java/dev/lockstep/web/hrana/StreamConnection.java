@@ -4,6 +4,7 @@ import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.web.server.Account;
+import dev.lockstep.web.server.SessionOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
@@ -23,12 +24,16 @@ final class StreamConnection implements AutoCloseable {
       "SELECT 1 FROM pragma_table_list(?) WHERE type <> 'view' AND wr = 0";
 
   private final Account account;
+  private final SessionOptions options;
   private final Connection jdbc;
   private final RawConnection raw;
   private final LostPragmas lostPragmas;
 
   private boolean mayHoldNamedLocks;
   private boolean broken;
+
+  /** Whether a stream with the dialect may have changed a setting or taken an advisory lock. */
+  private boolean mayHaveChangedSession;
 
   /**
    * Whether the connection may have changed its user's password. The cluster lets it do so again,
@@ -57,10 +62,12 @@ final class StreamConnection implements AutoCloseable {
    */
   private boolean commitFailed;
 
-  StreamConnection(Account account, LostPragmas lostPragmas) throws SQLException {
+  StreamConnection(Account account, SessionOptions options, LostPragmas lostPragmas)
+      throws SQLException {
     this.lostPragmas = lostPragmas;
     this.account = account;
-    this.jdbc = account.connect();
+    this.options = options;
+    this.jdbc = account.connect(options);
     this.raw = jdbc.unwrap(RawConnection.class);
   }
 
@@ -68,16 +75,23 @@ final class StreamConnection implements AutoCloseable {
     return account;
   }
 
+  boolean serves(Account caller, SessionOptions wanted) {
+    return account.equals(caller) && options.equals(wanted);
+  }
+
   RawConnection raw() {
     return raw;
   }
 
   /**
-   * Whether the connection is interchangeable with a new one: no open transaction, no named locks,
-   * and foreign keys enforced.
+   * Whether the connection is interchangeable with a new one: no open transaction, no locks, no
+   * changed settings, and foreign keys enforced.
    */
   boolean isStateless() {
-    return !isInTransaction() && raw.enforcesForeignKeys() && !mayHoldNamedLocks;
+    return !isInTransaction()
+        && raw.enforcesForeignKeys()
+        && !mayHoldNamedLocks
+        && !mayHaveChangedSession;
   }
 
   boolean isInTransaction() {
@@ -129,6 +143,7 @@ final class StreamConnection implements AutoCloseable {
     checkNoFailedCommit();
     checkSessionFunctions(text);
     mayHoldNamedLocks |= text.has(StatementText.Trait.NAMED_LOCK);
+    mayHaveChangedSession |= text.changesSession(options);
     switch (text.verb()) {
       case ROLLBACK_TO -> forgetStream();
       case ALTER_USER -> mayKnowNewPassword = true;
@@ -253,6 +268,7 @@ final class StreamConnection implements AutoCloseable {
     }
     try {
       raw.reset();
+      mayHaveChangedSession = false;
       return true;
     } catch (SQLException e) {
       LOG.debug("a connection cannot be used again", e);

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Executes the statements of one HTTP request in the client's session (a Hrana "stream"). Confined
@@ -161,7 +160,7 @@ final class StreamExecutor {
    */
   private long deliverRows(StatementText text, RawResult result, long rowsMax, ResultSink sink)
       throws SQLException, IOException {
-    Consumer<Object[]> formatter = timestamps.formatter(raw(), result);
+    ResultRows rows = ResultRows.of(raw(), result, stream.options(), timestamps);
     long count = 0;
     long chargedBytes = 0;
     try (MemoryLease lease = memory.newLease()) {
@@ -177,9 +176,7 @@ final class StreamExecutor {
           chargedBytes = heldBytes;
         }
         if (count++ < rowsMax) {
-          Object[] row = result.row();
-          HranaValues.checkRow(row);
-          formatter.accept(row);
+          Object[] row = rows.current();
           if (text.has(StatementText.Trait.TABLE_INFO)) {
             showTypeNames(row);
           }

@@ -4,6 +4,7 @@ import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.Monitors;
 import dev.lockstep.web.server.RandomToken;
+import dev.lockstep.web.server.SessionOptions;
 import dev.lockstep.web.server.WebExchange;
 import dev.lockstep.web.server.WebLimits;
 import java.util.HashMap;
@@ -63,15 +64,16 @@ final class Streams {
    */
   HranaStream take(WebExchange exchange, String baton) throws HttpException {
     Account account = exchange.account();
+    SessionOptions options = SessionOptions.of(exchange);
     StreamConnection reserved = null;
     if (baton != null && !baton.isEmpty()) {
-      HranaStream kept = unpark(account, baton);
+      HranaStream kept = unpark(account, options, baton);
       if (kept != null) {
         return kept;
       }
-      reserved = pool.reclaim(account, baton);
+      reserved = pool.reclaim(account, options, baton);
     }
-    return new HranaStream(account, pool, reserved, exchange.memory().newLease());
+    return new HranaStream(account, options, pool, reserved, exchange.memory().newLease());
   }
 
   /**
@@ -79,14 +81,20 @@ final class Streams {
    * the session from the stored ones.
    *
    * @return the session, or null if the baton is valid but there was no session state to store
-   * @throws HttpException if the baton is unknown
+   * @throws HttpException if the baton is unknown, or its session has other options
    */
-  private synchronized HranaStream unpark(Account account, String baton) throws HttpException {
+  private synchronized HranaStream unpark(Account account, SessionOptions options, String baton)
+      throws HttpException {
     if (!Monitors.await(this, () -> !announced.contains(baton), limits.transferTimeout())) {
       throw HttpException.unavailable("the stream's cursor is still open; nothing was executed");
     }
     Parked entry = parked.get(baton);
     if (entry != null && entry.stream().account().equals(account)) {
+      if (!entry.stream().options().equals(options)) {
+        throw HttpException.badRequest(
+            "the stream began with another dialect or time zone; send the same headers with each"
+                + " of its requests");
+      }
       return parked.remove(baton).stream();
     }
     if (baton.startsWith(STATELESS) || resumable.remove(baton)) {

@@ -23,7 +23,7 @@ public enum TimestampFormat {
       Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d(\\.\\d+)?");
 
   /** Returns an action that formats, in place, a row of the connection's latest result. */
-  public Consumer<Object[]> formatter(RawConnection connection, RawResult result) {
+  Consumer<Object[]> formatter(RawConnection connection, RawResult result) {
     if (this == STORED || !connection.isStandardMode()) {
       return row -> {};
     }

@@ -84,9 +84,33 @@ public final class Account {
 
   /** Opens a connection as this user, which the caller must close. */
   public Connection connect() throws SQLException {
+    return open(SessionOptions.DEFAULT);
+  }
+
+  /** Like {@link #connect()}, but refuses the dialect for a database in SQLite's mode. */
+  public Connection connect(SessionOptions options) throws SQLException {
+    Connection connection = open(options);
+    boolean usable = false;
+    try {
+      if (options.hasDialect() && !connection.getClientInfo("sqlMode").equals("standard")) {
+        throw new SQLException(
+            "the dialect needs the standard mode, but the database is in SQLite's mode; to switch"
+                + " it for good, an administrator must run ALTER DATABASE SET sql_mode = standard",
+            SqlState.NOT_IN_PREREQUISITE_STATE.code());
+      }
+      usable = true;
+      return connection;
+    } finally {
+      if (!usable) {
+        connection.close();
+      }
+    }
+  }
+
+  private Connection open(SessionOptions options) throws SQLException {
     try (LoginQueue.Permit permit =
         logins.enter(cluster.throttledName(credentials, requested), true)) {
-      return cluster.connect(credentials, database(), nodes());
+      return cluster.connect(credentials, database(), nodes(), options);
     } catch (HttpException e) {
       throw new SQLException(e.getMessage(), SqlState.UNABLE_TO_CONNECT.code(), e);
     } catch (SQLException e) {

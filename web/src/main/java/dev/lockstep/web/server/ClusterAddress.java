@@ -177,7 +177,8 @@ public final class ClusterAddress {
    * Opens a JDBC connection with the HTTP caller's credentials. No text from the HTTP request is
    * put into the JDBC URL.
    */
-  Connection connect(UserPassword caller, String database, List<InetSocketAddress> known)
+  Connection connect(
+      UserPassword caller, String database, List<InetSocketAddress> known, SessionOptions options)
       throws SQLException {
     Properties properties = new Properties();
     properties.setProperty("user", caller.user());
@@ -186,6 +187,7 @@ public final class ClusterAddress {
     // Require an explicit ROLLBACK after an aborted transaction. HTTP clients do not notice the
     // abort, and would otherwise commit the remaining statements.
     properties.setProperty("requireRollback", "true");
+    options.addTo(properties);
     if (authority != null) {
       properties.setProperty("sslmode", "verify-ca");
       properties.setProperty("sslrootcert", authority.toString());
