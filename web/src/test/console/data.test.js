@@ -133,6 +133,6 @@ test("the JDBC URL names silent nodes too, and never asks to switch the SQL mode
   assert.equal(jdbcUrl(report("sqlite"), "shop", false), "jdbc:lockstep://a:1,[::1]:2/shop");
   assert.match(
     jdbcUrl(report("standard"), "shop", true),
-    /shop\?dialect=postgresql&sslrootcert=ca.crt$/,
+    /shop\?dialect=postgresql15&sslrootcert=ca.crt$/,
   );
 });

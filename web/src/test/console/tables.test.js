@@ -1,9 +1,20 @@
 /** @file Browses tables of `lockstep dev`, which DevConsoleIT starts in each SQL mode. */
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, afterEach, test } from "node:test";
-import { card, click, connect, launchBrowser, openConsole, see } from "./browser.js";
+import {
+  card,
+  click,
+  connect,
+  download,
+  launchBrowser,
+  openConsole,
+  runSql,
+  see,
+} from "./browser.js";
 
 const { CONSOLE_URL, SQL_MODE } = process.env;
+const IS_STANDARD = SQL_MODE === "standard";
 const HOSTILE = `a"b'; -- ?1 :c {d} <img src=x onerror=alert(1)>`;
 const QUOTED = `"${HOSTILE.replaceAll('"', '""')}"`;
 const numbers = (last) =>
@@ -25,7 +36,9 @@ await connect(CONSOLE_URL)(
 );
 
 const browser = await launchBrowser();
-const { page, faults } = await openConsole(browser, `${CONSOLE_URL}#/schema`);
+const { page, faults } = await openConsole(browser, `${CONSOLE_URL}#/schema`, {
+  timezoneId: "Europe/Berlin",
+});
 const rows = page.locator(".browser");
 
 after(() => browser.close());
@@ -72,11 +85,11 @@ test("filters compare by the column's type, and take values literally", async ()
     ["1", "price", "contains", "2.50"],
     ["1", "due", "<", "2026-04-01"],
     ["2", "due", "contains", "-04-"],
-    ["1", "paid", "=", "1"],
-    ["1", "paid", "contains", "1"],
+    ["1", "paid", "=", IS_STANDARD ? "t" : "1"],
+    ["1", "paid", "contains", IS_STANDARD ? "t" : "1"],
     ["1", "weight", "contains", ".5"],
     ["1", "amount", "contains", ".25"],
-    ["1", "data", "=", "x'00ff'"],
+    ["1", "data", "=", IS_STANDARD ? "\\x00ff" : "x'00ff'"],
     ["1", "data", "contains", "ff"],
     ["1", "id", "contains", "1"],
     ["1", "big", "=", "9007199254740993"],
@@ -153,7 +166,7 @@ test("a search that never ends can be withdrawn", async () => {
   assert.match(await shown(), /^1 2 3 /);
 });
 
-test("routines and their triggers are shown", { skip: SQL_MODE !== "standard" }, async () => {
+test("routines and their triggers are shown", { skip: !IS_STANDARD }, async () => {
   await connect(CONSOLE_URL)(
     "CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.tie := '1'; RETURN NEW; END $$",
     "CREATE TRIGGER stamped BEFORE UPDATE ON pair FOR EACH ROW EXECUTE FUNCTION stamp()",
@@ -166,4 +179,28 @@ test("routines and their triggers are shown", { skip: SQL_MODE !== "standard" },
   assert.doesNotMatch(await list.textContent(), /lockstep_/);
   await list.getByRole("link", { name: "stamp" }).click();
   await see(card(page, "stamp"), "NEW.tie := '1';");
+});
+
+test("values are psql's, in the browser's time zone", { skip: !IS_STANDARD }, async () => {
+  const values = ["t", "12.50", "0.0000000500", "2026-07-01 12:00:00+02", "\\x00ff"];
+  await page.goto(`${CONSOLE_URL}#/sql`);
+  await runSql(
+    page,
+    `CREATE TABLE reading (ok boolean, price numeric(10,2), tiny numeric(12,10), taken timestamptz,
+      raw bytea);
+    INSERT INTO reading VALUES (true, 12.50, 0.00000005, '2026-07-01 12:00', '\\x00ff');
+    SELECT * FROM reading`,
+  );
+  await see(page, "Time zone: Europe/Berlin");
+  assert.deepEqual(await page.getByRole("cell").allTextContents(), values);
+  const csv = await readFile(await (await download(page, "Export CSV")).path(), "utf8");
+  assert.equal(csv.split("\r\n")[1], values.join());
+  await open("reading");
+  await assertFilters(
+    ["t", "taken", "=", "2026-07-01 12:00"],
+    ["t", "taken", "contains", "12:00:00+02"],
+    ["t", "raw", "contains", "\\x00"],
+  );
+  await shown();
+  assert.deepEqual(await rows.getByRole("cell").allTextContents(), values);
 });

@@ -1,23 +1,52 @@
-/** @file Runs SQL through the protocol Hrana. Each call opens a stream and closes it again. */
+/**
+ * @file Runs SQL through the protocol Hrana. Each call opens a stream and closes it again. The user's
+ * statements and rows get an application's dialect, and the console's own queries get none.
+ */
 import { request } from "./api.js";
-import { textOf } from "./values.js";
+import { loadSetup } from "./setup.js";
+import { textOf, withByteaTexts } from "./values.js";
 
 /** @import { Result, Value } from "./values.js" */
 /** @typedef {Record<string, string>} Row values by column; NULL is the empty text */
 
 export const ROWS_MAX = 10_000;
 
+/** @type {string | undefined} known once the database has the standard mode, which is for good */
+let knownZone;
+
+/**
+ * Returns the time zone of the user's statements. In SQLite's mode they have no zone and no dialect.
+ * @returns {Promise<string | undefined>}
+ */
+export async function dialectZone() {
+  if (knownZone) return knownZone;
+  const marks = await query("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_lockstep_mode'");
+  if (marks.length > 0) knownZone = (await loadSetup()).timeZone;
+  return knownZone;
+}
+
+/**
+ * @typedef {object} Options
+ * @property {string} [id] by which {@link cancel} finds the pipeline
+ * @property {AbortSignal} [signal] closes the HTTP connection, which cancels the statement
+ * @property {string} [zone] asks for the dialect, in this time zone
+ */
+
 /**
  * @param {object[]} requests
- * @param {{ id?: string, signal?: AbortSignal }} [options] {@link cancel} finds the pipeline by id
+ * @param {Options} [options]
  * @returns {Promise<any[]>} the response to each request
  */
-async function pipeline(requests, { id, signal } = {}) {
+async function pipeline(requests, { id, signal, zone } = {}) {
+  const headers = {
+    ...(id && { "Lockstep-Request-Id": id }),
+    ...(zone && { "Lockstep-Dialect": "postgresql15", "Lockstep-Time-Zone": zone }),
+  };
   /** @type {{ results: { response?: object, error?: { message: string } }[] }} */
   const { results } = await request(
     "v3/pipeline",
     { requests: [...requests, { type: "close" }] },
-    { headers: id ? { "Lockstep-Request-Id": id } : {}, signal },
+    { headers, signal },
   );
   if (results[0].error) throw new Error(results[0].error.message);
   return results.map(({ response }) => response);
@@ -38,12 +67,12 @@ export function execute(sql, ...parameters) {
 
 /**
  * @param {{ sql: string, args: Value[] }} stmt
- * @param {AbortSignal} [signal] closes the HTTP connection, which cancels the statement
+ * @param {Options} [options]
  * @returns {Promise<Result>}
  */
-export async function executeStatement(stmt, signal) {
-  const [{ result }] = await pipeline([{ type: "execute", stmt }], { signal });
-  return result;
+export async function executeStatement(stmt, options) {
+  const [{ result }] = await pipeline([{ type: "execute", stmt }], options);
+  return options?.zone ? withByteaTexts(result) : result;
 }
 
 /**
@@ -52,7 +81,14 @@ export async function executeStatement(stmt, signal) {
  * @returns {Promise<Row[]>}
  */
 export async function query(sql, ...parameters) {
-  const { cols, rows } = await execute(sql, ...parameters);
+  return rowsOf(await execute(sql, ...parameters));
+}
+
+/**
+ * @param {Result} result
+ * @returns {Row[]}
+ */
+function rowsOf({ cols, rows }) {
   return rows.map((row) => Object.fromEntries(cols.map(({ name }, i) => [name, textOf(row[i])])));
 }
 
@@ -61,9 +97,11 @@ export async function query(sql, ...parameters) {
  * @param {string} sql
  */
 export async function explain(sql) {
-  const [{ result }] = await pipeline([{ type: "describe", sql }]);
-  const nulls = Array(result.params.length).fill(null);
-  return { rows: await query(sql, ...nulls), hasParameters: nulls.length > 0 };
+  const zone = await dialectZone();
+  const [{ result }] = await pipeline([{ type: "describe", sql }], { zone });
+  const args = Array(result.params.length).fill({ type: "null" });
+  const rows = rowsOf(await executeStatement({ sql, args }, { zone }));
+  return { rows, hasParameters: args.length > 0 };
 }
 
 /**
@@ -86,19 +124,21 @@ export async function split(sql) {
  * Runs statements until one fails.
  * @param {string[]} statements
  * @param {string} id by which {@link cancel} finds the script
+ * @param {string | undefined} zone the result of {@link dialectZone}
  * @returns {Promise<ScriptOutcome>}
  */
-export async function runScript(statements, id) {
+export async function runScript(statements, id, zone) {
   const steps = statements.map((sql, i) => ({
     stmt: { sql, max_rows: ROWS_MAX + 1 },
     condition: i > 0 ? { type: "ok", step: i - 1 } : undefined,
   }));
   const [{ result }, state] = await pipeline(
     [{ type: "batch", batch: { steps } }, { type: "get_autocommit" }],
-    { id },
+    { id, zone },
   );
+  const results = result.step_results.filter(Boolean);
   return {
-    results: result.step_results.filter(Boolean),
+    results: zone ? results.map(withByteaTexts) : results,
     error: result.step_errors.find(Boolean)?.message,
     rolledBack: state?.is_autocommit === false,
   };

@@ -7,11 +7,13 @@ import { leadingStatus } from "./cluster.js";
  * @property {boolean} development whether this is the console of `lockstep dev`
  * @property {boolean} tls whether the nodes require TLS
  * @property {string | null} driver the name of the driver's jar, if the web port can serve it
+ * @property {string} timeZone the browser's, or UTC if the web port does not know that zone
  */
 
 /** @returns {Promise<Setup>} */
 export function loadSetup() {
-  return request("api/setup");
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  return request(`api/setup?${new URLSearchParams({ timeZone })}`);
 }
 
 /**
@@ -22,7 +24,7 @@ export function loadSetup() {
 export function jdbcUrl(report, database, tls) {
   const hosts = report.nodes.map(({ address }) => address).join(",");
   const properties = [
-    leadingStatus(report)["setting.sqlMode"] === "standard" && "dialect=postgresql",
+    leadingStatus(report)["setting.sqlMode"] === "standard" && "dialect=postgresql15",
     tls && "sslrootcert=ca.crt",
   ]
     .filter(Boolean)

@@ -6,7 +6,8 @@ import { decimalScale } from "./values.js";
 /** @import { Value } from "./values.js" */
 
 /**
- * @typedef {{ name: string, isView: boolean, columns: Row[] }} Source a table or a view
+ * @typedef {{ name: string, isView: boolean, columns: Row[], zone?: string }} Source a table or a
+ *   view. It has a time zone if it is read with the dialect.
  * @typedef {{ column: Row, operator: string, value: string }} Filter
  * @typedef {{ column: Row, descending: boolean }} Sort
  * @typedef {{ sql: string, args: Value[] }} Statement
@@ -104,7 +105,7 @@ function rowIdentity({ isView, columns }) {
  * @returns {Statement} the FROM and WHERE clauses
  */
 function matchingRows(source, filters) {
-  const conditions = filters.map(condition);
+  const conditions = filters.map((filter) => condition(filter, Boolean(source.zone)));
   const where = conditions.map(({ sql }) => sql).join(" AND ");
   return {
     sql: `FROM ${quoteName(source.name)} AS t${where && ` WHERE ${where}`}`,
@@ -114,15 +115,18 @@ function matchingRows(source, filters) {
 
 /**
  * @param {Filter} filter
+ * @param {boolean} hasDialect
  * @returns {Statement}
  */
-function condition({ column, operator, value }) {
+function condition({ column, operator, value }, hasDialect) {
   const cell = reference(column.name);
   /** @type {Value} */
   const text = { type: "text", value };
   if (!takesValue(operator)) return { sql: `${cell} ${NULL_TESTS[operator]}`, args: [] };
-  if (operator === "contains")
-    return { sql: `instr(lower(${shownText(column)}), lower(?)) > 0`, args: [text] };
+  if (operator === "contains") {
+    const shown = (hasDialect && postgresText(column)) || shownText(column);
+    return { sql: `instr(lower(${shown}), lower(?)) > 0`, args: [text] };
+  }
   const comparison = `${cell} ${COMPARISONS[operator]}`;
   const converted = convertedValue(column, value);
   if (!converted) return { sql: `${comparison} ?`, args: [text] };
@@ -148,6 +152,16 @@ function convertedValue({ type }, value) {
     sql: "json_extract(?, '$')",
     args: [{ type: "text", value: value.replace(/^(-?)0+(?=\d)/, "$1") }],
   };
+}
+
+/**
+ * Returns an expression for a cell's text with the dialect, if that differs from the stored form.
+ * @param {Row} column
+ */
+function postgresText({ name, type }) {
+  const cast = `CAST(${reference(name)} AS text)`;
+  if (/^BOOL(EAN)?$/i.test(type)) return `left(${cast}, 1)`;
+  return /^(TIMESTAMPTZ|TIMESTAMP.* WITH TIME ZONE|BYTEA|BLOB)\b/i.test(type) && cast;
 }
 
 /**

@@ -1,9 +1,9 @@
 /** @file Results of statements as text and as CSV. Integers stay text, which keeps all 64 bits. */
 
 /**
- * A value in the protocol Hrana.
- * @typedef {{ type: "null" } | { type: "integer" | "text", value: string }
- *   | { type: "float", value: number } | { type: "blob", base64: string }} Value
+ * A value in the protocol Hrana. With the dialect, a number also has PostgreSQL's `text` for it.
+ * @typedef {{ type: "null" } | { type: "integer" | "text", value: string, text?: string }
+ *   | { type: "float", value: number, text?: string } | { type: "blob", base64: string }} Value
  */
 
 /**
@@ -23,11 +23,26 @@ const FORMULA = /^(?![-+]?[0-9.,]+$)[=+\-@\t\r＝＋－＠]/;
  */
 export function textOf(value) {
   if (value.type === "null") return "";
-  if (value.type !== "blob") return String(value.value);
-  const digits = Array.from(atob(value.base64), (byte) =>
-    byte.charCodeAt(0).toString(16).padStart(2, "0"),
+  return value.type === "blob" ? `x'${hex(value.base64)}'` : (value.text ?? String(value.value));
+}
+
+/** @param {string} base64 */
+function hex(base64) {
+  return Array.from(atob(base64), (byte) => byte.charCodeAt(0).toString(16).padStart(2, "0")).join(
+    "",
   );
-  return `x'${digits.join("")}'`;
+}
+
+/**
+ * Replaces blobs with PostgreSQL's texts for them.
+ * @param {Result} result
+ * @returns {Result}
+ */
+export function withByteaTexts(result) {
+  /** @type {(value: Value) => Value} */
+  const converted = (value) =>
+    value.type === "blob" ? { type: "text", value: `\\x${hex(value.base64)}` } : value;
+  return { ...result, rows: result.rows.map((row) => row.map(converted)) };
 }
 
 /**
@@ -56,13 +71,19 @@ export function decimalScale(declaredType) {
  */
 export function toCsv({ cols, rows }) {
   const header = cols.map(({ name }) => csvField({ type: "text", value: name }));
-  const lines = [header, ...rows.map((row) => row.map(csvField))];
+  const lines = [
+    header,
+    ...rows.map((row) => row.map((value, i) => csvField(value, cols[i].decltype))),
+  ];
   return `\uFEFF${lines.map((fields) => `${fields.join(",")}\r\n`).join("")}`;
 }
 
-/** @param {Value} value */
-function csvField(value) {
-  if (value.type !== "text") return textOf(value);
+/**
+ * @param {Value} value
+ * @param {string | null} [declaredType]
+ */
+function csvField(value, declaredType) {
+  if (value.type !== "text") return displayText(value, declaredType);
   const text = FORMULA.test(value.value) ? `'${value.value}` : value.value;
   return /^$|^\s|\s$|[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

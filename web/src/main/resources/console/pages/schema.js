@@ -1,5 +1,5 @@
 /** @file Tables and views, with their rows, columns, keys, indexes and definitions; routines. */
-import { listColumns, listTables, query, quoteName } from "../data/database.js";
+import { dialectZone, listColumns, listTables, query, quoteName } from "../data/database.js";
 import { CLOCK_DEFAULTS, commentsOf, withoutTypeChecks } from "../data/definitions.js";
 import { listFunctionTriggers, listRoutines } from "../data/routines.js";
 import { h, input, render } from "../ui/dom.js";
@@ -167,7 +167,8 @@ async function indexesCard({ name }) {
 async function rowsCard({ name, type }, signal) {
   // Leave out the hidden columns of virtual tables, as SELECT * does.
   const columns = (await listColumns(name)).filter(({ hidden }) => hidden !== "1");
-  const browser = new TableBrowser({ name, isView: type === "view", columns }, signal);
+  const zone = await dialectZone();
+  const browser = new TableBrowser({ name, isView: type === "view", columns, zone }, signal);
   const href = editorLink(`SELECT * FROM ${quoteName(name)} LIMIT 100;`);
   return card(
     {

@@ -1,6 +1,6 @@
 /** @file Runs and explains the statements that the user types. */
 import { NoAnswerError } from "../data/api.js";
-import { cancel, explain, ROWS_MAX, runScript, split } from "../data/database.js";
+import { cancel, dialectZone, explain, ROWS_MAX, runScript, split } from "../data/database.js";
 import { errorRange } from "../data/error-range.js";
 import {
   addToHistory,
@@ -106,10 +106,11 @@ class Worksheet {
     const statements = await split(sql);
     if (statements.length === 0) return notice("warn", "There is no statement to run.");
     addToHistory(sql);
+    const zone = await dialectZone();
     this.#scriptId = crypto.getRandomValues(new Uint32Array(4)).join("-");
     this.#renderControls();
     const began = performance.now();
-    const { results, error, rolledBack } = await runScript(statements, this.#scriptId).catch(
+    const { results, error, rolledBack } = await runScript(statements, this.#scriptId, zone).catch(
       reportUnknownOutcome,
     );
     const millis = performance.now() - began;
@@ -124,7 +125,7 @@ class Worksheet {
       error && notice("bad", place + error),
       rolledBack
         ? notice("warn", "The transaction was rolled back, because the run ended before a COMMIT.")
-        : results.length > 0 && summary(results, millis),
+        : results.length > 0 && summary(results, millis, zone),
       ...results.flatMap(({ warnings = [] }) => warnings.map((text) => notice("warn", text))),
       ...results.filter(({ cols }) => cols.length > 0).map(resultCard),
     ];
@@ -175,14 +176,15 @@ function reportUnknownOutcome(error) {
 /**
  * @param {Result[]} results
  * @param {number} millis
+ * @param {string | undefined} zone
  */
-function summary(results, millis) {
+function summary(results, millis, zone) {
   const changed = results.reduce((sum, result) => sum + result.affected_row_count, 0);
   const onlyQueries = changed === 0 && results.every(({ cols }) => cols.length > 0);
   const changes = onlyQueries ? "" : `, ${plural(changed, "row")} affected`;
   return notice(
     "good",
-    `${plural(results.length, "statement")} ran in ${duration(millis)}${changes}.`,
+    `${plural(results.length, "statement")} ran in ${duration(millis)}${changes}.${zone ? ` Time zone: ${zone}.` : ""}`,
   );
 }
 

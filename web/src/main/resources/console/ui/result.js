@@ -44,10 +44,15 @@ export function resultTable(cols, rows, heading) {
     cols.map((column, i) => [
       [heading(i), h("small", column.decltype)],
       (row) => cell(column, row[i]),
-      rows.some((row) => ["integer", "float"].includes(row[i].type)) ? "number" : undefined,
+      rows.some((row) => isNumber(row[i])) ? "number" : undefined,
     ]),
     "No rows.",
   );
+}
+
+/** @param {Value} value a boolean is a number in the protocol, but may be shown as a letter */
+function isNumber(value) {
+  return (value.type === "integer" || value.type === "float") && !/^[tf]$/.test(value.text ?? "");
 }
 
 /**

@@ -125,7 +125,7 @@ export class TableBrowser {
     try {
       const { rows } = await executeStatement(
         countQuery(this.#source, this.#filters, countedMax + 1),
-        signal,
+        { signal, zone: this.#source.zone },
       );
       const total = Number(textOf(rows[0][0]));
       this.#total = total > countedMax ? "many" : total;
@@ -142,7 +142,7 @@ export class TableBrowser {
   async #showPage(offset, signal) {
     // One row more than a page tells whether there is a next page.
     const statement = pageQuery(this.#source, this.#filters, this.#sort, offset, PAGE_ROWS + 1);
-    const result = await executeStatement(statement, signal);
+    const result = await executeStatement(statement, { signal, zone: this.#source.zone });
     const rows = result.rows.slice(0, PAGE_ROWS);
     render(
       this.#grid,
