@@ -108,7 +108,7 @@ final class TutorialIT {
         Files.readString(PAGE)
             .replace("7490", "0")
             .replace("do sleep 1;", "do sleep 5;")
-            .replace("/shop'", "/shop?connectTimeout=300s&loginTimeout=300s&failoverTimeout=300s'");
+            .replace("/shop?", "/shop?connectTimeout=300s&loginTimeout=300s&failoverTimeout=300s&");
     return NODE_PORT
         .matcher(page)
         .replaceAll(port -> ports.get(Integer.parseInt(port.group(1))).toString());

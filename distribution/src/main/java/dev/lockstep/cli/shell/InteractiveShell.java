@@ -25,10 +25,11 @@ final class InteractiveShell {
   private InteractiveShell() {}
 
   /** Reads and runs statements until the user quits. */
-  static void run(String url, Properties properties, OutputFormat format)
+  static void run(String url, Properties properties, ShellDialect dialect, OutputFormat format)
       throws SQLException, IOException {
     try (Terminal terminal = TerminalBuilder.builder().system(true).build();
-        Shell shell = new Shell(url, properties, terminal.writer(), format, terminal.writer());
+        Shell shell =
+            new Shell(url, properties, dialect, terminal.writer(), format, terminal.writer());
         NameCompleter names = new NameCompleter(shell::connectToAny)) {
       shell.printWarningsTo(new PrintWriter(System.err, true, terminal.encoding()));
       shell.onSwitch(names::forget);
@@ -48,7 +49,8 @@ final class InteractiveShell {
       terminal.handle(Terminal.Signal.INT, signal -> shell.cancel());
       terminal
           .writer()
-          .println("Connected to " + shell.database() + ". \\? lists commands, \\q leaves.");
+          .println(
+              "Connected to " + shell.describeSession() + ".\n\\? lists commands, \\q leaves.");
       while (runNext(shell, reader, terminal.writer())) {
         terminal.writer().flush();
       }

@@ -46,7 +46,7 @@ final class JsonPrinter implements RowPrinter {
     if (value == null) {
       return "null";
     }
-    return value instanceof Number || value instanceof Boolean
+    return RowPrinter.isNumber(value) || value instanceof Boolean
         ? ValueTexts.whole(value)
         : text(ValueTexts.whole(value));
   }

@@ -8,7 +8,6 @@ import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -18,13 +17,11 @@ import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
-import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * A shell session: a connection and the user's settings. Not thread-safe, except for {@link
@@ -36,15 +33,14 @@ final class Shell implements AutoCloseable {
   /** The delay before telling the user that connecting is slow; longer than an election takes. */
   static final int NOTICE_SECONDS = 3;
 
-  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
-
   private final Properties properties;
+  private final ShellDialect dialect;
   private final PrintWriter out;
   private final PrintWriter terminal;
   private final Commands commands = new Commands(this);
   private String url;
   private Runnable switchListener = () -> {};
-  private Connection connection;
+  private ShellDialect.Session session;
   private OutputFormat format;
   private PrintWriter warnings = new PrintWriter(Writer.nullWriter());
   private boolean timing;
@@ -73,19 +69,25 @@ final class Shell implements AutoCloseable {
    * @param terminal receives progress bars; null if the shell is not interactive
    */
   Shell(
-      String url, Properties properties, PrintWriter out, OutputFormat format, PrintWriter terminal)
+      String url,
+      Properties properties,
+      ShellDialect dialect,
+      PrintWriter out,
+      OutputFormat format,
+      PrintWriter terminal)
       throws SQLException {
     this.url = url;
     this.properties = properties;
+    this.dialect = dialect;
     this.out = out;
     this.format = format;
     this.terminal = terminal;
-    this.connection = connect();
+    this.session = connect();
   }
 
-  private Connection connect() throws SQLException {
+  private ShellDialect.Session connect() throws SQLException {
     try (WaitNotice notice = new WaitNotice(System.err, NOTICE_SECONDS, TimeUnit.SECONDS)) {
-      return connectAgain();
+      return dialect.connect(url, properties);
     }
   }
 
@@ -98,7 +100,19 @@ final class Shell implements AutoCloseable {
   }
 
   Connection connection() {
-    return connection;
+    return session.connection();
+  }
+
+  /** Returns the database's name, and the session's time zone if it has the dialect. */
+  String describeSession() throws SQLException {
+    if (!session.printsAsPsql()) {
+      return database();
+    }
+    try (Statement statement = connection().createStatement();
+        ResultSet zone = statement.executeQuery("SHOW TimeZone")) {
+      zone.next();
+      return database() + " with PostgreSQL's dialect, in the time zone " + zone.getString(1);
+    }
   }
 
   String database() {
@@ -115,16 +129,11 @@ final class Shell implements AutoCloseable {
       throw new CommandException("a transaction is open: COMMIT or ROLLBACK first");
     }
     String otherUrl = DatabaseUrl.withDatabase(url, database);
-    Connection former = connection;
-    connection = DriverManager.getConnection(otherUrl, properties);
+    Connection former = connection();
+    session = dialect.connect(otherUrl, properties);
     url = otherUrl;
     switchListener.run();
     former.close();
-  }
-
-  /** Another connection to the same database, to be closed by the caller. */
-  Connection connectAgain() throws SQLException {
-    return DriverManager.getConnection(url, properties);
   }
 
   /**
@@ -132,8 +141,7 @@ final class Shell implements AutoCloseable {
    * it.
    */
   Connection connectToAny() throws SQLException {
-    Properties reading = new Properties();
-    reading.putAll(properties);
+    Properties reading = dialect.keepingMode(url, properties);
     reading.setProperty("targetServerType", "any");
     reading.setProperty("readConsistency", "local");
     reading.setProperty("readOnly", "true");
@@ -164,7 +172,7 @@ final class Shell implements AutoCloseable {
   /** Whether an explicit transaction is open. */
   boolean inTransaction() {
     try {
-      return connection.unwrap(RawConnection.class).isInTransaction();
+      return connection().unwrap(RawConnection.class).isInTransaction();
     } catch (SQLException closed) {
       return false;
     }
@@ -182,7 +190,7 @@ final class Shell implements AutoCloseable {
 
   private void run(String sql) throws SQLException {
     long began = System.nanoTime();
-    try (Statement statement = connection.createStatement()) {
+    try (Statement statement = connection().createStatement()) {
       // Send the SQL as typed, without interpreting JDBC escapes.
       statement.setEscapeProcessing(false);
       begin(statement);
@@ -225,7 +233,7 @@ final class Shell implements AutoCloseable {
 
   /** Runs a query for a backslash command and prints its rows. */
   void query(String sql, Object... parameters) throws SQLException {
-    queryOn(connection, sql, parameters);
+    queryOn(connection(), sql, parameters);
   }
 
   /** Runs a query on the given connection and prints its rows. */
@@ -248,7 +256,7 @@ final class Shell implements AutoCloseable {
 
   /** Sends a query's rows to the printer and returns the row count. */
   long copy(String sql, PrinterFactory printer) throws SQLException, IOException {
-    try (Statement statement = connection.createStatement()) {
+    try (Statement statement = connection().createStatement()) {
       begin(statement);
       try (ResultSet rows = statement.executeQuery(sql)) {
         printWarnings(statement);
@@ -266,7 +274,7 @@ final class Shell implements AutoCloseable {
       importing = Thread.currentThread();
     }
     try {
-      return rows.run(connection, progress);
+      return rows.run(connection(), progress);
     } finally {
       synchronized (importLock) {
         importing = null;
@@ -295,6 +303,7 @@ final class Shell implements AutoCloseable {
       names.add(columns.getColumnLabel(i + 1));
       types[i] = columns.getColumnType(i + 1);
     }
+    CellReader cells = CellReader.of(session.printsAsPsql(), printer);
     printer.columns(names);
     long count = 0;
     while (rows.next()) {
@@ -305,41 +314,13 @@ final class Shell implements AutoCloseable {
       }
       List<Object> values = new ArrayList<>(width);
       for (int i = 0; i < width; i++) {
-        values.add(
-            printer.isTyped() ? typedValue(rows, i + 1, types[i]) : value(rows, i + 1, types[i]));
+        values.add(cells.read(rows, i + 1, types[i]));
       }
       printer.row(values);
       count++;
     }
     printer.end();
     return count;
-  }
-
-  /** Returns a column's value, with dates, times and booleans as strings in their stored form. */
-  private static Object value(ResultSet rows, int column, int type) throws SQLException {
-    return switch (type) {
-      case Types.DATE, Types.TIME, Types.TIMESTAMP, Types.BOOLEAN -> rows.getString(column);
-      case Types.ARRAY ->
-          rows.getObject(column) instanceof byte[] bytes ? bytes : rows.getString(column);
-      default -> rows.getObject(column);
-    };
-  }
-
-  /**
-   * Like {@link #value}, but does not convert booleans to strings. A number stored in a date column
-   * is also returned as a number.
-   */
-  private static Object typedValue(ResultSet rows, int column, int type) throws SQLException {
-    if (type == Types.BOOLEAN) {
-      return rows.getObject(column);
-    }
-    Object value = value(rows, column, type);
-    // Date columns have numeric affinity, so a value that looks like a number is stored as one.
-    boolean number =
-        (type == Types.DATE || type == Types.TIME || type == Types.TIMESTAMP)
-            && value != null
-            && NUMBER.matcher((String) value).matches();
-    return number ? new BigDecimal((String) value) : value;
   }
 
   private static String outcome(String sql, long count) {
@@ -382,15 +363,15 @@ final class Shell implements AutoCloseable {
    * @return whether a new connection was opened
    */
   boolean reconnect() throws SQLException {
-    if (!connection.isClosed()) {
+    if (!connection().isClosed()) {
       return false;
     }
-    connection = connect();
+    session = connect();
     return true;
   }
 
   @Override
   public void close() throws SQLException {
-    connection.close();
+    connection().close();
   }
 }

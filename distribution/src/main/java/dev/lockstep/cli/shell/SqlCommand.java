@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "  lockstep sql db1:7400,db2:7400,db3:7400/shop",
       "  lockstep sql db1:7400/shop -c 'SELECT count(*) FROM orders'",
       "  lockstep sql db1:7400/shop --format csv -c 'SELECT * FROM orders' > orders.csv",
-      "  lockstep sql db1:7400/shop -f schema.sql -f data.sql",
+      "  lockstep sql db1:7400/shop --dialect postgresql15 -f schema.sql -f data.sql",
       "  echo 'SELECT 1;' | lockstep sql db1:7400/shop"
     })
 public final class SqlCommand implements Callable<Integer> {
@@ -97,6 +97,15 @@ public final class SqlCommand implements Callable<Integer> {
       description = "Name of the database. Default: that of the URL, else the first one.")
   private String database;
 
+  @Option(
+      names = "--dialect",
+      paramLabel = "NAME",
+      description =
+          "postgresql15: PostgreSQL's dialect in the local time zone, with values as psql prints"
+              + " them. lockstep: no dialect. Default: that of the URL; else postgresql15 at the"
+              + " prompt of a database in the standard mode; else lockstep.")
+  private ShellDialect.Flag dialectFlag;
+
   @Mixin private LoginFlags login;
 
   @Override
@@ -104,14 +113,21 @@ public final class SqlCommand implements Callable<Integer> {
     format = forSpreadsheets ? OutputFormat.SPREADSHEET : format;
     try {
       Properties properties = login.properties();
-      if (commands.isEmpty() && files.isEmpty() && isTyped()) {
+      boolean isPrompt = commands.isEmpty() && files.isEmpty() && isTyped();
+      ShellDialect dialect = ShellDialect.of(dialectFlag, url, isPrompt);
+      if (isPrompt) {
         askForPassword(properties);
-        InteractiveShell.run(resolveUrl(properties), properties, format);
+        InteractiveShell.run(resolveUrl(dialect, properties), properties, dialect, format);
         return OK;
       }
       try (Shell shell =
           new Shell(
-              resolveUrl(properties), properties, spec.commandLine().getOut(), format, null)) {
+              resolveUrl(dialect, properties),
+              properties,
+              dialect,
+              spec.commandLine().getOut(),
+              format,
+              null)) {
         shell.printWarningsTo(spec.commandLine().getErr());
         return runAll(shell);
       }
@@ -122,9 +138,10 @@ public final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  private String resolveUrl(Properties properties) throws SQLException {
+  private String resolveUrl(ShellDialect dialect, Properties properties) throws SQLException {
     try (WaitNotice notice = new WaitNotice(System.err, Shell.NOTICE_SECONDS, TimeUnit.SECONDS)) {
-      return DatabaseUrl.resolve(url, database, properties, spec.commandLine().getErr());
+      return DatabaseUrl.resolve(
+          url, database, dialect.keepingMode(url, properties), spec.commandLine().getErr());
     }
   }
 

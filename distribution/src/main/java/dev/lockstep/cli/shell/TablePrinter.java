@@ -56,7 +56,7 @@ final class TablePrinter implements RowPrinter {
     for (int row = 0; row < texts.size(); row++) {
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < widths.length; i++) {
-        boolean right = kept.get(row).get(i) instanceof Number;
+        boolean right = RowPrinter.isNumber(kept.get(row).get(i));
         cell(line, i, texts.get(row).get(i), right);
       }
       out.println(line.toString().stripTrailing());

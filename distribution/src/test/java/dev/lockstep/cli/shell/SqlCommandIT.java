@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code lockstep sql} as scripts use it, on three nodes. */
 final class SqlCommandIT {
@@ -181,8 +183,9 @@ final class SqlCommandIT {
     assertThat(sql("-c", content)).isEqualTo(before);
   }
 
-  @Test
-  void rowsGoOutAndInAgainInASessionWithATimeZone() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"postgresql", "postgresql15"})
+  void rowsGoOutAndInAgainInASessionWithATimeZone(String dialect) throws Exception {
     String script =
         """
         SET TIME ZONE 'Asia/Tokyo';
@@ -196,12 +199,52 @@ final class SqlCommandIT {
         SELECT 'equal: ' || count(*) AS n FROM a NATURAL JOIN b;
         """
             .formatted(directory.resolve("zoned.csv"));
-    try (LocalCluster node = LocalCluster.start(directory.resolve("zoned"), 1)) {
-      Run run = run("sql", node.jdbcUrl() + "?dialect=postgresql", "-c", script);
+    try (LocalCluster node = LocalCluster.start(directory.resolve(dialect), 1)) {
+      Run run = run("sql", node.jdbcUrl() + "?sqlMode=standard&dialect=" + dialect, "-c", script);
 
       assertThat(run.err()).isEmpty();
       assertThat(run.out()).contains("equal: 1");
     }
+  }
+
+  @Test
+  void dialectIsForThePromptAndForScriptsThatAskAndNeverSwitchesTheMode() throws Exception {
+    String query =
+        "SELECT 1 < 2 AS ok, 0.00000005::numeric(12,10) AS tiny, '\\x00ff'::bytea AS raw, count(*)";
+    String asPsql = lines("ok,tiny,raw,count", "t,0.0000000500,\\x00ff,1");
+    try (LocalCluster node = LocalCluster.start(directory.resolve("dialect"), 1)) {
+      String url = node.jdbcUrl();
+      String unnamed = url.split("/")[2];
+      assertThat(typed(url, "SELECT count(*)")).isEqualTo(lines("count(*)", "1"));
+      assertThat(run("sql", url, "--dialect", "postgresql15", "-c", "SELECT 1").err())
+          .contains("SQLite's mode", "55000");
+      assertThat(run("sql", unnamed + "?dialect=postgresql15", "-c", "SELECT 1").err())
+          .contains("SQLite's mode", "55000");
+
+      run("sql", url, "-c", "ALTER DATABASE SET sql_mode = standard");
+
+      assertThat(typed(url, query)).isEqualTo(asPsql);
+      assertThat(typed(url + "?dialect=lockstep", query)).contains("count(*)");
+      assertThat(csv(url + "?dialect=postgresql15", query)).isEqualTo(asPsql);
+      assertThat(csv(url, query)).isEqualTo(lines("ok,tiny,raw,count(*)", "1,5.00E-8,00ff,1"));
+      assertThat(csv(url + "?dialect=postgresql", query))
+          .isEqualTo(lines("ok,tiny,raw,count", "true,5.00E-8,00ff,1"));
+      assertThat(run("sql", url, "--dialect=postgresql15", "--format=json", "-c", query).out())
+          .isEqualTo(
+              lines("[{\"ok\":true,\"tiny\":0.0000000500,\"raw\":\"\\\\x00ff\",\"count\":1}]"));
+    }
+  }
+
+  private static String csv(String url, String query) {
+    return run("sql", url, "--format", "csv", "-c", query).out();
+  }
+
+  private static String typed(String url, String query) throws Exception {
+    StringWriter out = new StringWriter();
+    try (Shell shell = prompt(url, new PrintWriter(out), OutputFormat.CSV)) {
+      shell.run(new ScriptReader.Item(query, 1));
+    }
+    return out.toString();
   }
 
   @Test
@@ -404,7 +447,12 @@ final class SqlCommandIT {
   }
 
   private static Shell shell(PrintWriter out) throws SQLException {
-    return new Shell(cluster.jdbcUrl(), new Properties(), out, OutputFormat.TABLE, null);
+    return prompt(cluster.jdbcUrl(), out, OutputFormat.TABLE);
+  }
+
+  private static Shell prompt(String url, PrintWriter out, OutputFormat format)
+      throws SQLException {
+    return new Shell(url, new Properties(), ShellDialect.of(null, url, true), out, format, null);
   }
 
   @Test
