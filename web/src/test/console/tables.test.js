@@ -199,6 +199,7 @@ test("values are psql's, in the browser's time zone", { skip: !IS_STANDARD }, as
   await assertFilters(
     ["t", "taken", "=", "2026-07-01 12:00"],
     ["t", "taken", "contains", "12:00:00+02"],
+    ["t", "raw", "=", "\\x00ff"],
     ["t", "raw", "contains", "\\x00"],
   );
   await shown();

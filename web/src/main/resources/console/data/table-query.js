@@ -28,7 +28,8 @@ const NO_AFFINITY = /^(|ANY|BLOB)$/i;
 const TEXT_AFFINITY = /CHAR|CLOB|TEXT/i;
 
 const NUMBER = /^-?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i;
-const BLOB = /^x'((?:[0-9a-f]{2})*)'$/i;
+/** Matches a blob as SQLite or as PostgreSQL writes it. */
+const BLOB = /^x'((?:[0-9a-f]{2})*)'$|^\\x((?:[0-9a-f]{2})*)$/i;
 
 /** @param {string} operator */
 export function takesValue(operator) {
@@ -124,7 +125,7 @@ function condition({ column, operator, value }, hasDialect) {
   const text = { type: "text", value };
   if (!takesValue(operator)) return { sql: `${cell} ${NULL_TESTS[operator]}`, args: [] };
   if (operator === "contains") {
-    const shown = (hasDialect && postgresText(column)) || shownText(column);
+    const shown = (hasDialect && postgresText(column)) || shownText(column, hasDialect);
     return { sql: `instr(lower(${shown}), lower(?)) > 0`, args: [text] };
   }
   const comparison = `${cell} ${COMPARISONS[operator]}`;
@@ -143,7 +144,8 @@ function condition({ column, operator, value }, hasDialect) {
  * @returns {Statement | undefined}
  */
 function convertedValue({ type }, value) {
-  const digits = BLOB.exec(value)?.[1];
+  const blob = BLOB.exec(value);
+  const digits = blob?.[1] ?? blob?.[2];
   if (digits !== undefined && !TEXT_AFFINITY.test(type))
     return { sql: "unhex(?)", args: [{ type: "text", value: digits }] };
   if (!NO_AFFINITY.test(type) || !NUMBER.test(value)) return undefined;
@@ -155,24 +157,26 @@ function convertedValue({ type }, value) {
 }
 
 /**
- * Returns an expression for a cell's text with the dialect, if that differs from the stored form.
+ * Returns an expression for a cell's text with the dialect, if it is a boolean or an instant.
  * @param {Row} column
  */
 function postgresText({ name, type }) {
   const cast = `CAST(${reference(name)} AS text)`;
   if (/^BOOL(EAN)?$/i.test(type)) return `left(${cast}, 1)`;
-  return /^(TIMESTAMPTZ|TIMESTAMP.* WITH TIME ZONE|BYTEA|BLOB)\b/i.test(type) && cast;
+  return /^(TIMESTAMPTZ|TIMESTAMP.* WITH TIME ZONE)\b/i.test(type) && cast;
 }
 
 /**
  * Returns an expression for a cell's text as the console shows it. A cast would not do: the
  * standard mode refuses it for some decimals, and turns booleans into words.
  * @param {Row} column
+ * @param {boolean} hasDialect
  */
-function shownText({ name, type }) {
+function shownText({ name, type }, hasDialect) {
   const cell = reference(name);
+  const blob = hasDialect ? `'\\x' || hex(${cell})` : `quote(${cell})`;
   const scale = decimalScale(type);
   const padded = `WHEN round(${cell}, ${scale}) = ${cell} THEN printf('%.${scale}f', ${cell})`;
-  return `CASE WHEN typeof(${cell}) = 'blob' THEN quote(${cell}) ${scale > 0 ? padded : ""}
+  return `CASE WHEN typeof(${cell}) = 'blob' THEN ${blob} ${scale > 0 ? padded : ""}
     WHEN ${cell} IS NOT NULL THEN printf('%s', ${cell}) END`;
 }

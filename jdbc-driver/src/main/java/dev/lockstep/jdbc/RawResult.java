@@ -95,7 +95,8 @@ public final class RawResult implements AutoCloseable {
     ZoneId zone = Objects.requireNonNullElse(connection.sessionZone(), ZoneOffset.UTC);
     return kind == Kind.ARRAY
         ? PostgresText.ofArray(cell, zone, connection.moments())
-        : PostgresText.of(cell, kind, zone);
+        : new FieldSize(0, connection.isStandardMode())
+            .fit(PostgresText.of(cell, kind, zone), cell.type());
   }
 
   /** Returns the size in bytes of the batch of rows that the driver currently buffers. */

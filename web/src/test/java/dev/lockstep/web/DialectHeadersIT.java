@@ -87,6 +87,13 @@ final class DialectHeadersIT {
   }
 
   @Test
+  void fixedLengthTextsAndArraysArePostgresTexts() {
+    assertThat(berlin.run("SELECT 'ab'::char(4)")).isEqualTo("ab  ");
+    assertThat(berlin.run("SELECT ARRAY[sold] FROM sale"))
+        .isEqualTo("{\"2026-02-01 00:30:00+01\"}");
+  }
+
+  @Test
   void transactionInsertsWithGeneratedKeys() {
     try (ClientStream stream = berlin.stream()) {
       stream.run(

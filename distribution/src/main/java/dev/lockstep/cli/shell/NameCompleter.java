@@ -29,13 +29,13 @@ final class NameCompleter implements Completer, AutoCloseable {
   private static final List<String> KEYWORDS =
       List.of(
           ("ALTER"
-               + " TABLE,ANALYZE,AND,AS,ASC,BEGIN,BETWEEN,BY,CASE,CHECK,COLLATE,COLUMN,COMMIT,CONSTRAINT,CREATE,CROSS"
-               + " JOIN,CURRENT_TIMESTAMP,DEFAULT,DELETE"
-               + " FROM,DESC,DISTINCT,DROP,ELSE,END,EXCEPT,EXISTS,EXPLAIN,FOREIGN KEY,FROM,FULL"
-               + " JOIN,GROUP BY,HAVING,IN,INDEX,INNER JOIN,INSERT INTO,INTERSECT,IS,JOIN,LEFT"
-               + " JOIN,LIKE,LIMIT,NOT,NULL,OFFSET,ON,OR,ORDER BY,PRIMARY"
-               + " KEY,REFERENCES,RETURNING,ROLLBACK,SAVEPOINT,SELECT,SET,TABLE,THEN,TRIGGER,"
-               + "UNION,UNIQUE,UPDATE,USING,VALUES,VIEW,WHEN,WHERE,WITH")
+                  + " TABLE,ANALYZE,AND,AS,ASC,BEGIN,BETWEEN,BY,CASE,CHECK,COLLATE,COLUMN,COMMIT,CONSTRAINT,CREATE,CROSS"
+                  + " JOIN,CURRENT_TIMESTAMP,DEFAULT,DELETE"
+                  + " FROM,DESC,DISTINCT,DROP,ELSE,END,EXCEPT,EXISTS,EXPLAIN,FOREIGN KEY,FROM,FULL"
+                  + " JOIN,GROUP BY,HAVING,IN,INDEX,INNER JOIN,INSERT INTO,INTERSECT,IS,JOIN,LEFT"
+                  + " JOIN,LIKE,LIMIT,NOT,NULL,OFFSET,ON,OR,ORDER BY,PRIMARY"
+                  + " KEY,REFERENCES,RETURNING,ROLLBACK,SAVEPOINT,SELECT,SET,TABLE,THEN,TRIGGER,"
+                  + "UNION,UNIQUE,UPDATE,USING,VALUES,VIEW,WHEN,WHERE,WITH")
               .split(","));
 
   /** Matches input after which a table name is expected. */
@@ -127,7 +127,8 @@ final class NameCompleter implements Completer, AutoCloseable {
         connection = source.connect();
       }
       Map<String, Set<String>> found = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-      try (ResultSet names = connection.getMetaData().getColumns(null, "main", "%", "%")) {
+      try (ResultSet names =
+          connection.getMetaData().getColumns(null, connection.getSchema(), "%", "%")) {
         while (names.next()) {
           String table = names.getString("TABLE_NAME");
           if (!table.startsWith("sqlite_")) {

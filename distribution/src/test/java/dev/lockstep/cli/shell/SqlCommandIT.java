@@ -204,6 +204,12 @@ final class SqlCommandIT {
 
       assertThat(run.err()).isEmpty();
       assertThat(run.out()).contains("equal: 1");
+      try (NameCompleter names =
+          new NameCompleter(
+              () -> DriverManager.getConnection(node.jdbcUrl() + "?dialect=" + dialect))) {
+        names.complete(null, new StatementParser().parse("SELECT ", 7, null), new ArrayList<>());
+        assertThat(names.tables()).containsExactly("a", "b");
+      }
     }
   }
 

@@ -34,6 +34,9 @@ public final class Account {
   /** The result of the last successful login; null until the cluster has accepted the password. */
   private volatile ClusterAddress.LoginResult login;
 
+  /** Whether the database is known to have the standard mode, which it never leaves. */
+  private volatile boolean hasSeenStandardMode;
+
   private volatile long loginNanoTime;
   private volatile boolean loginDue = true;
   private volatile long usedNanoTime = System.nanoTime();
@@ -89,22 +92,19 @@ public final class Account {
 
   /** Like {@link #connect()}, but refuses the dialect for a database in SQLite's mode. */
   public Connection connect(SessionOptions options) throws SQLException {
-    Connection connection = open(options);
-    boolean usable = false;
-    try {
-      if (options.hasDialect() && !connection.getClientInfo("sqlMode").equals("standard")) {
-        throw new SQLException(
-            "the dialect needs the standard mode, but the database is in SQLite's mode; to switch"
-                + " it for good, an administrator must run ALTER DATABASE SET sql_mode = standard",
-            SqlState.NOT_IN_PREREQUISITE_STATE.code());
+    if (options.hasDialect() && !hasSeenStandardMode) {
+      try (Connection plain = connect()) {
+        if (!plain.getClientInfo("sqlMode").equals("standard")) {
+          throw new SQLException(
+              "the dialect needs the standard mode, but the database is in SQLite's mode; to switch"
+                  + " it for good, an administrator must run ALTER DATABASE SET sql_mode ="
+                  + " standard",
+              SqlState.NOT_IN_PREREQUISITE_STATE.code());
+        }
       }
-      usable = true;
-      return connection;
-    } finally {
-      if (!usable) {
-        connection.close();
-      }
+      hasSeenStandardMode = true;
     }
+    return open(options);
   }
 
   private Connection open(SessionOptions options) throws SQLException {
