@@ -21,6 +21,9 @@ record Credentials(CertificateAuthority authority, Secret adminPassword) {
   /** The administrator's login options, which any command reads from the argument {@code @FILE}. */
   static final String ADMIN_LOGIN = "admin";
 
+  /** The same login for {@code lockstep sql}, with the dialect that applications use. */
+  static final String ADMIN_SQL = "admin-sql";
+
   static final Set<String> FILES =
       Set.of(
           AUTHORITY,
@@ -29,7 +32,8 @@ record Credentials(CertificateAuthority authority, Secret adminPassword) {
           APP_PASSWORD,
           MIGRATIONS_PASSWORD,
           USERS,
-          ADMIN_LOGIN);
+          ADMIN_LOGIN,
+          ADMIN_SQL);
 
   private static final int PASSWORD_BYTES = 16;
 
@@ -70,7 +74,7 @@ record Credentials(CertificateAuthority authority, Secret adminPassword) {
    *
    * @param directory where the files will be after the commit
    */
-  void writeForOperator(StagedDirectory out, Path directory)
+  void writeForOperator(StagedDirectory out, Path directory, boolean isStandardMode)
       throws IOException, GeneralSecurityException {
     writeForNode(out);
     out.writeSecret(AUTHORITY_KEY, Pem.of(authority.key()));
@@ -79,11 +83,12 @@ record Credentials(CertificateAuthority authority, Secret adminPassword) {
     out.writeSecret(APP_PASSWORD, app + "\n");
     out.writeSecret(MIGRATIONS_PASSWORD, migrations + "\n");
     out.writeSecret(USERS, USERS_TEMPLATE.formatted(app, migrations));
-    out.write(
-        ADMIN_LOGIN,
+    String login =
         "--user admin\n--password-file %s\n--tls-ca %s\n"
             .formatted(
-                quoted(directory.resolve(ADMIN_PASSWORD)), quoted(directory.resolve(AUTHORITY))));
+                quoted(directory.resolve(ADMIN_PASSWORD)), quoted(directory.resolve(AUTHORITY)));
+    out.write(ADMIN_LOGIN, login);
+    out.write(ADMIN_SQL, login + (isStandardMode ? "--dialect postgresql15\n" : ""));
   }
 
   /** Quotes a path for an argument file of picocli. */
