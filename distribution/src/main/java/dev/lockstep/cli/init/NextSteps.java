@@ -34,7 +34,9 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
     }
     printStatus(first);
     out.printf("%nCreate the users app and migrations:%n");
-    out.printf("  lockstep sql %s -f %s%n", asAdmin(first), quoted(file(Credentials.USERS)));
+    out.printf(
+        "  lockstep sql %s -f %s%n",
+        withOptions(first, Credentials.ADMIN_SQL), quoted(file(Credentials.USERS)));
     out.printf(
         "%nConnect with %s or %s:%n",
         file(Credentials.APP_PASSWORD), file(Credentials.MIGRATIONS_PASSWORD));
@@ -125,9 +127,12 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
   }
 
   private String asAdmin(Member node) {
-    return quoted(Hosts.clientAddresses(List.of(node)))
-        + " @"
-        + quoted(file(Credentials.ADMIN_LOGIN));
+    return withOptions(node, Credentials.ADMIN_LOGIN);
+  }
+
+  /** Returns a node's address, and the argument that reads options from a file. */
+  private String withOptions(Member node, String fileName) {
+    return quoted(Hosts.clientAddresses(List.of(node))) + " @" + quoted(file(fileName));
   }
 
   private Path file(String name) {

@@ -60,6 +60,16 @@ final class InitCommandIT {
         .doesNotContain(Files.readString(file("admin-password")).strip());
   }
 
+  @ParameterizedTest
+  @CsvSource({"standard, true", "sqlite, false"})
+  void loginForTheShellAsksForTheDialectInTheStandardMode(String mode, boolean asks)
+      throws IOException {
+    assertThat(init(0, "db1 --sql-mode " + mode)).containsPattern("sql db1:7400 @\\S+admin-sql");
+
+    assertThat(Files.readString(file("admin-sql")))
+        .isEqualTo(Files.readString(file("admin")) + (asks ? "--dialect postgresql15\n" : ""));
+  }
+
   @Test
   void onlyTheOwnerCanReadSecrets() throws IOException {
     init(0, "db1");
