@@ -178,6 +178,16 @@ SELECT who() = current_user::text AS same FROM (SELECT 'x' AS "user") q
 > same bool
 > t
 
+-- Nor does a caller's column hide a table of the function.
+CREATE FUNCTION first_tag() RETURNS JSONB LANGUAGE sql AS $$
+  SELECT jsonb_build_object('tag', t, 'same', to_jsonb(t), 'n', count(t)) FROM tag t
+  WHERE t IS NOT NULL AND t.weight = 1 GROUP BY t $$
+CREATE FUNCTION greatest_element() RETURNS TEXT LANGUAGE sql AS $$
+  SELECT max(e) FROM jsonb_array_elements_text('["a", "b"]') e $$
+SELECT first_tag(), greatest_element() FROM (SELECT 1 AS t, 'z' AS e) q
+> first_tag jsonb | greatest_element text
+> {"n": 1, "tag": {"kind": "a", "weight": 1}, "same": {"kind": "a", "weight": 1}} | b
+
 -- A row is NULL if all its columns are, and NOT NULL if none is.
 SELECT price, t IS NULL AS a, t IS NOT NULL AS b, t.* IS NULL AS c, (t) NOTNULL AS d
   FROM article LEFT JOIN tag t USING (kind) ORDER BY price

@@ -364,7 +364,7 @@ final class ExpressionParser {
               && !tokens.peek(1).equals(":")
           ? node(Form.NUMBER, start, "-" + tokens.next())
           : node(Form.SIGN, start, word, expression(PREFIX));
-    } else if (atTestedRow()) {
+    } else if (atTestedRow() || (atWholeRow() && tokens.peek(3).equals(")"))) {
       return wholeRow();
     } else if (tokens.isExtended() && atTableInParentheses()) {
       return column();

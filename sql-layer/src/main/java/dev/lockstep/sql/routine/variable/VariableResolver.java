@@ -296,12 +296,13 @@ public final class VariableResolver {
    * brackets, an alias comes before the columns of outer queries. Returns null for other names.
    */
   private static String shielded(Expression name, VisibleColumns scope) {
-    if (scope.mayMeanSource(name.name())) {
+    String row = scope.rowOf(name.name());
+    if (scope.isIncomplete() || name.isWord("TRUE") || name.isWord("FALSE")) {
       return null;
-    } else if (scope.hasAlias(name.name()) && !name.isWord("TRUE") && !name.isWord("FALSE")) {
-      return name.name().contains("]") ? null : "([" + name.name() + "])";
+    } else if (scope.hasAlias(name.name())) {
+      return row != null || name.name().contains("]") ? null : "([" + name.name() + "])";
     }
-    return name.isWord("user") ? "current_user" : null;
+    return row == null && name.isWord("user") ? "current_user" : row;
   }
 
   private String onRecords(Expression node, VisibleColumns scope) throws StatementException {

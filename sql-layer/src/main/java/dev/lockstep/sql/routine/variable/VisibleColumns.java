@@ -10,6 +10,7 @@ import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -29,12 +30,18 @@ public final class VisibleColumns {
   /** Follows the columns of a source that may have only some of them. No name is like it. */
   private static final String UNCERTAIN = "\0";
 
+  private static final String ELEMENTS = "jsonb?_array_elements(_text)?";
+
   final VisibleColumns outer;
   private final Catalog catalog;
   private final List<Source> sources = new ArrayList<>();
   private final Map<String, List<String>> commonTables = new TreeMap<>(SqlNames.ORDER);
 
   private final Set<String> aliases = new TreeSet<>(SqlNames.ORDER);
+
+  /** The aliases of the functions whose only column has a name of its own, {@code value}. */
+  private final Set<String> elements = new TreeSet<>(SqlNames.ORDER);
+
   private boolean hasOtherSchema;
 
   VisibleColumns(Catalog catalog, VisibleColumns outer) {
@@ -63,11 +70,17 @@ public final class VisibleColumns {
     return aliases.contains(name) || (outer != null && outer.hasAlias(name));
   }
 
-  /** Whether a name may be that of a source, or a column of a system table. */
-  boolean mayMeanSource(String name) {
-    return hasOtherSchema
-        || sources.stream().anyMatch(source -> SqlNames.same(name, source.alias()))
-        || (outer != null && outer.mayMeanSource(name));
+  /** Whether a source may have columns that are not known here, as a system table has. */
+  boolean isIncomplete() {
+    return hasOtherSchema || (outer != null && outer.isIncomplete());
+  }
+
+  /** Returns the SQL for the row or single value of a source, or null if none has the name. */
+  String rowOf(String name) {
+    if (sources.stream().anyMatch(source -> SqlNames.same(name, source.alias()))) {
+      return (elements.contains(name) ? "%s.value" : "(%s.*)").formatted(Words.name(name));
+    }
+    return outer == null ? null : outer.rowOf(name);
   }
 
   void add(CommonTable table) throws SQLException {
@@ -86,6 +99,11 @@ public final class VisibleColumns {
     if (join.source() instanceof QueryTree.Named named) {
       String alias = Objects.requireNonNullElse(join.alias(), named.name());
       hasOtherSchema |= named.schema() != null;
+      if (SqlNames.lower(named.name()).matches(ELEMENTS)
+          && join.columns().isEmpty()
+          && !named.withOrdinality()) {
+        elements.add(alias);
+      }
       sources.add(new Source(alias, renamed(columnsOf(named, alias), join.columns())));
     } else if (join.source() instanceof QueryTree.Derived derived) {
       sources.add(new Source(join.alias(), renamed(labels(derived.query()), join.columns())));
@@ -121,7 +139,7 @@ public final class VisibleColumns {
           .toList();
     } else if (name.matches("jsonb?_each(_text)?")) {
       return List.of("key", "value");
-    } else if (name.matches("jsonb?_array_elements(_text)?")) {
+    } else if (name.matches(ELEMENTS)) {
       return List.of("value");
     }
     return source.withOrdinality() ? List.of(alias, "ordinality") : List.of(alias);
