@@ -39,7 +39,10 @@ final class PostgresMoments {
       ZoneOffset offset = Moment.offsetOf(date, zone);
       return new BoundInstant(UTC.stored(day) + " " + offset.getId(), day.atStartOfDay(), true);
     } else if (value instanceof java.util.Date date) {
-      return new BoundInstant((String) UTC.stored(date), Moment.local(date, zone), true);
+      // The calendars change at the local midnight, so the day is read in the zone and not in UTC.
+      LocalDateTime local = Moment.local(date, zone);
+      LocalDateTime inUtc = local.minusSeconds(Moment.offsetOf(date, zone).getTotalSeconds());
+      return new BoundInstant((String) UTC.stored(inUtc), local, true);
     } else if (value instanceof Calendar calendar) {
       return of(calendar.getTime(), calendar.getTimeZone().toZoneId());
     } else if (value instanceof Instant

@@ -92,7 +92,11 @@ final class PostgresResultSet extends LockstepResultSet {
       return null;
     }
     ZoneId zone = zoneOf(calendar);
-    LocalDateTime midnight = moment.localIn(zone).toLocalDate().atStartOfDay();
+    LocalDateTime local =
+        moment.offset() == null
+            ? moment.local()
+            : Moment.local(moment.timestampAsInPgjdbc(zone), zone);
+    LocalDateTime midnight = local.toLocalDate().atStartOfDay();
     return new Date(new Moment(midnight, null).byCalendar(zone).getTime());
   }
 
@@ -126,7 +130,7 @@ final class PostgresResultSet extends LockstepResultSet {
     if (moment == null) {
       return null;
     } else if (moment.offset() != null) {
-      return new Moment(moment.localIn(ZoneOffset.UTC), null).timestamp(ZoneOffset.UTC);
+      return moment.timestampAsInPgjdbc(zoneOf(calendar));
     }
     // Like java.util.Calendar, pgjdbc takes the later of two instants with one wall time.
     LocalDateTime local =

@@ -148,6 +148,10 @@ final class OldDatesIT {
       query.setObject(3, new java.util.Date(date.getTime()), Types.DATE);
       ResultSet row = first(query);
       expect("an instant", time, row.getObject(1));
+      // Where clocks skip midnight, pgjdbc sends the day with the later offset.
+      byte[] day = pgjdbc.toString(null, date).getBytes(StandardCharsets.UTF_8);
+      expect("a day as an instant", pgjdbc.toTimestamp(null, day), row.getTimestamp(2));
+      expect("getDate of an instant", time.toString().substring(0, 10), row.getDate(1).toString());
       expect("a java.util.Date", date, row.getObject(3));
     }
   }
