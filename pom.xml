@@ -287,7 +287,7 @@
       </dependency>
 
       <!--
-        What Calcite does not need for parsing, validating and running queries is excluded: a remote driver (httpclient),
+        What Calcite does not need for typing and rewriting queries is excluded: a remote driver (httpclient),
         pools for its JDBC adapter, models in YAML, lattices (aggdesigner, sketches), geography (jts-io, proj4j, uzaygezen),
         annotations. jts-core stays: its Geometry is named by the type factory.
       -->
