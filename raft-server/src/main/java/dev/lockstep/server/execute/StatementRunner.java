@@ -382,7 +382,9 @@ public final class StatementRunner {
     }
   }
 
-  /** Lends the connection what {@code currval()} knows while a statement runs. */
+  /**
+   * Lends the connection the time zone, and what {@code currval()} knows, while a statement runs.
+   */
   private StatementResult runWithNumbers(StatementCommand command, RowidWatch watch, Run run)
       throws SQLException, StatementRefused {
     SessionValues values = run.script.values();
@@ -391,6 +393,8 @@ public final class StatementRunner {
       return runRows(command, watch, run);
     } finally {
       run.script.setValues(values.with(connection.swapTakenNumbers(TakenNumbers.NONE)));
+      // SQLite may read the time zone when it only compiles a statement, as the analysis does.
+      connection.setZone(null);
     }
   }
 
