@@ -1,0 +1,278 @@
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.DriverPropertyInfo;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
+
+/**
+ * An application of the old release. Each writer has a thread, and keeps one connection for the
+ * whole upgrade. A conflict is the only error that the application may see.
+ */
+final class Application implements AutoCloseable {
+  private static final int WRITES_PER_STAGE = 20;
+  private static final long PAUSE_MILLIS = 100;
+  private static final String INSERT = "INSERT INTO entry (token, part) VALUES (?, ?)";
+  private static final String TRANSACTION = "transaction";
+
+  private interface Write {
+    void store(String token) throws Exception;
+  }
+
+  private record Writer(String name, AtomicLong acknowledged, FutureTask<Void> task) {}
+
+  @Entity
+  @Table(name = "entry")
+  static class Entry {
+    @Id
+    @GeneratedValue(strategy = GenerationType.IDENTITY)
+    Long id;
+
+    String token;
+    int part;
+
+    Entry() {}
+
+    Entry(String token, int part) {
+      this.token = token;
+      this.part = part;
+    }
+  }
+
+  private final Tokens tokens = new Tokens();
+  private final List<Writer> writers = new ArrayList<>();
+  private final List<AutoCloseable> resources = new ArrayList<>();
+  private final Migrations migrations;
+
+  /** The URL that the release's manual recommends. */
+  private final String url;
+
+  /** The URL for Hibernate and Liquibase, whose plug-ins do nothing under a dialect. */
+  private final String plugInUrl;
+
+  private volatile boolean stopped;
+
+  Application(String clusterUrl, Path work) throws Exception {
+    long seconds = Await.TIME_MAX.toSeconds();
+    String plain = clusterUrl + "?failoverTimeout=%1$ds&loginTimeout=%1$ds".formatted(seconds);
+    plugInUrl = withFirstKnown(plain, "sqlMode", "standard");
+    url = withFirstKnown(plugInUrl, "dialect", "postgresql15", "postgresql");
+    migrations = new Migrations(work.resolve("migrations"));
+  }
+
+  /** Adds a property with the first value that the driver offers for it, if there is any. */
+  private static String withFirstKnown(String url, String name, String... values)
+      throws SQLException {
+    for (DriverPropertyInfo property :
+        DriverManager.getDriver(url).getPropertyInfo(url, new Properties())) {
+      for (String value : values) {
+        if (property.name.equals(name) && List.of(property.choices).contains(value)) {
+          return url + "&" + name + "=" + value;
+        }
+      }
+    }
+    return url;
+  }
+
+  void start() throws Exception {
+    Connection autocommit = connect();
+    UpgradeTest.progress("driver " + autocommit.getMetaData().getDriverVersion() + " at " + url);
+    execute(
+        """
+        CREATE TABLE entry (
+          id INTEGER PRIMARY KEY AUTOINCREMENT, token TEXT NOT NULL, part INTEGER NOT NULL,
+          luck DOUBLE PRECISION DEFAULT (random()), written TIMESTAMP DEFAULT CURRENT_TIMESTAMP);
+        CREATE TABLE counter (id INTEGER PRIMARY KEY, n INTEGER NOT NULL);
+        INSERT INTO counter VALUES (1, 0)
+        """);
+    start("autocommit", token -> insertBoth(autocommit, token));
+    Connection batch = connect();
+    start("batch", token -> insertBatch(batch, token));
+    for (int i = 0; i < 2; i++) {
+      Connection connection = connect();
+      connection.setAutoCommit(false);
+      start(TRANSACTION, token -> countAndInsert(connection, token));
+    }
+    SessionFactory hibernate =
+        new Configuration()
+            .addAnnotatedClass(Entry.class)
+            .setProperty("hibernate.connection.url", plugInUrl)
+            .setProperty("hibernate.dialect", "dev.lockstep.hibernate.LockstepDialect")
+            .buildSessionFactory();
+    resources.add(hibernate);
+    start(
+        "hibernate",
+        token ->
+            hibernate.inTransaction(
+                session -> {
+                  session.persist(new Entry(token, 1));
+                  session.persist(new Entry(token, 2));
+                }));
+  }
+
+  private void start(String name, Write write) {
+    AtomicLong acknowledged = new AtomicLong();
+    FutureTask<Void> task =
+        new FutureTask<>(
+            () -> {
+              while (!stopped) {
+                String token = tokens.next(name);
+                if (attempt(write, token)) {
+                  acknowledged.incrementAndGet();
+                } else {
+                  tokens.rolledBack(token);
+                }
+                Thread.sleep(PAUSE_MILLIS);
+              }
+              return null;
+            });
+    writers.add(new Writer(name, acknowledged, task));
+    new Thread(task, name).start();
+  }
+
+  /** Returns false after a conflict. */
+  private boolean attempt(Write write, String token) throws Exception {
+    try {
+      write.store(token);
+      tokens.acknowledged(token);
+      return true;
+    } catch (Exception e) {
+      for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+        if (cause instanceof SQLException failure && "40001".equals(failure.getSQLState())) {
+          return false;
+        }
+      }
+      throw e;
+    }
+  }
+
+  private static void insertBoth(Connection connection, String token) throws SQLException {
+    try (PreparedStatement insert =
+        connection.prepareStatement("INSERT INTO entry (token, part) VALUES (?, 1), (?, 2)")) {
+      insert.setString(1, token);
+      insert.setString(2, token);
+      insert.executeUpdate();
+    }
+  }
+
+  private static void insertBatch(Connection connection, String token) throws SQLException {
+    try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+      for (int part = 1; part <= 2; part++) {
+        insert.setString(1, token);
+        insert.setInt(2, part);
+        insert.addBatch();
+      }
+      insert.executeBatch();
+    }
+  }
+
+  private static void countAndInsert(Connection connection, String token) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.executeUpdate("UPDATE counter SET n = n + 1 WHERE id = 1");
+      insertBoth(connection, token);
+      connection.commit();
+    } catch (SQLException e) {
+      if (!connection.isClosed()) {
+        connection.rollback();
+      }
+      throw e;
+    }
+  }
+
+  /** Runs one more migration with each tool, and repeats it after a conflict. */
+  void migrate() throws Exception {
+    String flyway = tokens.next("flyway");
+    String liquibase = tokens.next("liquibase");
+    migrations.add(flyway, liquibase);
+    Await.until("Flyway", () -> attempt(token -> migrations.runFlyway(url), flyway));
+    Await.until("Liquibase", () -> attempt(token -> migrations.runLiquibase(plugInUrl), liquibase));
+  }
+
+  /** Waits until each writer has had further writes acknowledged. Throws what a writer threw. */
+  void awaitWrites() throws Exception {
+    List<Long> before = writers.stream().map(writer -> writer.acknowledged().get()).toList();
+    for (int i = 0; i < writers.size(); i++) {
+      Writer writer = writers.get(i);
+      long goal = before.get(i) + WRITES_PER_STAGE;
+      Await.until(
+          "writes of " + writer.name(),
+          () -> {
+            if (writer.task().isDone()) {
+              writer.task().get();
+            }
+            return writer.acknowledged().get() >= goal;
+          });
+    }
+  }
+
+  /** Imitates a database that loses half of one write and repeats half of another. */
+  void corrupt() throws Exception {
+    awaitWrites();
+    execute(
+        """
+        DELETE FROM entry WHERE id = (SELECT min(id) FROM entry);
+        INSERT INTO entry (token, part) SELECT max(token), 1 FROM entry
+        """);
+  }
+
+  /** Returns a summary of the writes, or throws if the rows contradict what a writer was told. */
+  String check() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT n, (SELECT count(DISTINCT token) FROM entry WHERE token LIKE '%s-%%')"
+                        .formatted(TRANSACTION)
+                    + " FROM counter")) {
+      row.next();
+      String summary = tokens.check(connection);
+      if (row.getLong(1) != row.getLong(2)) {
+        throw new AssertionError(row.getLong(2) + " transactions counted to " + row.getLong(1));
+      }
+      return summary;
+    }
+  }
+
+  /** Ends the writers. Throws what a writer threw. */
+  void finish() throws Exception {
+    stopped = true;
+    for (Writer writer : writers) {
+      writer.task().get();
+    }
+  }
+
+  private Connection connect() throws SQLException {
+    Connection connection = DriverManager.getConnection(url);
+    resources.add(connection);
+    return connection;
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  @Override
+  public void close() throws Exception {
+    stopped = true;
+    for (AutoCloseable resource : resources) {
+      resource.close();
+    }
+  }
+}

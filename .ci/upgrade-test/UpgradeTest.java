@@ -1,0 +1,104 @@
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * Upgrades a cluster node by node under load. After each step the application writes and migrates,
+ * and the rows and replicas are checked. {@code .ci/upgrade} starts this program.
+ */
+public final class UpgradeTest {
+  private static final long START_NANOS = System.nanoTime();
+
+  private final Cluster cluster;
+  private final Application application;
+  private final Path newHome;
+
+  private UpgradeTest(Cluster cluster, Application application, Path newHome) {
+    this.cluster = cluster;
+    this.application = application;
+    this.newHome = newHome;
+  }
+
+  /** Takes the work directory, both programs, the first port, and whether to corrupt the data. */
+  public static void main(String[] arguments) {
+    Path work = Path.of(arguments[0]);
+    Path oldHome = Path.of(arguments[1]);
+    Path newHome = Path.of(arguments[2]);
+    // The libraries log each conflict. Other errors reach this class as exceptions.
+    Logger.getLogger("").setLevel(Level.OFF);
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
+    try (Cluster cluster = new Cluster(work, Integer.parseInt(arguments[3]), newHome)) {
+      progress("from " + cluster.versionOf(oldHome));
+      progress("to " + cluster.versionOf(newHome));
+      cluster.found(oldHome);
+      try (Application application = new Application(cluster.url(), work)) {
+        application.start();
+        if (Boolean.parseBoolean(arguments[4])) {
+          application.corrupt();
+        }
+        new UpgradeTest(cluster, application, newHome).run();
+      }
+    } catch (Exception | AssertionError e) {
+      e.printStackTrace(System.out);
+      progress("FAILED. The nodes' logs and data are in " + work);
+      System.exit(1);
+    }
+    progress("PASSED");
+    System.exit(0);
+  }
+
+  private void run() throws Exception {
+    checkWithLeader("n3", "three old nodes");
+    upgrade("n1");
+    checkWithLeader("n3", "an old leader and one new follower");
+    // Version 0.1.0 must not lead two newer nodes, so a new node takes over now.
+    checkWithLeader("n1", "a new leader and two old followers");
+    upgrade("n2");
+    checkWithLeader("n1", "a new leader and one old follower");
+    upgrade("n3");
+    Await.until("the new data format", this::hasNewFormat);
+    checkWithLeader("n1", "three new nodes in format " + cluster.status("n1").get("format"));
+
+    progress("kill the leader, and start it again");
+    cluster.kill("n1");
+    application.awaitWrites();
+    cluster.start("n1", newHome);
+    application.finish();
+    cluster.verify();
+    progress(application.check());
+  }
+
+  private void upgrade(String node) throws Exception {
+    progress("upgrade " + node);
+    cluster.stop(node);
+    application.awaitWrites();
+    cluster.start(node, newHome);
+    cluster.verify();
+  }
+
+  private boolean hasNewFormat() throws Exception {
+    Map<String, String> status = cluster.status("n1");
+    return status.containsKey("format") && status.get("format").equals(status.get("format.agreed"));
+  }
+
+  /** Repeats the work if an election has replaced the leader meanwhile. */
+  private void checkWithLeader(String leader, String stage) throws Exception {
+    Await.until(
+        "work while " + leader + " leads",
+        () -> {
+          String term = cluster.makeLeader(leader);
+          application.migrate();
+          application.awaitWrites();
+          return term.equals(cluster.status(leader).get("term"));
+        });
+    String counts = application.check();
+    cluster.verify();
+    progress(stage + ": " + counts);
+  }
+
+  static void progress(String line) {
+    long seconds = (System.nanoTime() - START_NANOS) / 1_000_000_000;
+    System.out.printf("%3d:%02d  %s%n", seconds / 60, seconds % 60, line);
+  }
+}
