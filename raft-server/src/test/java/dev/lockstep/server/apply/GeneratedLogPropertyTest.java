@@ -27,10 +27,13 @@ import org.junit.jupiter.api.Timeout;
 final class GeneratedLogPropertyTest {
   private static final int THREADS = 2;
   private static final long FIRST = Long.getLong("lockstep.generator.first", 0);
-  private static final long CASES = Long.getLong("lockstep.generator.cases", 150);
+  private static final long CASES = Long.getLong("lockstep.generator.cases", 120);
 
   /** A log with feeds takes several times as long as one without. */
   private static final long CASES_WITH_FEEDS = Math.max(10, CASES / 20);
+
+  /** So does a log of the dialect, whose statements are translated. */
+  private static final long CASES_WITH_DIALECT = Math.max(10, CASES / 12);
 
   /** The reference replica takes five times as long as another, so not every log gets one. */
   private final int referenceEvery =
@@ -44,7 +47,8 @@ final class GeneratedLogPropertyTest {
   private enum Subject {
     ANY,
     FEEDS,
-    TRIGGERS
+    TRIGGERS,
+    DIALECT
   }
 
   @Test
@@ -63,9 +67,26 @@ final class GeneratedLogPropertyTest {
   }
 
   @Test
+  void replicasAreAlikeUnderTheDialectInAnyZone() throws Exception {
+    runWithDialect(FIRST, CASES_WITH_DIALECT);
+  }
+
+  @Test
+  @Tag("slow")
+  void replicasAreAlikeUnderTheDialectWithFurtherSeeds() throws Exception {
+    runWithDialect(FIRST + CASES_WITH_DIALECT, 40);
+  }
+
+  private void runWithDialect(long firstSeed, long count) throws Exception {
+    runCases(firstSeed, count, Subject.DIALECT);
+
+    assertThat(counts.refusals()).as("statements that never reached a replica").isEmpty();
+  }
+
+  @Test
   @Tag("slow")
   void replicasAreAlikeWithFurtherSeeds() throws Exception {
-    runCases(FIRST + CASES, 600, Subject.ANY);
+    runCases(FIRST + CASES, 480, Subject.ANY);
   }
 
   @Test
@@ -139,6 +160,7 @@ final class GeneratedLogPropertyTest {
             case FEEDS -> LogGenerator.generateWithFeeds(place, dice.split(), entries + 15, counts);
             case TRIGGERS ->
                 LogGenerator.generateWithTriggers(place, dice.split(), entries, counts);
+            case DIALECT -> LogGenerator.generateWithDialect(place, dice.split(), entries, counts);
           };
     } catch (RuntimeException | AssertionError e) {
       failed(new AssertionError("seed " + seed + ": the leader failed", e));

@@ -1,6 +1,7 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.protocol.History;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
@@ -16,6 +17,7 @@ import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.RecordHistory;
 import dev.lockstep.server.command.RestartFeeds;
 import dev.lockstep.server.command.RestoreUpload;
+import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
@@ -28,6 +30,7 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.feed.Feed;
@@ -52,6 +55,7 @@ import java.util.Optional;
 final class LogGenerator implements AutoCloseable {
   private static final String DATABASE = TestReplica.DATABASE;
   private static final long DAY_MILLIS = 86_400_000;
+  private static final int DEFINE_ATTEMPTS_MAX = 20;
   private static final List<SessionId> SESSIONS =
       List.of(new SessionId(1, 1), new SessionId(2, 2), new SessionId(3, 3));
 
@@ -78,6 +82,9 @@ final class LogGenerator implements AutoCloseable {
 
   /** Null unless the log is about triggers. */
   private GeneratedTriggers triggers;
+
+  /** Null unless the log's clients have the dialect. */
+  private GeneratedBookings bookings;
 
   /** How many of 100 changes and transactions are the application's; 0 in most logs. */
   private final int applicationPercent;
@@ -147,11 +154,68 @@ final class LogGenerator implements AutoCloseable {
     }
   }
 
-  private GeneratedLog runWithTriggers(int entries) throws SQLException, IOException {
-    triggers = new GeneratedTriggers(dice);
+  /** A log of clients with the dialect, in several time zones and at both isolation levels. */
+  static GeneratedLog generateWithDialect(
+      Path place, GeneratedDice dice, int entries, GeneratorCounts counts)
+      throws SQLException, IOException {
+    try (LogGenerator generator = new LogGenerator(place, dice, counts)) {
+      return generator.runWithDialect(entries);
+    }
+  }
+
+  private GeneratedLog runWithDialect(int entries) throws SQLException, IOException {
+    openSessions();
+    raiseFormat(Command.FORMAT_VERSION);
+    define(List.of(SqlMode.SWITCH));
+    bookings = new GeneratedBookings(dice);
+    define(GeneratedBookings.SCHEMA);
+    for (int i = 0; i < entries; i++) {
+      switch (dice.below(6)) {
+        case 0, 1 -> transaction(this::bookingSteps, 30);
+        case 2 -> repeat();
+        default -> change();
+      }
+      leader.maybeKeepState(dice);
+    }
+    return leader.finish();
+  }
+
+  /** Proposes definitions again if they happen to get an expired session or an old number. */
+  private void define(List<String> texts) throws SQLException {
+    catalogIsOld = false;
+    for (int attempt = 0; !catalogIsOld; attempt++) {
+      if (attempt == DEFINE_ATTEMPTS_MAX) {
+        throw new AssertionError(texts + " was not applied: " + counts.refusals());
+      }
+      execute(texts, List.of());
+    }
+  }
+
+  private void bookingSteps(ActiveTransaction transaction)
+      throws SQLException, TransactionLostException, LockWaitException {
+    // At READ COMMITTED, only a write begins a transaction at the leader.
+    boolean mustWrite = transaction.start().isolation() == Isolation.READ_COMMITTED;
+    for (int i = dice.between(2, 4); i > 0; i--) {
+      String sql = mustWrite || dice.percent(50) ? bookings.change() : bookings.query();
+      step(transaction, new Call(sql, List.of()));
+      mustWrite = false;
+    }
+    counts.add("transactions of the dialect at " + transaction.start().isolation());
+  }
+
+  private StatementAnalyzer clientAnalyzer() {
+    return analyzer.in(bookings == null ? ClientDialect.LOCKSTEP : ClientDialect.POSTGRESQL);
+  }
+
+  private void openSessions() {
     for (SessionId session : SESSIONS) {
       leader.apply(new OpenSession(DATABASE, session, tick()).encode());
     }
+  }
+
+  private GeneratedLog runWithTriggers(int entries) throws SQLException, IOException {
+    triggers = new GeneratedTriggers(dice);
+    openSessions();
     raiseFormat(RoutineProgram.FORMAT);
     execute(List.of(SqlMode.SWITCH), List.of());
     execute(GeneratedTriggers.SCHEMA, List.of());
@@ -180,9 +244,7 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private GeneratedLog run(int entries) throws SQLException, IOException {
-    for (SessionId session : SESSIONS) {
-      leader.apply(new OpenSession(DATABASE, session, tick()).encode());
-    }
+    openSessions();
     if (feeds != null) {
       raiseFormat(dice.percent(25) ? Feed.FORMAT : Feed.MIGRATION_FORMAT);
       execute(GeneratedFeeds.SCHEMA, List.of());
@@ -313,8 +375,8 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private void change() throws SQLException {
-    if (triggers != null) {
-      execute(List.of(triggers.any()), List.of());
+    if (triggers != null || bookings != null) {
+      execute(List.of(triggers != null ? triggers.any() : bookings.change()), List.of());
       return;
     }
     if (dice.percent(applicationPercent)) {
@@ -355,7 +417,7 @@ final class LogGenerator implements AutoCloseable {
   private void execute(List<String> texts, List<Object[]> rows) throws SQLException {
     Analysis analysis;
     try {
-      analysis = analyzer.analyze(String.join("\n;\n", texts));
+      analysis = clientAnalyzer().analyze(String.join("\n;\n", texts));
     } catch (StatementException e) {
       counts.refused(e, texts);
       return;
@@ -402,9 +464,13 @@ final class LogGenerator implements AutoCloseable {
   private List<StatementCommand> commands(Analysis analysis, List<Object[]> rows) {
     List<AnalyzedStatement> analyzed = analysis.statements();
     List<StatementCommand> commands = new ArrayList<>();
+    DialectSession session = bookings == null ? null : dice.pick(DialectSession.ALL);
     for (AnalyzedStatement each : analyzed) {
       AnalyzedStatement statement =
-          hasPrograms && triggers == null && leader.replica.format() >= RoutineProgram.FORMAT
+          hasPrograms
+                  && triggers == null
+                  && bookings == null
+                  && leader.replica.format() >= RoutineProgram.FORMAT
               ? programs.maybeWrap(each)
               : each;
       try {
@@ -432,7 +498,8 @@ final class LogGenerator implements AutoCloseable {
               new StatementCall(statement.sql(), parameters),
               kind,
               rows(statement),
-              dice.percent(10) ? 2 : 0));
+              dice.percent(10) ? 2 : 0,
+              session == null ? SessionContext.NONE : session.neededBy(each)));
     }
     if (analysis.schemaDigest() != 0) {
       commands.set(0, commands.get(0).withSchemaDigest(analysis.schemaDigest()));
@@ -477,6 +544,7 @@ final class LogGenerator implements AutoCloseable {
     if (leader.replica.sessions().find(session).isEmpty()) {
       return;
     }
+    boolean readCommitted = bookings != null && dice.percent(60);
     ActiveTransaction transaction =
         leader.parts.registry.begin(
             new TransactionStart(
@@ -485,10 +553,11 @@ final class LogGenerator implements AutoCloseable {
                 dice.anyLong(),
                 TransactionMode.QUEUED,
                 true,
-                dice.percent(15) ? SMALL_RESULTS : TransactionLimits.DEFAULT));
+                dice.percent(15) ? SMALL_RESULTS : TransactionLimits.DEFAULT,
+                readCommitted ? Isolation.READ_COMMITTED : Isolation.SERIALIZABLE));
     try {
       transaction.setRoom(new CountedRoom());
-      if (dice.percent(25)) {
+      if (bookings == null && dice.percent(25)) {
         readsOnSnapshot(transaction);
       }
       steps.take(transaction);
@@ -613,7 +682,7 @@ final class LogGenerator implements AutoCloseable {
     String sql = call.sql();
     transaction.beginRequest();
     try {
-      Analysis analysis = transaction.schema().analyze(analyzer, List.of(sql)).get(0);
+      Analysis analysis = transaction.schema().analyze(clientAnalyzer(), List.of(sql)).get(0);
       List<AnalyzedStatement> analyzed = analysis.statements();
       if (analyzed.get(0).kind() == StatementKind.MAINTENANCE && sql.equals("VACUUM")) {
         return;

@@ -2,9 +2,11 @@ package dev.lockstep.server.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.apply.DialectSession;
 import dev.lockstep.server.apply.LeaderAndFollower;
 import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestReplica.Waiter;
@@ -16,9 +18,13 @@ import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -33,13 +39,15 @@ import java.util.Random;
  * Clients with transactions and single commands, in an order drawn from a seed, on a leader and a
  * follower; and the judge, a plain SQLite that runs what was committed one after another. Every
  * third seed is in the standard mode: the replicas get translated SQL, and the judge the original.
+ * Two of three such seeds have the dialect, with time zones and both isolation levels.
  */
 final class Interleaving implements AutoCloseable {
   private static final List<String> SCHEMA =
       List.of(
           "CREATE TABLE kv(k INTEGER PRIMARY KEY, v INTEGER CHECK (v < 100))",
           "CREATE TABLE log(id INTEGER PRIMARY KEY AUTOINCREMENT, note INTEGER)",
-          "CREATE TABLE token(id INTEGER PRIMARY KEY, code DEFAULT (random()))",
+          "CREATE TABLE token(id INTEGER PRIMARY KEY, code DEFAULT (random()),"
+              + " made TIMESTAMP DEFAULT CURRENT_TIMESTAMP)",
           "INSERT INTO kv VALUES (1, 10), (2, 20), (3, 30)");
   private static final int CLIENTS = 4;
 
@@ -52,6 +60,7 @@ final class Interleaving implements AutoCloseable {
   private final boolean keyed;
 
   private final boolean standard;
+  private final ClientDialect dialect;
   private final LeaderAndFollower cluster;
   private final List<Client> clients = new ArrayList<>();
 
@@ -63,11 +72,19 @@ final class Interleaving implements AutoCloseable {
 
   int committed;
   int lost;
+  int queriesAtReadCommitted;
 
   /** Statements that took effect together if they did, and what their client saw of them. */
   private static final class Work {
     private final List<String> statements = new ArrayList<>();
+
+    /** The result of each statement; null if another work answers for it. */
     private final List<String> seen = new ArrayList<>();
+
+    /** At READ COMMITTED: a reader for each query, with the transaction's statements before it. */
+    private final List<Work> queries = new ArrayList<>();
+
+    private boolean readCommitted;
     private Waiter end;
     private boolean transaction;
 
@@ -91,6 +108,7 @@ final class Interleaving implements AutoCloseable {
     random = new Random(seed);
     keyed = seed % 4 == 0;
     standard = seed % 3 == 0;
+    dialect = standard && seed % 9 != 0 ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP;
     cluster = new LeaderAndFollower(directory);
     for (int i = 0; i < CLIENTS; i++) {
       clients.add(new Client(cluster.openSession(i + 1)));
@@ -116,11 +134,26 @@ final class Interleaving implements AutoCloseable {
     if (!standard) {
       return List.of(TestReplica.statement(sql));
     }
-    Analysis analysis = cluster.analysis(sql);
+    Analysis analysis;
+    try {
+      analysis = cluster.leader.parts.analyzer.in(dialect).analyze(sql);
+    } catch (SQLException | StatementException e) {
+      throw new AssertionError(sql, e);
+    }
     List<StatementCommand> statements = new ArrayList<>();
-    analysis.statements().forEach(each -> statements.add(TestReplica.statement(each.sql())));
+    analysis.statements().forEach(each -> statements.add(commandOf(each)));
     statements.set(0, statements.get(0).withSchemaDigest(analysis.schemaDigest()));
     return statements;
+  }
+
+  private StatementCommand commandOf(AnalyzedStatement statement) {
+    StatementCommand plain = TestReplica.statement(statement.sql());
+    if (!dialect.isPostgresql()) {
+      return plain;
+    }
+    DialectSession session = DialectSession.ALL.get(random.nextInt(DialectSession.ALL.size()));
+    return new StatementCommand(
+        plain.call(), plain.kind(), plain.rows(), plain.maxRows(), session.neededBy(statement));
   }
 
   long counter(String name) {
@@ -160,18 +193,29 @@ final class Interleaving implements AutoCloseable {
   private void step(Client client) {
     if (client.transaction == null) {
       boolean queued = keyed || random.nextInt(3) > 0;
-      client.transaction =
-          cluster.begin(
-              client.session, queued ? TransactionMode.QUEUED : TransactionMode.OPTIMISTIC);
       client.work = new Work();
       client.work.transaction = true;
+      client.work.readCommitted = dialect.isPostgresql() && random.nextInt(3) > 0;
+      client.transaction =
+          cluster.begin(
+              new TransactionStart(
+                  client.session,
+                  cluster.clockMillis,
+                  random.nextLong(),
+                  queued ? TransactionMode.QUEUED : TransactionMode.OPTIMISTIC,
+                  true,
+                  TransactionLimits.DEFAULT,
+                  client.work.readCommitted ? Isolation.READ_COMMITTED : Isolation.SERIALIZABLE));
     }
     try {
-      boolean several = !keyed && random.nextInt(12) == 0;
-      String sql = several ? FAILING : statement(true);
+      // At READ COMMITTED, only a write begins a transaction at the leader.
+      boolean mustWrite = client.work.readCommitted && client.work.statements.isEmpty();
+      boolean several = !keyed && !mustWrite && random.nextInt(12) == 0;
+      String sql = several ? FAILING : statement(!mustWrite);
+      int appliedBefore = log.size() - cluster.proposed();
       TestTransaction transaction = client.transaction;
       if (transaction.script.isEmpty()) {
-        client.work.appliedBefore = log.size() - cluster.proposed();
+        client.work.appliedBefore = appliedBefore;
       }
       if (!isAnswered(
           several
@@ -180,11 +224,32 @@ final class Interleaving implements AutoCloseable {
         return;
       }
       String seen = text(transaction.answer());
-      client.work.statements.add(sql);
-      client.work.seen.add(seen);
+      note(client.work, sql, seen, appliedBefore);
     } catch (TransactionLostException e) {
       over(client);
     }
+  }
+
+  private static void note(Work work, String sql, String seen, int appliedBefore) {
+    work.statements.add(sql);
+    if (work.readCommitted && sql.startsWith("SELECT")) {
+      Work query = new Work();
+      query.statements.addAll(work.statements);
+      work.seen.forEach(earlier -> query.seen.add(null));
+      query.seen.add(seen);
+      query.appliedBefore = appliedBefore;
+      work.queries.add(query);
+      work.seen.add(null);
+    } else {
+      work.seen.add(seen);
+    }
+  }
+
+  /** Has the queries of a committed transaction judged, by the states up to this one. */
+  private void addQueries(Work work, int appliedAfter) {
+    work.queries.forEach(query -> query.appliedAfter = appliedAfter);
+    readers.addAll(work.queries);
+    queriesAtReadCommitted += work.queries.size();
   }
 
   /** Lets time pass for a request that waits, and then gives it up. */
@@ -219,6 +284,7 @@ final class Interleaving implements AutoCloseable {
       } else {
         client.work.appliedAfter = log.size() - cluster.proposed();
         readers.add(client.work);
+        addQueries(client.work, client.work.appliedAfter);
       }
       client.transaction = null;
     } catch (TransactionLostException e) {
@@ -292,6 +358,12 @@ final class Interleaving implements AutoCloseable {
         statement.execute(sql);
       }
       for (int i = 0; i < log.size(); i++) {
+        Waiter end = log.get(i).end;
+        if (!end.results.isEmpty() && end.result() instanceof Done) {
+          addQueries(log.get(i), i);
+        }
+      }
+      for (int i = 0; i < log.size(); i++) {
         judgeReaders(statement, i);
         Work work = log.get(i);
         if (work.end.results.isEmpty()) {
@@ -322,12 +394,13 @@ final class Interleaving implements AutoCloseable {
       boolean explained = reader.appliedBefore <= applied && applied <= reader.appliedAfter;
       statement.execute("BEGIN");
       for (int i = 0; explained && i < reader.statements.size(); i++) {
-        explained = plain(statement, reader.statements.get(i)).equals(reader.seen.get(i));
+        String result = plain(statement, reader.statements.get(i));
+        explained = reader.seen.get(i) == null || result.equals(reader.seen.get(i));
       }
-      statement.execute("COMMIT");
+      statement.execute("ROLLBACK");
       if (explained) {
         readers.remove(reader);
-        committed++;
+        committed += reader.transaction ? 1 : 0;
       }
     }
   }
@@ -335,9 +408,10 @@ final class Interleaving implements AutoCloseable {
   private static void judge(Statement statement, Work work) throws SQLException {
     statement.execute("BEGIN");
     for (int i = 0; i < work.statements.size(); i++) {
-      assertThat(plain(statement, work.statements.get(i)))
-          .as("step %d of %s", i, work.statements)
-          .isEqualTo(work.seen.get(i));
+      String result = plain(statement, work.statements.get(i));
+      if (work.seen.get(i) != null) {
+        assertThat(result).as("step %d of %s", i, work.statements).isEqualTo(work.seen.get(i));
+      }
     }
     statement.execute("COMMIT");
   }

@@ -16,14 +16,16 @@ import net.jqwik.api.lifecycle.AfterContainer;
 /**
  * Whatever the order of steps, commits, single commands and batches of the log: all replicas are
  * equal, and what was committed is what plain SQLite makes of it, one transaction after another.
- * That holds in both SQL modes. The system property {@code lockstep.test.interleavings} says how
- * many are tried.
+ * That holds in both SQL modes, and under the dialect. At READ COMMITTED, it holds for the writes,
+ * and each query must have seen one state of its own. The system property {@code
+ * lockstep.test.interleavings} says how many are tried.
  */
 final class TransactionPropertyTest {
   private static final int INTERLEAVINGS = Integer.getInteger("lockstep.test.interleavings", 8);
   private static final int ACTIONS = 120;
 
   private static long committed;
+  private static long queriesAtReadCommitted;
   private static long lost;
   private static long inPlace;
   private static long certified;
@@ -35,6 +37,7 @@ final class TransactionPropertyTest {
       try (Interleaving interleaving = new Interleaving(directory, seed + i)) {
         interleaving.run(ACTIONS);
         committed += interleaving.committed;
+        queriesAtReadCommitted += interleaving.queriesAtReadCommitted;
         lost += interleaving.lost;
         inPlace += interleaving.counter("committedInPlace");
         certified += interleaving.counter("certified");
@@ -58,10 +61,12 @@ final class TransactionPropertyTest {
   @AfterContainer
   static void allWaysWereTaken() {
     System.out.printf(
-        "interleavings: %d transactions committed, %d in place, %d certified, %d lost%n",
-        committed, inPlace, certified, lost);
+        "interleavings: %d transactions committed, %d in place, %d certified, %d lost;"
+            + " %d queries at READ COMMITTED%n",
+        committed, inPlace, certified, lost, queriesAtReadCommitted);
     assertThat(inPlace).isPositive();
     assertThat(certified).isPositive();
+    assertThat(queriesAtReadCommitted).isPositive();
     assertThat(lost).isPositive();
   }
 }
