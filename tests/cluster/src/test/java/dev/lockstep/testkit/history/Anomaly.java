@@ -1,7 +1,7 @@
 package dev.lockstep.testkit.history;
 
 /**
- * Something that a strictly serializable database never shows.
+ * Something that the isolation levels of a history's transactions forbid.
  *
  * @param name its name in Adya's thesis and the Elle paper where it has one
  */

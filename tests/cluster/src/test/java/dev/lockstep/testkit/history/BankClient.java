@@ -1,16 +1,24 @@
 package dev.lockstep.testkit.history;
 
+import dev.lockstep.protocol.Isolation;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Moves money between accounts, and looks whether the total is always the same. */
+/**
+ * Moves money between accounts, and looks whether the total is always the same. At READ COMMITTED
+ * it does so in the ways that are safe on PostgreSQL. Under a dialect, it also stamps accounts with
+ * the time in its zone, and checks the stamps of others.
+ */
 public final class BankClient implements Clients.Client {
   private static final int BALANCE = 100;
 
@@ -31,11 +39,11 @@ public final class BankClient implements Clients.Client {
       try (Connection connection = DriverManager.getConnection(url);
           Statement statement = connection.createStatement()) {
         statement.execute(
-            "CREATE TABLE account (id INTEGER PRIMARY KEY, balance INTEGER NOT NULL"
-                + " CHECK (balance >= 0))");
+            "CREATE TABLE account (id INTEGER PRIMARY KEY, balance INTEGER NOT NULL CHECK (balance"
+                + " >= 0), zone_name TEXT, instant TIMESTAMPTZ, local_time TIMESTAMP)");
         statement.execute(
-            "INSERT INTO account WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
-                + " WHERE i < "
+            "INSERT INTO account (id, balance) WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i"
+                + " + 1 FROM n WHERE i < "
                 + accounts
                 + ") SELECT i, "
                 + BALANCE
@@ -43,8 +51,8 @@ public final class BankClient implements Clients.Client {
       }
     }
 
-    /** The totals that somebody saw and that were not the right one. */
-    public Queue<String> wrongTotals() {
+    /** The wrong totals and time stamps that somebody saw. */
+    public Queue<String> wrongAnswers() {
       return wrong;
     }
 
@@ -58,32 +66,32 @@ public final class BankClient implements Clients.Client {
 
   private final Bank bank;
   private final Random random;
-  private final String properties;
+  private final ClientProfile profile;
   private Connection connection;
 
-  public BankClient(Bank bank, Random random, String properties) throws SQLException {
+  public BankClient(Bank bank, Random random, ClientProfile profile) throws SQLException {
     this.bank = bank;
     this.random = random;
-    this.properties = properties;
+    this.profile = profile;
     connect();
   }
 
   private void connect() throws SQLException {
-    String query = properties.isEmpty() ? "" : "?" + properties;
-    connection = DriverManager.getConnection(bank.url + query);
+    connection = profile.connect(bank.url);
   }
 
   @Override
   public void act() throws SQLException {
     try {
-      switch (random.nextInt(6)) {
+      switch (random.nextInt(7)) {
         case 0 -> bank.check(sum("1 = 1"), "one statement");
         case 1 -> readInParts(true);
         case 2 -> readInParts(false);
+        case 3 -> transferInSql();
         default -> transfer();
       }
     } catch (SQLException e) {
-      bank.clients.outcomeOf(e);
+      bank.clients.outcomeOf(e, profile);
     }
     if (connection.isClosed()) {
       connect();
@@ -99,14 +107,15 @@ public final class BankClient implements Clients.Client {
   private void readInParts(boolean readOnly) throws SQLException {
     connection.setReadOnly(readOnly);
     connection.setAutoCommit(false);
-    long total = sum("id % 2 = 0") + sum("id % 2 = 1");
+    // At READ COMMITTED, only a single query sees one state.
+    long total = isSerializable() ? sum("id % 2 = 0") + sum("id % 2 = 1") : sum("1 = 1");
     connection.commit();
     bank.check(total, readOnly ? "read-only transaction" : "transaction");
   }
 
   private void transfer() throws SQLException {
     int from = 1 + random.nextInt(bank.accounts);
-    int to = 1 + (from + random.nextInt(bank.accounts - 1)) % bank.accounts;
+    int to = otherThan(from);
     connection.setAutoCommit(false);
     long has = balance(from);
     long amount = Math.min(has, 1 + random.nextInt(BALANCE));
@@ -114,6 +123,52 @@ public final class BankClient implements Clients.Client {
     set(from, has - amount);
     set(to, toHas + amount);
     connection.commit();
+  }
+
+  /**
+   * Credits first, and leaves it to the CHECK to refuse an overdraft. Where that aborts the
+   * transaction, the client commits all the same, which must not store the credit.
+   */
+  private void transferInSql() throws SQLException {
+    int from = 1 + random.nextInt(bank.accounts);
+    long amount = 1 + random.nextInt(BALANCE);
+    connection.setAutoCommit(false);
+    add(otherThan(from), amount);
+    long halfway = sum("1 = 1");
+    try {
+      add(from, -amount);
+    } catch (SQLException e) {
+      requireState("23514", e);
+      if (profile.abortsAfterFailure()) {
+        commitAborted();
+      }
+      return;
+    }
+    connection.commit();
+    bank.check(halfway - amount, "inside a transfer");
+  }
+
+  private void commitAborted() throws SQLException {
+    try {
+      connection.commit();
+      bank.wrong.add("half a transfer was committed after an error");
+    } catch (SQLException e) {
+      requireState("25P02", e);
+    }
+  }
+
+  private static void requireState(String state, SQLException e) throws SQLException {
+    if (!state.equals(e.getSQLState())) {
+      throw e;
+    }
+  }
+
+  private boolean isSerializable() {
+    return profile.isolation() == Isolation.SERIALIZABLE;
+  }
+
+  private int otherThan(int account) {
+    return 1 + (account + random.nextInt(bank.accounts - 1)) % bank.accounts;
   }
 
   private long sum(String which) throws SQLException {
@@ -125,20 +180,45 @@ public final class BankClient implements Clients.Client {
   }
 
   private long balance(int account) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement("SELECT balance FROM account WHERE id = ?")) {
+    String sql = "SELECT * FROM account WHERE id = ?" + (isSerializable() ? "" : " FOR UPDATE");
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
       statement.setInt(1, account);
       try (ResultSet row = statement.executeQuery()) {
         row.next();
-        return row.getLong(1);
+        if (profile.zone().isPresent() && row.getString("zone_name") != null) {
+          checkStamp(row);
+        }
+        return row.getLong("balance");
       }
     }
   }
 
+  private void checkStamp(ResultSet account) throws SQLException {
+    ZoneId zone = ZoneId.of(account.getString("zone_name"));
+    OffsetDateTime instant = account.getObject("instant", OffsetDateTime.class);
+    LocalDateTime local = account.getObject("local_time", LocalDateTime.class);
+    if (!instant.atZoneSameInstant(zone).toLocalDateTime().equals(local)) {
+      bank.wrong.add(local + " as the time in " + zone + " at " + instant);
+    }
+  }
+
   private void set(int account, long balance) throws SQLException {
+    update(account, "balance = ?", balance);
+  }
+
+  private void add(int account, long amount) throws SQLException {
+    update(account, "balance = balance + ?", amount);
+  }
+
+  private void update(int account, String assignment, long value) throws SQLException {
+    String stamp =
+        profile
+            .zone()
+            .map(zone -> ", zone_name = '" + zone + "', instant = now(), local_time = now()")
+            .orElse("");
     try (PreparedStatement statement =
-        connection.prepareStatement("UPDATE account SET balance = ? WHERE id = ?")) {
-      statement.setLong(1, balance);
+        connection.prepareStatement("UPDATE account SET " + assignment + stamp + " WHERE id = ?")) {
+      statement.setLong(1, value);
       statement.setInt(2, account);
       statement.executeUpdate();
     }

@@ -33,7 +33,9 @@ final class CallHistoryIT {
       lists.defineRoutines(0);
       for (int i = 0; i < 6; i++) {
         Random random = new Random(i);
-        clients.start(() -> new ListClient(lists, random, ""));
+        ClientProfile profile =
+            i % 2 == 0 ? ClientProfile.RECOMMENDED_SERIALIZABLE : ClientProfile.NO_DIALECT;
+        clients.start(() -> new ListClient(lists, random, profile));
       }
       for (int round = 1; round <= ROUNDS; round++) {
         awaitProgress(clients);

@@ -2,6 +2,7 @@ package dev.lockstep.testkit.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.Isolation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class Clients implements AutoCloseable {
   private final List<Future<?>> running = new ArrayList<>();
   private final AtomicBoolean enough = new AtomicBoolean();
   private final AtomicLong done = new AtomicLong();
-  private final AtomicLong serializationFailures = new AtomicLong();
+  private final AtomicLong conflicts = new AtomicLong();
   private final AtomicLong unknownOutcomes = new AtomicLong();
   private final Queue<SQLException> unexpected = new ConcurrentLinkedQueue<>();
 
@@ -55,11 +56,15 @@ public final class Clients implements AutoCloseable {
             }));
   }
 
-  /** How an exception leaves what was going on. */
-  public ListTransaction.Outcome outcomeOf(SQLException e) {
+  /**
+   * How an exception leaves what was going on. At READ COMMITTED, transactions wait for each
+   * other's rows, so a deadlock is a conflict too.
+   */
+  ListTransaction.Outcome outcomeOf(SQLException e, ClientProfile profile) {
     String state = String.valueOf(e.getSQLState());
-    if (state.equals("40001")) {
-      serializationFailures.incrementAndGet();
+    if (state.equals("40001")
+        || (state.equals("40P01") && profile.isolation() == Isolation.READ_COMMITTED)) {
+      conflicts.incrementAndGet();
       return ListTransaction.Outcome.ROLLED_BACK;
     }
     unknownOutcomes.incrementAndGet();
@@ -84,22 +89,22 @@ public final class Clients implements AutoCloseable {
     }
   }
 
-  /** Returns the exceptions other than 40001 that clients have seen. */
+  /** Returns the exceptions other than conflicts that clients have seen. */
   public List<SQLException> exceptions() {
     return List.copyOf(unexpected);
   }
 
   /** No application sees anything but a conflict, whatever happens to the nodes. */
   void assertNothingUnexpected() {
-    assertThat(unexpected).as("exceptions other than 40001").isEmpty();
+    assertThat(unexpected).as("exceptions other than conflicts").isEmpty();
   }
 
   @Override
   public String toString() {
     return done.get()
         + " done, "
-        + serializationFailures.get()
-        + " of them 40001, "
+        + conflicts.get()
+        + " of them conflicts, "
         + unknownOutcomes.get()
         + " with unknown outcome";
   }

@@ -18,6 +18,8 @@ final class DependencyGraph {
     WRITE_READ("wr"),
     /** The first read a state that the second's write ended. */
     READ_WRITE("rw"),
+    /** Both are parts of one transaction, and the first ran earlier. */
+    PROGRAM_ORDER("po"),
     /** The first had ended before the second began. */
     REAL_TIME("rt");
 

@@ -1,5 +1,10 @@
 package dev.lockstep.testkit.history;
 
+import static dev.lockstep.testkit.history.ClientProfile.NO_DIALECT;
+import static dev.lockstep.testkit.history.ClientProfile.NO_DIALECT_READ_COMMITTED;
+import static dev.lockstep.testkit.history.ClientProfile.RECOMMENDED;
+import static dev.lockstep.testkit.history.ClientProfile.RECOMMENDED_SERIALIZABLE;
+import static dev.lockstep.testkit.history.ClientProfile.RELEASED_DIALECT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What clients see of a cluster while its leaders are killed, paused and cut off: is it strictly
- * serializable, does anything but 40001 reach them, and does a reference replica come to the same
- * state? The first test is in the standard mode, and the second in SQLite's mode. {@code
+ * What clients see of a cluster while its leaders are killed, paused and cut off: does each get its
+ * isolation level, does anything but a conflict reach them, and does a reference replica come to
+ * the same state? The first test is in the standard mode, and the second in SQLite's mode. {@code
  * -Dlockstep.history.rounds=N} makes it longer.
  */
 @Tag("slow")
@@ -34,7 +39,6 @@ final class HistoryIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int ROUNDS = Integer.getInteger("lockstep.history.rounds", 1);
   private static final int OPERATIONS_BETWEEN = 200;
-  private static final int THREADS_EACH = 3;
 
   @TempDir Path directory;
   private final Clients clients = new Clients();
@@ -63,6 +67,8 @@ final class HistoryIT {
       DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard").close();
       check(
           cluster.jdbcUrl(),
+          List.of(RECOMMENDED, RECOMMENDED_SERIALIZABLE, RELEASED_DIALECT),
+          List.of(RECOMMENDED, RECOMMENDED_SERIALIZABLE, NO_DIALECT),
           () -> {
             String killed = cluster.awaitLeader(PATIENCE);
             cluster.kill(killed);
@@ -106,6 +112,8 @@ final class HistoryIT {
       cluster.awaitLeader(PATIENCE);
       check(
           cluster.jdbcUrl(),
+          List.of(NO_DIALECT, NO_DIALECT, NO_DIALECT_READ_COMMITTED),
+          List.of(NO_DIALECT, NO_DIALECT_READ_COMMITTED, NO_DIALECT),
           () -> {
             String paused = cluster.awaitLeader(PATIENCE);
             cluster.pause(paused);
@@ -152,7 +160,10 @@ final class HistoryIT {
     }
   }
 
-  private void check(String url, Round round) throws Exception {
+  /** Runs one client of each kind for each of its profiles, but only two of jobs. */
+  private void check(
+      String url, List<ClientProfile> ofLists, List<ClientProfile> ofOthers, Round round)
+      throws Exception {
     LOG.info("seed {}", seed);
     ListClient.Lists lists = new ListClient.Lists(url, 6, clients);
     BankClient.Bank bank = new BankClient.Bank(url, 10, clients);
@@ -163,15 +174,18 @@ final class HistoryIT {
     bank.open();
     registers.create();
     Random random = new Random(seed);
-    for (int i = 0; i < THREADS_EACH; i++) {
+    for (ClientProfile profile : ofLists) {
       long own = random.nextLong();
-      clients.start(() -> new ListClient(lists, new Random(own), ""));
-      clients.start(() -> new BankClient(bank, new Random(own), ""));
-      clients.start(() -> new RegisterClient(registers, new Random(own), "targetServerType=any"));
+      clients.start(() -> new ListClient(lists, new Random(own), profile));
     }
-    for (int i = 0; i < 2; i++) {
+    for (ClientProfile profile : ofOthers) {
       long own = random.nextLong();
-      clients.start(() -> new JobClient(jobs, new Random(own)));
+      clients.start(() -> new BankClient(bank, new Random(own), profile));
+      clients.start(() -> new RegisterClient(registers, new Random(own), profile));
+    }
+    for (ClientProfile profile : List.of(ofOthers.get(0), NO_DIALECT)) {
+      long own = random.nextLong();
+      clients.start(() -> new JobClient(jobs, new Random(own), profile));
     }
     awaitProgress();
 
@@ -183,7 +197,7 @@ final class HistoryIT {
     List<ListTransaction> history = lists.finish();
     LOG.info("{}; {} transactions of lists", clients, history.size());
     assertThat(ListAppendChecker.check(history)).isEmpty();
-    assertThat(bank.wrongTotals()).isEmpty();
+    assertThat(bank.wrongAnswers()).isEmpty();
     assertThat(registers.wrong()).as("registers that were not linearizable").isEmpty();
     clients.assertNothingUnexpected();
     jobs.assertAcknowledgedTokensAreStored();

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.history;
 
+import static dev.lockstep.protocol.Isolation.SERIALIZABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
@@ -13,9 +14,15 @@ final class JepsenHistoryTest {
     List<ListTransaction> history =
         List.of(
             new ListTransaction(
-                1, 100, 110, Outcome.COMMITTED, List.of(new Micro.Append(1, 8), read)),
-            new ListTransaction(2, 110, 130, Outcome.ROLLED_BACK, List.of(read)),
-            new ListTransaction(3, 105, 120, Outcome.UNKNOWN, List.of(new Micro.Append(2, 9))));
+                1,
+                100,
+                110,
+                SERIALIZABLE,
+                Outcome.COMMITTED,
+                List.of(new Micro.Append(1, 8), read)),
+            new ListTransaction(2, 110, 130, SERIALIZABLE, Outcome.ROLLED_BACK, List.of(read)),
+            new ListTransaction(
+                3, 105, 120, SERIALIZABLE, Outcome.UNKNOWN, List.of(new Micro.Append(2, 9))));
 
     assertThat(JepsenHistory.lines(history))
         .containsExactly(

@@ -56,12 +56,14 @@ final class JobClient implements Clients.Client {
 
   private final Jobs jobs;
   private final Random random;
+  private final ClientProfile profile;
   private final Connection connection;
 
-  JobClient(Jobs jobs, Random random) throws SQLException {
+  JobClient(Jobs jobs, Random random, ClientProfile profile) throws SQLException {
     this.jobs = jobs;
     this.random = random;
-    this.connection = DriverManager.getConnection(jobs.url);
+    this.profile = profile;
+    this.connection = profile.connect(jobs.url);
   }
 
   @Override
@@ -81,7 +83,7 @@ final class JobClient implements Clients.Client {
             1 + random.nextInt(2));
       }
     } catch (SQLException e) {
-      jobs.clients.outcomeOf(e);
+      jobs.clients.outcomeOf(e, profile);
       if (!autoCommit) {
         connection.rollback();
       }

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.history;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.testkit.history.DependencyGraph.Edge;
 import dev.lockstep.testkit.history.DependencyGraph.Reason;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
@@ -17,9 +18,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Whether transactions that append to lists and read them were strictly serializable. Because each
+ * Whether transactions that append to lists and read them kept their isolation levels. Because each
  * read shows the whole list, it shows all writes before it and their order; so the dependencies of
  * Adya's graph are known, and a cycle in it is a proof.
+ *
+ * <p>A serializable transaction is one node of the graph, so it must be strictly serializable. At
+ * READ COMMITTED, each query is a node of its own, which comes before the transaction's next query
+ * and its commit. That demands what PostgreSQL guarantees: a query sees one committed state, which
+ * is no older than the transaction or its previous query, and the transaction's own appends. Lost
+ * updates, write skew, and read skew between queries are allowed.
  *
  * <p>Source: Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies from Experimental
  * Observations (VLDB 2020), with the order of real time added. The history must end with a
@@ -27,7 +34,8 @@ import java.util.stream.Collectors;
  */
 public final class ListAppendChecker {
   private static final Set<Reason> WRITES = EnumSet.of(Reason.WRITE_WRITE);
-  private static final Set<Reason> INFORMATION = EnumSet.of(Reason.WRITE_WRITE, Reason.WRITE_READ);
+  private static final Set<Reason> INFORMATION =
+      EnumSet.of(Reason.WRITE_WRITE, Reason.WRITE_READ, Reason.PROGRAM_ORDER);
   private static final Set<Reason> ALL_BUT_TIME =
       EnumSet.complementOf(EnumSet.of(Reason.REAL_TIME));
 
@@ -41,6 +49,12 @@ public final class ListAppendChecker {
   private final Map<Integer, List<Integer>> versions = new TreeMap<>();
 
   private final DependencyGraph graph = new DependencyGraph();
+
+  /** The transaction of each node. A transaction's position in the history is its last node. */
+  private final Map<Integer, ListTransaction> owners = new HashMap<>();
+
+  /** The node of the first query, for the positions of transactions at READ COMMITTED. */
+  private final Map<Integer, Integer> firstNodes = new HashMap<>();
 
   private ListAppendChecker(List<ListTransaction> history) {
     this.history = history;
@@ -65,7 +79,7 @@ public final class ListAppendChecker {
 
   private void collect() {
     for (int i = 0; i < history.size(); i++) {
-      graph.addNode();
+      owners.put(graph.addNode(), history.get(i));
       for (Micro step : history.get(i).steps()) {
         if (step instanceof Micro.Append append) {
           Map<Integer, Integer> ofKey =
@@ -115,7 +129,8 @@ public final class ListAppendChecker {
       Micro.Read read = (Micro.Read) step;
       List<Integer> ownValues = own.getOrDefault(read.key(), List.of());
       List<Integer> before = known.put(read.key(), read.values());
-      if (before != null && !before.equals(read.values())) {
+      boolean repeatable = transaction.isolation() == Isolation.SERIALIZABLE;
+      if (repeatable && before != null && !before.equals(read.values())) {
         found("internal", transaction + " expected " + before + " of key " + read.key());
       } else if (!endsWith(read.values(), ownValues)) {
         found("internal", transaction + " does not see its own appends to key " + read.key());
@@ -191,17 +206,32 @@ public final class ListAppendChecker {
     }
     for (int i = 0; i < history.size(); i++) {
       if (history.get(i).outcome() == Outcome.COMMITTED) {
-        for (Micro step : history.get(i).steps()) {
-          if (step instanceof Micro.Read read) {
-            connect(i, read);
-          }
-        }
+        connectReads(i);
       }
     }
     connectRealTime();
   }
 
-  private void connect(int reader, Micro.Read read) {
+  private void connectReads(int reader) {
+    ListTransaction transaction = history.get(reader);
+    int node = reader;
+    for (Micro step : transaction.steps()) {
+      if (step instanceof Micro.Read read) {
+        if (transaction.isolation() == Isolation.READ_COMMITTED && !read.sameQuery()) {
+          int previous = node;
+          node = graph.addNode();
+          owners.put(node, transaction);
+          if (firstNodes.putIfAbsent(reader, node) != null) {
+            graph.addEdge(previous, node, Reason.PROGRAM_ORDER);
+          }
+        }
+        connect(reader, node, read);
+      }
+    }
+    graph.addEdge(node, reader, Reason.PROGRAM_ORDER);
+  }
+
+  private void connect(int reader, int node, Micro.Read read) {
     List<Integer> all = versions.get(read.key());
     // Its own appends are at the end of what it sees; before them is what others wrote.
     int length = read.values().size();
@@ -209,14 +239,14 @@ public final class ListAppendChecker {
       length--;
     }
     if (length > 0) {
-      graph.addEdge(writer(read.key(), all.get(length - 1)), reader, Reason.WRITE_READ);
+      graph.addEdge(writer(read.key(), all.get(length - 1)), node, Reason.WRITE_READ);
     }
     int next = length;
     while (next < all.size() && writer(read.key(), all.get(next)) == reader) {
       next++;
     }
     if (next < all.size()) {
-      graph.addEdge(reader, writer(read.key(), all.get(next)), Reason.READ_WRITE);
+      graph.addEdge(node, writer(read.key(), all.get(next)), Reason.READ_WRITE);
     }
   }
 
@@ -250,7 +280,7 @@ public final class ListAppendChecker {
       int before = Collections.binarySearch(sorted, history.get(i).invokedNanos());
       before = before < 0 ? -before - 2 : before - 1;
       if (before >= 0) {
-        graph.addEdge(nodes[before], i, Reason.REAL_TIME);
+        graph.addEdge(nodes[before], firstNodes.getOrDefault(i, i), Reason.REAL_TIME);
       }
     }
   }
@@ -273,8 +303,8 @@ public final class ListAppendChecker {
     String transactions =
         cycle.stream()
             .map(Edge::from)
-            .filter(node -> node < history.size())
-            .map(node -> "\n  [" + node + "] " + history.get(node))
+            .filter(owners::containsKey)
+            .map(node -> "\n  [" + node + "] " + owners.get(node))
             .collect(Collectors.joining());
     found(name, cycle + transactions);
     return true;

@@ -2,16 +2,22 @@ package dev.lockstep.testkit.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro.Append;
 import dev.lockstep.testkit.history.Micro.Read;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each anomaly, in the smallest history that shows it. Keys are 1 and 2. */
 final class ListAppendCheckerTest {
   private final List<ListTransaction> history = new ArrayList<>();
+
+  /** The level of the transactions that are added next. */
+  private Isolation isolation = Isolation.SERIALIZABLE;
 
   /** All at the same time, so that only what they saw orders them. */
   private void together(Micro... steps) {
@@ -19,7 +25,9 @@ final class ListAppendCheckerTest {
   }
 
   private void add(long invoked, long completed, Outcome outcome, Micro... steps) {
-    history.add(new ListTransaction(history.size(), invoked, completed, outcome, List.of(steps)));
+    history.add(
+        new ListTransaction(
+            history.size(), invoked, completed, isolation, outcome, List.of(steps)));
   }
 
   private static Append append(int key, int value) {
@@ -34,8 +42,55 @@ final class ListAppendCheckerTest {
     assertThat(ListAppendChecker.check(history)).extracting(Anomaly::name).contains(name);
   }
 
+  /** Checks the history, and then the same history at READ COMMITTED. */
+  private void assertFoundOnlyIfSerializable(String name) {
+    assertFound(name);
+    history.replaceAll(
+        each ->
+            new ListTransaction(
+                each.number(),
+                each.invokedNanos(),
+                each.completedNanos(),
+                Isolation.READ_COMMITTED,
+                each.outcome(),
+                each.steps()));
+    assertThat(ListAppendChecker.check(history)).isEmpty();
+  }
+
   @Test
-  void serialHistoryHasNoAnomaly() {
+  void queryAtReadCommittedSeesOneState() {
+    isolation = Isolation.READ_COMMITTED;
+    together(append(1, 1), append(2, 1));
+    together(read(1), new Read(2, List.of(1), true));
+    together(read(1, 1), read(2, 1));
+
+    assertFound("G-single");
+  }
+
+  @Test
+  void queryAtReadCommittedSeesNoOlderStateThanTheOneBefore() {
+    isolation = Isolation.READ_COMMITTED;
+    together(append(1, 1), append(2, 1));
+    together(read(1, 1), read(2));
+    together(read(1, 1), read(2, 1));
+
+    assertFound("G-single");
+  }
+
+  @Test
+  void serializableReaderIsProtectedFromWriterAtReadCommitted() {
+    together(read(1), read(2, 1));
+    isolation = Isolation.READ_COMMITTED;
+    together(append(1, 1), append(2, 1));
+    together(read(1, 1), read(2, 1));
+
+    assertFound("G-single");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void serialHistoryHasNoAnomaly(Isolation level) {
+    isolation = level;
     add(0, 1, Outcome.COMMITTED, append(1, 1));
     add(2, 3, Outcome.COMMITTED, read(1, 1), append(1, 2), read(1, 1, 2), append(2, 1));
     add(4, 5, Outcome.ROLLED_BACK, append(1, 3));
@@ -53,8 +108,10 @@ final class ListAppendCheckerTest {
     assertThat(ListAppendChecker.check(history)).isEmpty();
   }
 
-  @Test
-  void dirtyWriteIsG0() {
+  @ParameterizedTest
+  @EnumSource
+  void dirtyWriteIsG0(Isolation level) {
+    isolation = level;
     together(append(1, 1), append(2, 1));
     together(append(1, 2), append(2, 2));
     together(read(1, 1, 2), read(2, 2, 1));
@@ -62,16 +119,20 @@ final class ListAppendCheckerTest {
     assertFound("G0");
   }
 
-  @Test
-  void readOfARolledBackWriteIsG1a() {
+  @ParameterizedTest
+  @EnumSource
+  void readOfARolledBackWriteIsG1a(Isolation level) {
+    isolation = level;
     add(0, 1, Outcome.ROLLED_BACK, append(1, 1));
     together(read(1, 1));
 
     assertFound("G1a");
   }
 
-  @Test
-  void readOfAnIntermediateWriteIsG1b() {
+  @ParameterizedTest
+  @EnumSource
+  void readOfAnIntermediateWriteIsG1b(Isolation level) {
+    isolation = level;
     together(append(1, 1), append(1, 2));
     together(read(1, 1));
     together(read(1, 1, 2));
@@ -79,8 +140,10 @@ final class ListAppendCheckerTest {
     assertFound("G1b");
   }
 
-  @Test
-  void circularInformationFlowIsG1c() {
+  @ParameterizedTest
+  @EnumSource
+  void circularInformationFlowIsG1c(Isolation level) {
+    isolation = level;
     together(append(1, 1), read(2, 1));
     together(append(2, 1), read(1, 1));
     together(read(1, 1), read(2, 1));
@@ -94,7 +157,7 @@ final class ListAppendCheckerTest {
     together(read(1), append(1, 2));
     together(read(1, 1, 2));
 
-    assertFound("G-single");
+    assertFoundOnlyIfSerializable("G-single");
   }
 
   @Test
@@ -103,7 +166,7 @@ final class ListAppendCheckerTest {
     together(read(1), read(2, 1));
     together(read(1, 1), read(2, 1));
 
-    assertFound("G-single");
+    assertFoundOnlyIfSerializable("G-single");
   }
 
   @Test
@@ -112,11 +175,13 @@ final class ListAppendCheckerTest {
     together(read(2), append(1, 1));
     together(read(1, 1), read(2, 1));
 
-    assertFound("G2");
+    assertFoundOnlyIfSerializable("G2");
   }
 
-  @Test
-  void staleReadIsNotInRealTimeOrder() {
+  @ParameterizedTest
+  @EnumSource
+  void staleReadIsNotInRealTimeOrder(Isolation level) {
+    isolation = level;
     add(0, 1, Outcome.COMMITTED, append(1, 1));
     add(2, 3, Outcome.COMMITTED, read(1));
     add(4, 5, Outcome.COMMITTED, read(1, 1));
@@ -124,16 +189,20 @@ final class ListAppendCheckerTest {
     assertFound("not in real-time order");
   }
 
-  @Test
-  void acknowledgedAppendThatNobodySeesIsLost() {
+  @ParameterizedTest
+  @EnumSource
+  void acknowledgedAppendThatNobodySeesIsLost(Isolation level) {
+    isolation = level;
     add(0, 1, Outcome.COMMITTED, append(1, 1));
     add(2, 3, Outcome.COMMITTED, read(1));
 
     assertFound("lost write");
   }
 
-  @Test
-  void appendDoneTwiceIsADuplicate() {
+  @ParameterizedTest
+  @EnumSource
+  void appendDoneTwiceIsADuplicate(Isolation level) {
+    isolation = level;
     add(0, 1, Outcome.COMMITTED, append(1, 1));
     add(2, 3, Outcome.COMMITTED, read(1, 1, 1));
 
@@ -156,11 +225,13 @@ final class ListAppendCheckerTest {
     together(read(1), read(1, 1));
     together(read(1, 1));
 
-    assertFound("internal");
+    assertFoundOnlyIfSerializable("internal");
   }
 
-  @Test
-  void invisibleOwnAppendIsInternal() {
+  @ParameterizedTest
+  @EnumSource
+  void invisibleOwnAppendIsInternal(Isolation level) {
+    isolation = level;
     together(append(1, 1), read(1));
     together(read(1, 1));
 

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.history;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro.Append;
 import dev.lockstep.testkit.history.Micro.Read;
@@ -97,7 +98,7 @@ public final class ListClient implements Clients.Client {
 
     /** Reads all lists, as the last transaction, and gives the whole history. */
     public List<ListTransaction> finish() throws SQLException {
-      try (ListClient last = new ListClient(this, new Random(0), "")) {
+      try (ListClient last = new ListClient(this, new Random(0), ClientProfile.NO_DIALECT)) {
         last.readAll();
       }
       return new ArrayList<>(history);
@@ -106,22 +107,18 @@ public final class ListClient implements Clients.Client {
 
   private final Lists lists;
   private final Random random;
-  private final String properties;
+  private final ClientProfile profile;
   private Connection connection;
 
-  /**
-   * @param properties of the connection, as they stand in a URL behind the question mark
-   */
-  public ListClient(Lists lists, Random random, String properties) throws SQLException {
+  public ListClient(Lists lists, Random random, ClientProfile profile) throws SQLException {
     this.lists = lists;
     this.random = random;
-    this.properties = properties;
+    this.profile = profile;
     connect();
   }
 
   private void connect() throws SQLException {
-    String query = properties.isEmpty() ? "" : "?" + properties;
-    connection = DriverManager.getConnection(lists.url + query);
+    connection = profile.connect(lists.url);
   }
 
   @Override
@@ -157,7 +154,7 @@ public final class ListClient implements Clients.Client {
         connection.commit();
       }
     } catch (SQLException e) {
-      outcome = lists.clients.outcomeOf(e);
+      outcome = isTakenPosition(e) ? Outcome.ROLLED_BACK : lists.clients.outcomeOf(e, profile);
     }
     record(invoked, outcome, steps);
     if (connection.isClosed()) {
@@ -168,10 +165,22 @@ public final class ListClient implements Clients.Client {
     }
   }
 
+  /** At READ COMMITTED, two appends can choose the same position, as on PostgreSQL. */
+  private boolean isTakenPosition(SQLException e) {
+    return profile.isolation() == Isolation.READ_COMMITTED
+        && "23505".equals(e.getSQLState())
+        && e.getMessage().contains("list_row");
+  }
+
   private void record(long invoked, Outcome outcome, List<Micro> steps) {
     lists.history.add(
         new ListTransaction(
-            lists.lastTransaction.incrementAndGet(), invoked, System.nanoTime(), outcome, steps));
+            lists.lastTransaction.incrementAndGet(),
+            invoked,
+            System.nanoTime(),
+            profile.isolation(),
+            outcome,
+            steps));
   }
 
   private void readAll() throws SQLException {
@@ -202,7 +211,7 @@ public final class ListClient implements Clients.Client {
     String sql =
         key % 2 == 0
             ? "INSERT INTO list_text VALUES (?1, ?2)"
-                + " ON CONFLICT (k) DO UPDATE SET v = v || ',' || excluded.v"
+                + " ON CONFLICT (k) DO UPDATE SET v = list_text.v || ',' || excluded.v"
             : "INSERT INTO list_row SELECT ?1, coalesce(max(position), 0) + 1, ?2 FROM list_row"
                 + " WHERE k = ?1";
     try (PreparedStatement statement =
@@ -254,7 +263,7 @@ public final class ListClient implements Clients.Client {
         }
       }
     }
-    return List.of(new Read(first, values.get(first)), new Read(second, values.get(second)));
+    return List.of(new Read(first, values.get(first)), new Read(second, values.get(second), true));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.history;
 
+import dev.lockstep.protocol.Isolation;
 import java.util.List;
 
 /**
@@ -11,7 +12,12 @@ import java.util.List;
  * @param steps what it read, and what it appended or tried to
  */
 public record ListTransaction(
-    int number, long invokedNanos, long completedNanos, Outcome outcome, List<Micro> steps) {
+    int number,
+    long invokedNanos,
+    long completedNanos,
+    Isolation isolation,
+    Outcome outcome,
+    List<Micro> steps) {
   public enum Outcome {
     COMMITTED,
     /** Certainly without effect. */
@@ -26,6 +32,6 @@ public record ListTransaction(
 
   @Override
   public String toString() {
-    return "T" + number + " " + outcome + " " + steps;
+    return "T" + number + " " + isolation + " " + outcome + " " + steps;
   }
 }

@@ -9,8 +9,16 @@ public sealed interface Micro {
   /** Puts a value, unique in the history, at the end of the key's list. */
   record Append(int key, int value) implements Micro {}
 
-  /** Sees the whole list of the key. */
-  record Read(int key, List<Integer> values) implements Micro {
+  /**
+   * Sees the whole list of the key.
+   *
+   * @param sameQuery whether one query has read this list and that of the step before
+   */
+  record Read(int key, List<Integer> values, boolean sameQuery) implements Micro {
+    public Read(int key, List<Integer> values) {
+      this(key, values, false);
+    }
+
     public Read {
       values = List.copyOf(values);
     }

@@ -56,19 +56,18 @@ final class RegisterClient implements Clients.Client {
 
   private final Registers registers;
   private final Random random;
-  private final String properties;
+  private final ClientProfile profile;
   private Connection connection;
 
-  RegisterClient(Registers registers, Random random, String properties) throws SQLException {
+  RegisterClient(Registers registers, Random random, ClientProfile profile) throws SQLException {
     this.registers = registers;
     this.random = random;
-    this.properties = properties;
+    this.profile = profile;
     connect();
   }
 
   private void connect() throws SQLException {
-    String query = properties.isEmpty() ? "" : "?" + properties;
-    connection = DriverManager.getConnection(registers.url + query);
+    connection = profile.connect(registers.url + "?targetServerType=any");
   }
 
   @Override
@@ -101,7 +100,7 @@ final class RegisterClient implements Clients.Client {
       }
       history.add(new Operation(called, System.nanoTime(), action));
     } catch (SQLException e) {
-      registers.clients.outcomeOf(e);
+      registers.clients.outcomeOf(e, profile);
       if (ifUnknown != null) {
         history.add(new Operation(called, Long.MAX_VALUE, ifUnknown));
       }

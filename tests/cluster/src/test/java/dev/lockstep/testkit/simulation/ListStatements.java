@@ -25,11 +25,11 @@ import java.util.stream.IntStream;
  */
 final class ListStatements {
   static final int KEYS = 7;
-  private static final int TEXT_KEYS = 4;
+  static final int TEXT_KEYS = 4;
 
   private static final String APPEND_TEXT =
-      "INSERT INTO list VALUES (?, ?, ?)"
-          + " ON CONFLICT (k) DO UPDATE SET v = v || ',' || excluded.v";
+      "INSERT INTO list VALUES (?, ?, ?, CURRENT_TIMESTAMP) ON CONFLICT (k) DO UPDATE SET v ="
+          + " list.v || ',' || excluded.v, changed = excluded.changed";
   private static final String APPEND_ROW = "INSERT INTO element(k, v) VALUES (?, ?)";
   private static final String READ_TEXT = "SELECT k, v FROM list WHERE k = ?";
   private static final String READ_TEXT_BY_NAME = "SELECT k, v FROM list WHERE name = ?";
@@ -73,7 +73,7 @@ final class ListStatements {
         Arrays.stream(((String) row.value(1)).split(",")).map(Integer::valueOf).forEach(list::add);
       }
       return lists.keySet().stream()
-          .<Micro>map(key -> new Micro.Read(key, lists.get(key)))
+          .<Micro>map(key -> new Micro.Read(key, lists.get(key), key != micros.get(0).key()))
           .toList();
     }
   }

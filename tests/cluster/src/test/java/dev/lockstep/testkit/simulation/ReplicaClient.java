@@ -128,8 +128,12 @@ final class ReplicaClient {
   ClientOperation listDefinition() {
     sequence++;
     return write(Type.DEFINE)
-        .definition("CREATE TABLE list(k INTEGER PRIMARY KEY, v TEXT, name TEXT UNIQUE)")
-        .definition("CREATE TABLE element(id INTEGER PRIMARY KEY, k INTEGER, v TEXT)")
+        .definition(
+            "CREATE TABLE list(k INTEGER PRIMARY KEY, v TEXT, name TEXT UNIQUE,"
+                + " changed TIMESTAMP)")
+        .definition(
+            "CREATE TABLE element(id INTEGER PRIMARY KEY, k INTEGER, v TEXT,"
+                + " added TIMESTAMP DEFAULT CURRENT_TIMESTAMP)")
         .definition("CREATE INDEX by_list ON element(k)")
         .definition("CREATE TABLE job(id INTEGER PRIMARY KEY, state TEXT, rank INTEGER, body TEXT)")
         .definition("CREATE INDEX by_state ON job(state)")

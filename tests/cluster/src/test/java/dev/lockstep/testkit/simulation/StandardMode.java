@@ -1,9 +1,13 @@
 package dev.lockstep.testkit.simulation;
 
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
@@ -13,18 +17,24 @@ import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Translates statements for the standard mode, as a node does before it proposes them. It has its
- * own copy of the schema, because a simulated member may be down or behind.
+ * own copy of the schema, because a simulated member may be down or behind. Clients with the
+ * dialect are outside UTC.
  */
 final class StandardMode implements AutoCloseable {
+  private static final ZoneOffsets ZONE = ZoneOffsets.ofAllYears(ZoneId.of("America/Los_Angeles"));
+
+  private final ClientDialect dialect;
   private final SqliteWriter schema;
   private final StatementAnalyzer analyzer;
 
-  StandardMode(Path file) throws SQLException {
+  StandardMode(Path file, ClientDialect dialect) throws SQLException {
+    this.dialect = dialect;
     schema = SqliteWriter.open(file);
     schema.offerAllFunctions();
     SqlMode.markStandard(schema.connection());
@@ -77,14 +87,24 @@ final class StandardMode implements AutoCloseable {
         throw new AssertionError(only.sql(), e);
       }
     }
-    return statement
-        .withCall(new StatementCall(only.sql(), rows))
+    StatementCall call = new StatementCall(only.sql(), rows);
+    return new StatementCommand(
+            call, statement.kind(), statement.rows(), statement.maxRows(), sessionOf(only))
         .withSchemaDigest(analysis.schemaDigest());
+  }
+
+  private SessionContext sessionOf(AnalyzedStatement statement) {
+    if (!dialect.isPostgresql()) {
+      return SessionContext.NONE;
+    }
+    return new SessionContext(
+        statement.dates().needs(ZONE.isComplete()) ? ZONE : ZoneOffsets.LEFT_OUT,
+        SessionSettings.NONE);
   }
 
   private Analysis analyze(String sql) {
     try {
-      return analyzer.analyze(sql);
+      return analyzer.in(dialect).analyze(sql);
     } catch (SQLException | StatementException e) {
       throw new AssertionError(sql, e);
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.simulation;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.apply.SimulatedReplica;
@@ -44,6 +45,9 @@ import java.util.stream.Stream;
  * the script, hands it to the next leader when the present one is lost, asks for the outcome of a
  * commit without an answer, sends it again under the same number, and lets a fence decide where
  * that cannot be.
+ *
+ * <p>At READ COMMITTED a transaction begins with an append, because earlier queries never reach the
+ * leader's transactions. It appends only to texts: that level does not order inserted rows.
  */
 final class TransactionClient {
   private static final int STEPS_MAX = 4;
@@ -60,6 +64,7 @@ final class TransactionClient {
   /** What the SQL mode makes of a statement. */
   private final UnaryOperator<StatementCommand> translation;
 
+  private final Isolation isolation;
   private final Chance chance;
   private final int number;
   private final long thinkMicros;
@@ -71,7 +76,12 @@ final class TransactionClient {
   private boolean stopped;
   private Run current;
 
-  TransactionClient(ReplicaGroup group, int number, UnaryOperator<StatementCommand> translation) {
+  TransactionClient(
+      ReplicaGroup group,
+      int number,
+      UnaryOperator<StatementCommand> translation,
+      Isolation isolation) {
+    this.isolation = isolation;
     this.translation = translation;
     this.group = group;
     this.number = number;
@@ -107,8 +117,9 @@ final class TransactionClient {
     int steps = autocommit ? 1 : 1 + chance.below(STEPS_MAX);
     for (int i = 0; i < steps; i++) {
       int key = chance.below(ListStatements.KEYS);
-      if (autocommit || chance.with(0.5)) {
-        plan.add(ListStatements.append(key, number * KEYS_FIRST_VALUE + ++values));
+      if (autocommit || (isReadCommitted() && i == 0) || chance.with(0.5)) {
+        int target = isReadCommitted() ? key % ListStatements.TEXT_KEYS : key;
+        plan.add(ListStatements.append(target, number * KEYS_FIRST_VALUE + ++values));
       } else {
         plan.add(chance.with(0.3) ? ListStatements.readRange(key) : ListStatements.read(key));
       }
@@ -118,6 +129,10 @@ final class TransactionClient {
       plan.replaceAll(operation -> chance.with(0.4) ? operation.asCall() : operation);
     }
     begin(plan, autocommit, autocommit || chance.with(0.9) ? -1 : chance.below(plan.size() + 1));
+  }
+
+  private boolean isReadCommitted() {
+    return isolation == Isolation.READ_COMMITTED;
   }
 
   /** Reads all lists, as the last transaction of the history. */
@@ -170,7 +185,9 @@ final class TransactionClient {
       this.plan = plan;
       this.autocommit = autocommit;
       this.giveUpAfter = giveUpAfter;
-      sideRequests.addAll(SideRequest.beforeTheLists(chance));
+      if (!isReadCommitted()) {
+        sideRequests.addAll(SideRequest.beforeTheLists(chance));
+      }
     }
 
     // ---- the session
@@ -265,8 +282,8 @@ final class TransactionClient {
         throws TransactionLostException {
       try {
         transaction.waited(outcome);
-      } catch (RowLockedException e) {
-        throw new AssertionError("no query here has FOR UPDATE", e);
+      } catch (RowLockedException stillLocked) {
+        // The driver asks again, and so does the request that follows.
       }
     }
 
@@ -340,7 +357,13 @@ final class TransactionClient {
           node.transactions()
               .begin(
                   new TransactionStart(
-                      session, clockMillis, seed, mode, true, TransactionLimits.DEFAULT));
+                      session,
+                      clockMillis,
+                      seed,
+                      mode,
+                      true,
+                      TransactionLimits.DEFAULT,
+                      isolation));
       provisional.setRoom(SideRequest.COUNTED_ROOM);
       // Without a read index now, a transaction that only reads needs one at its commit.
       if (chance.with(0.2)) {
@@ -607,6 +630,7 @@ final class TransactionClient {
               number * KEYS_FIRST_VALUE + ++transactions,
               invoked,
               group.simulation.nowMicros(),
+              isolation,
               outcome,
               seen));
       next();

@@ -2,11 +2,13 @@ package dev.lockstep.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.SimulatedReplica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.history.ListAppendChecker;
 import dev.lockstep.testkit.history.ListTransaction;
@@ -29,7 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Real replicas run, propose and certify transactions on a simulated log, while leaders are lost,
  * members crash and snapshots are installed; clients carry their scripts over to the next leader.
- * What they were told must be strictly serializable. Every fourth seed runs in the standard mode.
+ * What they were told must fit their isolation levels. Of eight seeds, four run in SQLite's mode
+ * and one in the standard mode without the dialect. Three have the dialect, a time zone, and every
+ * second client at READ COMMITTED.
  *
  * <p>{@code -Dlockstep.transactions.seed=N} runs one seed, {@code
  * -Dlockstep.transactions.seeds=COUNT} that many, beginning with {@code
@@ -51,6 +55,7 @@ final class TransactionSimulationPropertyTest {
           : Integer.getInteger("lockstep.transactions.reference", 6);
 
   private int committed;
+  private int readCommitted;
   private int rolledBack;
   private int resumed;
   private int asked;
@@ -60,13 +65,13 @@ final class TransactionSimulationPropertyTest {
   private long lostToMissedRanges;
 
   @Test
-  void everySeedIsStrictlySerializable() throws Exception {
+  void everySeedKeepsItsIsolationLevels() throws Exception {
     checkWithRanges(FIRST_SEED, SEEDS);
   }
 
   @Test
   @Tag("slow")
-  void furtherSeedsAreStrictlySerializable() throws Exception {
+  void furtherSeedsKeepTheirIsolationLevels() throws Exception {
     checkWithRanges(FIRST_SEED + SEEDS, FURTHER_SEEDS);
   }
 
@@ -75,7 +80,8 @@ final class TransactionSimulationPropertyTest {
 
     assertThat(lostToMissedRanges).as("dependencies that key ranges have missed").isZero();
     if (seeds >= FURTHER_SEEDS) {
-      assertThat(List.of(committed, rolledBack, resumed, asked, fenced, waited, terms))
+      assertThat(
+              List.of(committed, readCommitted, rolledBack, resumed, asked, fenced, waited, terms))
           .as("counts of what the seeds have come across")
           .allMatch(count -> count > seeds / 6);
     }
@@ -83,13 +89,13 @@ final class TransactionSimulationPropertyTest {
 
   /** Key ranges are advice. Certification and SQLite's snapshots alone make a commit right. */
   @Test
-  void historiesStayStrictlySerializableIfTheAnalysisFindsNoRanges() throws Exception {
+  void isolationLevelsHoldIfTheAnalysisFindsNoRanges() throws Exception {
     checkWithoutRanges(FIRST_SEED, SEEDS);
   }
 
   @Test
   @Tag("slow")
-  void furtherSeedsStayStrictlySerializableIfTheAnalysisFindsNoRanges() throws Exception {
+  void isolationLevelsHoldWithFurtherSeedsIfTheAnalysisFindsNoRanges() throws Exception {
     checkWithoutRanges(FIRST_SEED + SEEDS, FURTHER_SEEDS);
   }
 
@@ -110,11 +116,12 @@ final class TransactionSimulationPropertyTest {
       run(seed, setUp);
     }
     String totals =
-        "seeds %d to %d: %d transactions committed, %d rolled back, %d resumed, %d asked for, %d fenced, %d waits for locks, %d terms"
+        "seeds %d to %d: %d transactions committed (%d at READ COMMITTED), %d rolled back, %d resumed, %d asked for, %d fenced, %d waits for locks, %d terms"
             .formatted(
                 first,
                 first + seeds - 1,
                 committed,
+                readCommitted,
                 rolledBack,
                 resumed,
                 asked,
@@ -129,7 +136,8 @@ final class TransactionSimulationPropertyTest {
     Path place = Files.createTempDirectory(directory, "s" + seed + "-");
     Simulation simulation = new Simulation(seed);
     Conditions conditions = Conditions.drawn(simulation.chance());
-    boolean standard = seed % 4 == 2;
+    boolean hasDialect = seed % 4 == 2 || seed % 8 == 3;
+    boolean standard = hasDialect || seed % 8 == 7;
     List<String> members = List.of("a", "b", "c");
     ReplicaGroup group =
         standard
@@ -138,10 +146,11 @@ final class TransactionSimulationPropertyTest {
     try {
       setUp.accept(group);
       if (standard) {
-        runInStandardMode(group, place);
+        runInStandardMode(
+            group, place, hasDialect ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP);
       } else {
         define(group, UnaryOperator.identity());
-        run(group, UnaryOperator.identity());
+        run(group, UnaryOperator.identity(), false);
       }
       if (seed % referenceEvery == 0) {
         group.compareWithReference();
@@ -158,13 +167,14 @@ final class TransactionSimulationPropertyTest {
     delete(place);
   }
 
-  private void runInStandardMode(ReplicaGroup group, Path place) throws SQLException {
+  private void runInStandardMode(ReplicaGroup group, Path place, ClientDialect dialect)
+      throws SQLException {
     BooleanSupplier upgraded =
         () -> group.replicas.values().stream().allMatch(r -> r.format() == Command.FORMAT_VERSION);
     assertThat(group.simulation.runUntil(upgraded, EVENTS_MAX)).as("the format is raised").isTrue();
-    try (StandardMode mode = new StandardMode(place.resolve("schema.db"))) {
+    try (StandardMode mode = new StandardMode(place.resolve("schema.db"), dialect)) {
       define(group, mode::define);
-      run(group, mode::translate);
+      run(group, mode::translate, dialect.isPostgresql());
     }
   }
 
@@ -182,12 +192,15 @@ final class TransactionSimulationPropertyTest {
     assertThat(translated.result).isInstanceOf(CommandResult.Executed.class);
   }
 
-  private void run(ReplicaGroup group, UnaryOperator<StatementCommand> translation)
+  private void run(
+      ReplicaGroup group, UnaryOperator<StatementCommand> translation, boolean bothLevels)
       throws SQLException {
     Simulation simulation = group.simulation;
     List<TransactionClient> clients = new ArrayList<>();
     for (int i = 0; i < simulation.chance().between(2, 5); i++) {
-      clients.add(new TransactionClient(group, i + 1, translation));
+      Isolation level =
+          bothLevels && i % 2 == 1 ? Isolation.READ_COMMITTED : Isolation.SERIALIZABLE;
+      clients.add(new TransactionClient(group, i + 1, translation, level));
     }
     Turbulence turbulence =
         new Turbulence(group.cluster, simulation.chance().between(50_000, 1_000_000));
@@ -224,6 +237,7 @@ final class TransactionSimulationPropertyTest {
     for (ListTransaction transaction : history) {
       if (transaction.outcome() == ListTransaction.Outcome.COMMITTED) {
         committed++;
+        readCommitted += transaction.isolation() == Isolation.READ_COMMITTED ? 1 : 0;
       } else {
         rolledBack++;
       }

@@ -62,7 +62,7 @@ final class CounterChecker implements Recovery.Witness {
     mayGoBack = true;
   }
 
-  /** Reads the counter of {@link RoutineClient}. */
+  /** Reads the counter of {@link CounterClient}. */
   @Override
   public synchronized void examine(Connection oldCopy) throws SQLException {
     mayGoBack = false;

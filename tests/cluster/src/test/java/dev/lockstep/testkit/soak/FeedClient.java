@@ -29,9 +29,9 @@ final class FeedClient implements Clients.Client {
     for (Change change : feed.poll(Duration.ofSeconds(2))) {
       checker.update(
           change.position(),
-          (Long) change.newRow().get("id"),
-          (Long) change.oldRow().get("balance"),
-          (Long) change.newRow().get("balance"),
+          ((Number) change.newRow().get("id")).longValue(),
+          ((Number) change.oldRow().get("balance")).longValue(),
+          ((Number) change.newRow().get("balance")).longValue(),
           change.endsTransaction());
     }
   }

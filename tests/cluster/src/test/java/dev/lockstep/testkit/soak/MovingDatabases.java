@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.soak;
 
 import dev.lockstep.testkit.ProcessCluster;
+import dev.lockstep.testkit.history.ClientProfile;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -13,11 +14,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Two further databases in the standard mode that swap their nodes. The {@link
+ * Two further databases, one in each SQL mode, that swap their nodes. The {@link
  * SoakCluster#SURVIVOR} always has one of them, so its resources stay level unless a move leaks.
  */
 final class MovingDatabases {
-  static final List<String> NAMES = List.of("billing", "stock");
+  static final String STANDARD = "billing";
+  static final String SQLITE = "stock";
+  static final List<String> NAMES = List.of(STANDARD, SQLITE);
 
   /** The nodes that always have both databases. */
   static final List<String> STAYING = List.of("n2", "n3");
@@ -32,6 +35,10 @@ final class MovingDatabases {
   MovingDatabases(String firstUrl, SoakReport report) {
     this.firstUrl = firstUrl;
     this.report = report;
+  }
+
+  static boolean isStandard(String name) {
+    return name.equals(STANDARD);
   }
 
   String url(String name) {
@@ -50,7 +57,11 @@ final class MovingDatabases {
   void create() throws SQLException {
     for (String name : NAMES) {
       place("CREATE DATABASE " + name + " ON NODES " + nodeList(name));
-      execute(url(name) + "&sqlMode=standard", RoutineClient.SCHEMA);
+      if (isStandard(name)) {
+        execute(ClientProfile.RECOMMENDED.url(url(name)), CounterClient.STANDARD_SCHEMA);
+      } else {
+        executeIn(name, CounterClient.SQLITE_SCHEMA);
+      }
       executeIn(name, "CREATE TABLE trap (x text)");
     }
   }

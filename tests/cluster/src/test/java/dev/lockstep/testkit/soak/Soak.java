@@ -158,7 +158,11 @@ public final class Soak {
     history.forEach(
         transaction ->
             report.count(
-                "Checked", "list transactions, " + SoakReport.words(transaction.outcome())));
+                "Checked",
+                "list transactions, %s, %s"
+                    .formatted(
+                        transaction.isolation().sqlName(),
+                        SoakReport.words(transaction.outcome()))));
     report.progress(
         "round %d: %s; %d list transactions; %s"
             .formatted(round, injected, history.size(), report.passed() ? "ok" : "FAILED"));

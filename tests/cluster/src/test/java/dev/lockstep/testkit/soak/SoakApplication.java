@@ -1,8 +1,14 @@
 package dev.lockstep.testkit.soak;
 
+import static dev.lockstep.testkit.history.ClientProfile.NO_DIALECT;
+import static dev.lockstep.testkit.history.ClientProfile.RECOMMENDED;
+import static dev.lockstep.testkit.history.ClientProfile.RECOMMENDED_SERIALIZABLE;
+import static dev.lockstep.testkit.history.ClientProfile.RELEASED_DIALECT;
+
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.replica.ReplicaStatus;
 import dev.lockstep.testkit.history.BankClient;
+import dev.lockstep.testkit.history.ClientProfile;
 import dev.lockstep.testkit.history.Clients;
 import dev.lockstep.testkit.history.ListClient;
 import dev.lockstep.testkit.history.ListTransaction;
@@ -23,13 +29,19 @@ import java.util.Random;
 
 /**
  * All clients of a soak test. Most keep their connections for the whole run. The list clients get
- * new lists in each round, so that each history is small and can be checked alone.
+ * new lists in each round, so that each history is small and can be checked alone. The first
+ * database is in the standard mode, and most of its clients use the recommended URL.
  */
 final class SoakApplication implements AutoCloseable {
   private static final int ACCOUNTS = 10;
   private static final int LISTS = 6;
   private static final int KEYS_PER_ROUND = 10;
-  private static final int CLIENTS_EACH = 3;
+  private static final List<ClientProfile> BOTH_LEVELS =
+      List.of(RECOMMENDED, RECOMMENDED_SERIALIZABLE, RELEASED_DIALECT);
+  private static final List<ClientProfile> SERIALIZABLE =
+      List.of(RECOMMENDED_SERIALIZABLE, RECOMMENDED_SERIALIZABLE, NO_DIALECT);
+  private static final List<ClientProfile> OF_THE_BANK =
+      List.of(RECOMMENDED, RECOMMENDED_SERIALIZABLE, NO_DIALECT);
   private static final List<String> READ_CONSISTENCIES = List.of("process", "session");
   private static final String SCHEMA =
       """
@@ -48,7 +60,7 @@ final class SoakApplication implements AutoCloseable {
   private final Clients otherClients = new Clients();
   private final Map<String, PacedClient> running = new LinkedHashMap<>();
   private final List<FeedChecker> feeds = new ArrayList<>();
-  private final Map<String, CounterChecker> procedures = new HashMap<>();
+  private final Map<String, CounterChecker> counters = new HashMap<>();
   private final SoakOptions options;
   private final String url;
   private final SoakReport report;
@@ -65,7 +77,7 @@ final class SoakApplication implements AutoCloseable {
     this.report = report;
     random = new Random(options.seed);
     bank = new BankClient.Bank(url, ACCOUNTS, bankClients);
-    migrator = new Migrator(url, options.directory.resolve("migrations"), report);
+    migrator = new Migrator(RECOMMENDED.url(url), options.directory.resolve("migrations"), report);
     tokens = new TokenWorkload(cluster.databases(), cluster.clientNetwork(), report);
   }
 
@@ -75,10 +87,12 @@ final class SoakApplication implements AutoCloseable {
 
   void start(List<URI> webPorts, MovingDatabases databases) throws SQLException {
     for (String database : MovingDatabases.NAMES) {
-      String name = "the procedure of " + database;
+      String name = "the counter of " + database;
       CounterChecker counter = new CounterChecker(name, report);
-      procedures.put(database, counter);
-      start(otherClients, name, () -> new RoutineClient(databases.url(database), counter));
+      counters.put(database, counter);
+      boolean standard = MovingDatabases.isStandard(database);
+      start(
+          otherClients, name, () -> new CounterClient(databases.url(database), standard, counter));
     }
     tokens.start(random, options.rate);
     start(otherClients, "tokens over HTTP", () -> tokens.webClient(webPorts));
@@ -87,21 +101,22 @@ final class SoakApplication implements AutoCloseable {
     execute(SCHEMA);
     FeedChecker polled = newFeedChecker("ChangeFeed");
     FeedChecker streamed = newFeedChecker("server-sent events");
-    start(otherClients, "ChangeFeed", () -> new FeedClient(url, polled));
+    start(otherClients, "ChangeFeed", () -> new FeedClient(RECOMMENDED.url(url), polled));
     start(otherClients, "server-sent events", () -> WebPortClient.subscriber(webPorts, streamed));
     CounterChecker webCounter = new CounterChecker("the web port", report);
     start(otherClients, "SQL over HTTP", () -> WebPortClient.writer(webPorts, webCounter));
     for (String consistency : READ_CONSISTENCIES) {
       String name = "the " + consistency + " replica";
       CounterChecker counter = new CounterChecker(name, report);
+      String own = (consistency.equals("process") ? RECOMMENDED : NO_DIALECT).url(url);
       start(
           otherClients,
           name,
-          () -> new LocalReadClient(url, replicaDirectory(), consistency, counter, bank, report));
+          () -> new LocalReadClient(own, replicaDirectory(), consistency, counter, bank, report));
     }
-    for (int i = 0; i < CLIENTS_EACH; i++) {
+    for (ClientProfile profile : OF_THE_BANK) {
       Random own = new Random(random.nextLong());
-      start(bankClients, "bank client " + i, () -> new BankClient(bank, own, ""));
+      start(bankClients, "bank client " + profile, () -> new BankClient(bank, own, profile));
     }
   }
 
@@ -123,16 +138,19 @@ final class SoakApplication implements AutoCloseable {
 
   /** Returns the checkers of a moving database. */
   List<Recovery.Witness> witnessesOf(String database) {
-    return List.of(tokens.checkerOf(database), procedures.get(database));
+    return List.of(tokens.checkerOf(database), counters.get(database));
   }
 
   void beginRound(int round) throws SQLException {
     deleteLists();
     listClients = new Clients();
     lists = new ListClient.Lists(url, round * KEYS_PER_ROUND, LISTS, listClients);
-    for (int i = 0; i < CLIENTS_EACH; i++) {
+    // Other checkers, such as Elle, know only one level for a whole history.
+    List<ClientProfile> profiles = round % 2 == 0 ? SERIALIZABLE : BOTH_LEVELS;
+    for (int i = 0; i < profiles.size(); i++) {
       Random own = new Random(random.nextLong());
-      start(listClients, "list client " + i, () -> new ListClient(lists, own, ""));
+      ClientProfile profile = profiles.get(i);
+      start(listClients, "list client " + i, () -> new ListClient(lists, own, profile));
     }
   }
 
@@ -166,7 +184,7 @@ final class SoakApplication implements AutoCloseable {
     listClients.finish();
     listClients.close();
     listClients.exceptions().forEach(report::exception);
-    reportWrongTotals();
+    reportWrongAnswers();
     tokens.check();
     return lists.finish();
   }
@@ -197,11 +215,11 @@ final class SoakApplication implements AutoCloseable {
                     == READ_CONSISTENCIES.size());
     otherClients.finish();
     tokens.finish();
-    reportWrongTotals();
+    reportWrongAnswers();
   }
 
-  private void reportWrongTotals() {
-    bank.wrongTotals().forEach(total -> report.violation("the bank's total", total));
+  private void reportWrongAnswers() {
+    bank.wrongAnswers().forEach(answer -> report.violation("the bank", answer));
   }
 
   private void deleteLists() throws SQLException {

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,6 +142,7 @@ final class SoakCluster implements AutoCloseable {
 
   void createDatabases() throws SQLException, IOException {
     watch.awaitFirstDatabase();
+    DriverManager.getConnection(url() + "&sqlMode=standard").close();
     databases.create();
     awaitRest();
   }

@@ -1,9 +1,9 @@
 package dev.lockstep.testkit.soak;
 
 import com.google.common.base.Throwables;
+import dev.lockstep.testkit.history.ClientProfile;
 import dev.lockstep.testkit.history.Clients;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +19,7 @@ final class TokenClient implements Clients.Client {
   private final WriteForm form;
   private final String name;
   private final String url;
+  private final ClientProfile profile;
   private final TokenChecker checker;
   private final ClientNetwork network;
   private final SoakReport report;
@@ -32,6 +33,7 @@ final class TokenClient implements Clients.Client {
   TokenClient(
       WriteForm form,
       String url,
+      ClientProfile profile,
       TokenChecker checker,
       ClientNetwork network,
       SoakReport report,
@@ -41,6 +43,7 @@ final class TokenClient implements Clients.Client {
     // The short failover timeout lets faults end in errors, whose promises can then be checked.
     this.url =
         url.replaceFirst("failoverTimeout=\\w+", "failoverTimeout=2s") + "&ApplicationName=" + form;
+    this.profile = profile;
     this.checker = checker;
     this.network = network;
     this.report = report;
@@ -85,7 +88,7 @@ final class TokenClient implements Clients.Client {
 
   private TokenWrite write(ClientFault fault) throws SQLException {
     if (connection == null || connection.isClosed()) {
-      connection = DriverManager.getConnection(url);
+      connection = profile.connect(url);
     }
     long number = begun.incrementAndGet();
     String token = checker.begin(name, fault);

@@ -1,20 +1,36 @@
 package dev.lockstep.testkit.soak;
 
+import com.google.common.collect.Iterators;
+import dev.lockstep.testkit.history.ClientProfile;
 import dev.lockstep.testkit.history.Clients;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** A {@link TokenClient} for each form of write, spread over the moving databases. */
+/**
+ * A {@link TokenClient} for each form of write. The seed spreads them over the moving databases,
+ * and so over SQL modes and URLs.
+ */
 final class TokenWorkload implements AutoCloseable {
+  private static final int FORMS_IN_SQLITE_MODE = 5;
+  private static final List<ClientProfile> STANDARD_PROFILES =
+      List.of(
+          ClientProfile.RECOMMENDED,
+          ClientProfile.RECOMMENDED_SERIALIZABLE,
+          ClientProfile.RECOMMENDED,
+          ClientProfile.RELEASED_DIALECT,
+          ClientProfile.NO_DIALECT);
+
   private final Clients threads = new Clients();
 
   /** The database of each client. */
@@ -33,17 +49,29 @@ final class TokenWorkload implements AutoCloseable {
   }
 
   void start(Random random, int rate) throws SQLException {
-    for (String database : MovingDatabases.NAMES) {
-      databases.executeIn(database, WriteForm.SCHEMA);
+    try (Connection connection =
+            ClientProfile.RECOMMENDED.connect(databases.url(MovingDatabases.STANDARD));
+        Statement statement = connection.createStatement()) {
+      statement.execute(WriteForm.schema(true));
     }
+    databases.executeIn(MovingDatabases.SQLITE, WriteForm.schema(false));
     List<WriteForm> forms = new ArrayList<>(List.of(WriteForm.values()));
     Collections.shuffle(forms, random);
+    List<WriteForm> inSqliteMode =
+        forms.stream()
+            .filter(form -> !form.needsStandardMode())
+            .limit(FORMS_IN_SQLITE_MODE)
+            .toList();
+    Iterator<ClientProfile> profiles = Iterators.cycle(STANDARD_PROFILES);
     for (WriteForm form : forms) {
-      String database = MovingDatabases.NAMES.get(clients.size() % MovingDatabases.NAMES.size());
+      boolean standard = !inSqliteMode.contains(form);
+      String database = standard ? MovingDatabases.STANDARD : MovingDatabases.SQLITE;
+      ClientProfile profile = standard ? profiles.next() : ClientProfile.NO_DIALECT;
+      report.progress("%s in %s as %s".formatted(SoakReport.words(form), database, profile));
       Random own = new Random(random.nextLong());
       TokenClient client =
           new TokenClient(
-              form, databases.url(database), checkers.get(database), network, report, own);
+              form, databases.url(database), profile, checkers.get(database), network, report, own);
       clients.put(client, database);
       threads.start(() -> new PacedClient(() -> client, rate, report));
     }
@@ -55,7 +83,7 @@ final class TokenWorkload implements AutoCloseable {
 
   /** Returns a client that writes tokens through the web ports. */
   Clients.Client webClient(List<URI> ports) {
-    String database = MovingDatabases.NAMES.get(0);
+    String database = MovingDatabases.STANDARD;
     return WebPortClient.tokenWriter(ports, database, checkers.get(database));
   }
 
@@ -91,7 +119,7 @@ final class TokenWorkload implements AutoCloseable {
 
   /** Imitates a database that loses half of each write. */
   void corrupt() throws SQLException {
-    databases.executeIn(MovingDatabases.NAMES.get(0), "DELETE FROM entry WHERE part = 2");
+    databases.executeIn(MovingDatabases.STANDARD, "DELETE FROM entry WHERE part = 2");
   }
 
   void check() throws SQLException {

@@ -57,12 +57,19 @@ enum WriteForm {
   STATEMENT_IN_TRANSACTION(write -> commitEvenAfterFailure(write, WriteForm.INSERT_BOTH)),
   FUNCTION_IN_TRANSACTION(write -> commitEvenAfterFailure(write, "SELECT store_function(?)"));
 
-  static final String SCHEMA =
+  /** The tables, for both SQL modes. Takes the type of a generated key. */
+  private static final String TABLES =
       """
       CREATE TABLE part (part int PRIMARY KEY);
       INSERT INTO part VALUES (1), (2);
-      CREATE TABLE entry (id serial PRIMARY KEY, token text NOT NULL, part int NOT NULL);
+      CREATE TABLE entry (
+        id %s PRIMARY KEY, token text NOT NULL, part int NOT NULL,
+        written timestamp DEFAULT CURRENT_TIMESTAMP);
       CREATE TABLE tally (token text, part int, copies int NOT NULL, PRIMARY KEY (token, part));
+      """;
+
+  private static final String ROUTINES =
+      """
       CREATE PROCEDURE store_procedure(t text) LANGUAGE plpgsql AS $$
       BEGIN
         INSERT INTO entry (token, part) VALUES (t, 1);
@@ -88,6 +95,17 @@ enum WriteForm {
 
   WriteForm(Action action) {
     this.action = action;
+  }
+
+  static String schema(boolean standard) {
+    return standard ? TABLES.formatted("serial") + ROUTINES : TABLES.formatted("integer");
+  }
+
+  boolean needsStandardMode() {
+    return switch (this) {
+      case DO, CALL, SELECT_FUNCTION, CALL_ESCAPE, FUNCTION_IN_TRANSACTION -> true;
+      default -> false;
+    };
   }
 
   /** Leaves a transaction open if it fails. */

@@ -1,17 +1,22 @@
 package dev.lockstep.testkit.soak;
 
+import dev.lockstep.testkit.history.ClientProfile;
 import dev.lockstep.testkit.history.Clients;
 import java.sql.CallableStatement;
 import java.sql.Connection;
-import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 
 /**
- * Counts by calling a procedure, alone and in transactions. Triggers keep two copies of the count.
+ * Counts, alone and in transactions. In the standard mode it calls a procedure, and triggers keep
+ * two copies of the count.
  */
-final class RoutineClient implements Clients.Client {
-  static final String SCHEMA =
+final class CounterClient implements Clients.Client {
+  static final String SQLITE_SCHEMA =
+      "CREATE TABLE counter (id INTEGER PRIMARY KEY, n INTEGER); INSERT INTO counter VALUES (1, 0)";
+  static final String STANDARD_SCHEMA =
       """
       CREATE TABLE counter (id int PRIMARY KEY, n bigint NOT NULL, updates bigint NOT NULL);
       CREATE TABLE audit (id int PRIMARY KEY, total bigint NOT NULL);
@@ -33,24 +38,40 @@ final class RoutineClient implements Clients.Client {
       """;
 
   private final Connection connection;
+  private final boolean standard;
   private final CounterChecker counter;
 
-  RoutineClient(String url, CounterChecker counter) throws SQLException {
-    this.connection = DriverManager.getConnection(url);
+  CounterClient(String url, boolean standard, CounterChecker counter) throws SQLException {
+    this.connection =
+        (standard ? ClientProfile.RECOMMENDED : ClientProfile.NO_DIALECT).connect(url);
+    this.standard = standard;
     this.counter = counter;
   }
 
   @Override
   public void act() throws SQLException {
     connection.setAutoCommit(!connection.getAutoCommit());
+    counter.attempt();
+    long count = standard ? callProcedure() : update();
+    if (!connection.getAutoCommit()) {
+      connection.commit();
+    }
+    counter.acknowledge(count);
+  }
+
+  private long update() throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("UPDATE counter SET n = n + 1 RETURNING n")) {
+      row.next();
+      return row.getLong(1);
+    }
+  }
+
+  private long callProcedure() throws SQLException {
     try (CallableStatement call = connection.prepareCall("{call increment(?)}")) {
       call.registerOutParameter(1, Types.BIGINT);
-      counter.attempt();
       call.execute();
-      if (!connection.getAutoCommit()) {
-        connection.commit();
-      }
-      counter.acknowledge(call.getLong(1));
+      return call.getLong(1);
     }
   }
 

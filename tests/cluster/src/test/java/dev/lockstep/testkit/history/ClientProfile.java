@@ -1,0 +1,67 @@
+package dev.lockstep.testkit.history;
+
+import dev.lockstep.protocol.Isolation;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/**
+ * The URL and time zone with which a client connects. Tests divide their clients between the
+ * profiles. Those with a dialect need a database in the standard mode.
+ */
+public enum ClientProfile {
+  /** The URL of the manual. */
+  RECOMMENDED("dialect=postgresql15", Isolation.READ_COMMITTED, "America/Los_Angeles"),
+  RECOMMENDED_SERIALIZABLE(
+      "dialect=postgresql15&isolation=serializable", Isolation.SERIALIZABLE, "Asia/Kathmandu"),
+  /** The URL of the manual of 0.4.0. */
+  RELEASED_DIALECT("dialect=postgresql", Isolation.READ_COMMITTED, "Europe/Berlin"),
+  NO_DIALECT("", Isolation.SERIALIZABLE, null),
+  NO_DIALECT_READ_COMMITTED("isolation=readCommitted", Isolation.READ_COMMITTED, null);
+
+  private final String properties;
+  private final Isolation isolation;
+
+  /** The session's time zone; null without a dialect. */
+  private final String zone;
+
+  ClientProfile(String properties, Isolation isolation, String zone) {
+    this.properties = properties;
+    this.isolation = isolation;
+    this.zone = zone;
+  }
+
+  Isolation isolation() {
+    return isolation;
+  }
+
+  Optional<ZoneId> zone() {
+    return Optional.ofNullable(zone).map(ZoneId::of);
+  }
+
+  /** Whether a failed statement aborts its transaction, as on PostgreSQL. */
+  boolean abortsAfterFailure() {
+    return this == RECOMMENDED || this == RECOMMENDED_SERIALIZABLE;
+  }
+
+  /** Adds the profile's properties to a URL. Its connections have the JVM's time zone. */
+  public String url(String url) {
+    return properties.isEmpty() ? url : url + (url.contains("?") ? "&" : "?") + properties;
+  }
+
+  public Connection connect(String url) throws SQLException {
+    Connection connection = DriverManager.getConnection(url(url));
+    if (zone != null) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("SET TIME ZONE '" + zone + "'");
+      } catch (SQLException e) {
+        connection.close();
+        throw e;
+      }
+    }
+    return connection;
+  }
+}
