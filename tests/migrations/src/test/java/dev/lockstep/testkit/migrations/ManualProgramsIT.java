@@ -67,7 +67,7 @@ final class ManualProgramsIT {
 
   private void compileFirstProgram(UnaryOperator<String> change) throws IOException {
     String program = block("../../docs/guides/FLYWAY.md", "java");
-    assertThat(program).contains(DOCUMENTED_URL);
+    assertThat(program).contains(DOCUMENTED_URL + "?dialect=postgresql15");
     compile("Shop", change.apply(program.replace(DOCUMENTED_URL, LOCKSTEP.jdbcUrl())));
     Path migrations = Files.createDirectories(directory.resolve("db/migration"));
     Files.writeString(
