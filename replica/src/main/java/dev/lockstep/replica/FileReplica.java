@@ -127,6 +127,11 @@ final class FileReplica implements LocalReplica {
     private boolean faulted;
 
     @Override
+    public Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements) {
+      return query(sql, parameters, List.of(), rowsMax, requirements);
+    }
+
+    @Override
     public Result query(
         String sql,
         Object[] parameters,

@@ -34,18 +34,27 @@ public interface LocalReplica extends AutoCloseable {
     /**
      * Runs a query on the caller's thread.
      *
-     * @param types the SQL name of each parameter's bound type, or null where it has none; empty if
-     *     no parameter has one
      * @param rowsMax the maximum number of rows, or 0 for no limit
      * @return the complete result, or null if the query must be sent to a cluster node instead.
      *     After a null result the caller must close this snapshot
      */
-    Result query(
+    Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements);
+
+    /**
+     * Runs a query whose parameters may have types. A replica of 0.4.0 knows none, and so leaves
+     * such a query to a node.
+     *
+     * @param types the SQL name of each parameter's bound type, or null where it has none; empty if
+     *     no parameter has one
+     */
+    default Result query(
         String sql,
         Object[] parameters,
         List<String> types,
         long rowsMax,
-        Requirements requirements);
+        Requirements requirements) {
+      return types.isEmpty() ? query(sql, parameters, rowsMax, requirements) : null;
+    }
 
     /** Returns the feed's position in this snapshot, or 0 if that is unknown. */
     default long position() {
