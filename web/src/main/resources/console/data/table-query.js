@@ -6,7 +6,8 @@ import { decimalScale } from "./values.js";
 /** @import { Value } from "./values.js" */
 
 /**
- * @typedef {{ name: string, isView: boolean, columns: Row[] }} Source a table or a view
+ * @typedef {{ name: string, isView: boolean, columns: Row[], zone?: string }} Source a table or a
+ *   view. It has a time zone if it is read with the dialect.
  * @typedef {{ column: Row, operator: string, value: string }} Filter
  * @typedef {{ column: Row, descending: boolean }} Sort
  * @typedef {{ sql: string, args: Value[] }} Statement
@@ -27,7 +28,8 @@ const NO_AFFINITY = /^(|ANY|BLOB)$/i;
 const TEXT_AFFINITY = /CHAR|CLOB|TEXT/i;
 
 const NUMBER = /^-?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i;
-const BLOB = /^x'((?:[0-9a-f]{2})*)'$/i;
+/** Matches a blob as SQLite or as PostgreSQL writes it. */
+const BLOB = /^x'((?:[0-9a-f]{2})*)'$|^\\x((?:[0-9a-f]{2})*)$/i;
 
 /** @param {string} operator */
 export function takesValue(operator) {
@@ -104,7 +106,7 @@ function rowIdentity({ isView, columns }) {
  * @returns {Statement} the FROM and WHERE clauses
  */
 function matchingRows(source, filters) {
-  const conditions = filters.map(condition);
+  const conditions = filters.map((filter) => condition(filter, Boolean(source.zone)));
   const where = conditions.map(({ sql }) => sql).join(" AND ");
   return {
     sql: `FROM ${quoteName(source.name)} AS t${where && ` WHERE ${where}`}`,
@@ -114,15 +116,18 @@ function matchingRows(source, filters) {
 
 /**
  * @param {Filter} filter
+ * @param {boolean} hasDialect
  * @returns {Statement}
  */
-function condition({ column, operator, value }) {
+function condition({ column, operator, value }, hasDialect) {
   const cell = reference(column.name);
   /** @type {Value} */
   const text = { type: "text", value };
   if (!takesValue(operator)) return { sql: `${cell} ${NULL_TESTS[operator]}`, args: [] };
-  if (operator === "contains")
-    return { sql: `instr(lower(${shownText(column)}), lower(?)) > 0`, args: [text] };
+  if (operator === "contains") {
+    const shown = (hasDialect && postgresText(column)) || shownText(column, hasDialect);
+    return { sql: `instr(lower(${shown}), lower(?)) > 0`, args: [text] };
+  }
   const comparison = `${cell} ${COMPARISONS[operator]}`;
   const converted = convertedValue(column, value);
   if (!converted) return { sql: `${comparison} ?`, args: [text] };
@@ -139,7 +144,8 @@ function condition({ column, operator, value }) {
  * @returns {Statement | undefined}
  */
 function convertedValue({ type }, value) {
-  const digits = BLOB.exec(value)?.[1];
+  const blob = BLOB.exec(value);
+  const digits = blob?.[1] ?? blob?.[2];
   if (digits !== undefined && !TEXT_AFFINITY.test(type))
     return { sql: "unhex(?)", args: [{ type: "text", value: digits }] };
   if (!NO_AFFINITY.test(type) || !NUMBER.test(value)) return undefined;
@@ -151,14 +157,26 @@ function convertedValue({ type }, value) {
 }
 
 /**
+ * Returns an expression for a cell's text with the dialect, if it is a boolean or an instant.
+ * @param {Row} column
+ */
+function postgresText({ name, type }) {
+  const cast = `CAST(${reference(name)} AS text)`;
+  if (/^BOOL(EAN)?$/i.test(type)) return `left(${cast}, 1)`;
+  return /^(TIMESTAMPTZ|TIMESTAMP.* WITH TIME ZONE)\b/i.test(type) && cast;
+}
+
+/**
  * Returns an expression for a cell's text as the console shows it. A cast would not do: the
  * standard mode refuses it for some decimals, and turns booleans into words.
  * @param {Row} column
+ * @param {boolean} hasDialect
  */
-function shownText({ name, type }) {
+function shownText({ name, type }, hasDialect) {
   const cell = reference(name);
+  const blob = hasDialect ? `'\\x' || hex(${cell})` : `quote(${cell})`;
   const scale = decimalScale(type);
   const padded = `WHEN round(${cell}, ${scale}) = ${cell} THEN printf('%.${scale}f', ${cell})`;
-  return `CASE WHEN typeof(${cell}) = 'blob' THEN quote(${cell}) ${scale > 0 ? padded : ""}
+  return `CASE WHEN typeof(${cell}) = 'blob' THEN ${blob} ${scale > 0 ? padded : ""}
     WHEN ${cell} IS NOT NULL THEN printf('%s', ${cell}) END`;
 }

@@ -55,8 +55,19 @@ final class InitCommandIT {
         .contains("ReadWritePaths=/mnt/backup");
     assertThat(contents().values()).containsOnlyOnce(Files.readString(file("ca.key")));
     assertThat(printed)
-        .contains("jdbc:lockstep://db1:7400,db2:7400,db3:8400/club?dialect=postgresql&sslrootcert=")
+        .contains(
+            "jdbc:lockstep://db1:7400,db2:7400,db3:8400/club?dialect=postgresql15&sslrootcert=")
         .doesNotContain(Files.readString(file("admin-password")).strip());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"standard, true", "sqlite, false"})
+  void loginForTheShellAsksForTheDialectInTheStandardMode(String mode, boolean asks)
+      throws IOException {
+    assertThat(init(0, "db1 --sql-mode " + mode)).containsPattern("sql db1:7400 @\\S+admin-sql");
+
+    assertThat(Files.readString(file("admin-sql")))
+        .isEqualTo(Files.readString(file("admin")) + (asks ? "--dialect postgresql15\n" : ""));
   }
 
   @Test

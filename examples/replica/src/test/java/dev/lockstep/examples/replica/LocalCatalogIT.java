@@ -7,9 +7,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class LocalCatalogIT {
   @Test
   void programReadsLocallyAndSeesItsOwnWrite(@TempDir Path directory) throws Exception {
@@ -17,7 +19,7 @@ final class LocalCatalogIT {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
       LocalCatalog.run(
           cluster.jdbcUrl()
-              + "?dialect=postgresql&isolation=serializable"
+              + "?dialect=postgresql15&isolation=serializable"
               + "&connectTimeout=3m&loginTimeout=3m&maxStaleness=10m&replicaIdleTimeout=0",
           directory.resolve("replica").toString(),
           new PrintStream(output, true, StandardCharsets.UTF_8));

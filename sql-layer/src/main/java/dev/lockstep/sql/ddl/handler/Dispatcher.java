@@ -4,6 +4,7 @@ import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.ddl.source.SqlTexts;
+import dev.lockstep.sql.ddl.split.OwnColumns;
 import dev.lockstep.sql.ddl.split.Step;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
@@ -60,6 +61,15 @@ public final class Dispatcher {
    */
   public void define(String sql, StatementTree parsed) throws StatementException, SQLException {
     StatementTree tree = parsed == null ? SqlTexts.tryParse(sql, Dialect.EXTENDED) : parsed;
+    String unqualified = OwnColumns.withoutQualifiers(sql, tree);
+    if (!unqualified.equals(sql)) {
+      try {
+        define(unqualified, null);
+        return;
+      } catch (StatementException e) {
+        throw e.tracedBack(unqualified, sql);
+      }
+    }
     boolean concernsCompanions = companions.mayBeAffectedBy(sql);
     if (concernsCompanions) {
       companions.makeRoomFor(tree);

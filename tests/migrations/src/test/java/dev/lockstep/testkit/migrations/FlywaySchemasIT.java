@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Flyway's setting {@code schemas} with another name than {@code public}. */
 @Tag("flyway")
+@Tag("slow")
 final class FlywaySchemasIT {
   @Test
   void cleansASchemaOfItsOwnButNoOtherApplication(@TempDir Path data, @TempDir Path scripts)
@@ -25,7 +26,7 @@ final class FlywaySchemasIT {
       Function<String, Flyway> managing =
           schema ->
               Flyway.configure()
-                  .dataSource(node.jdbcUrl() + "?dialect=postgresql", null, null)
+                  .dataSource(node.jdbcUrl() + "?dialect=postgresql15", null, null)
                   .locations("filesystem:" + scripts)
                   .schemas(schema)
                   .cleanDisabled(false)
