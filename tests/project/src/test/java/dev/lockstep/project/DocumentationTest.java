@@ -83,7 +83,13 @@ final class DocumentationTest {
     assertThat(script).isExecutable();
     // ManualTest checks the options of lockstep against the program itself.
     if (!program.equals("./mvnw") && !program.equals("./lockstep")) {
-      requireOptions(command, Files.readString(script));
+      String text = Files.readString(script);
+      // A script may parse options itself, in the branches of a case statement.
+      String passedOn =
+          OPTION
+              .matcher(command)
+              .replaceAll(option -> text.contains(" " + option.group().strip() + ")") ? "" : "$0");
+      requireOptions(passedOn, text);
     }
   }
 
