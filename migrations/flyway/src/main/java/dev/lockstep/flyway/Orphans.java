@@ -31,6 +31,9 @@ final class Orphans {
   /** The SQLSTATE for a foreign key that refers to columns that are not a key. */
   private static final String INVALID_FOREIGN_KEY = "42830";
 
+  private static final String NO_TRANSACTION = "25P01";
+  private static final String SAVEPOINT = "flyway_orphans";
+
   private static final int ROWIDS_PER_QUERY = 100_000;
 
   private final List<Group> groups = new ArrayList<>();
@@ -85,6 +88,8 @@ final class Orphans {
   /** Adds the orphans of one table or of all. Returns false if a foreign key is malformed. */
   private boolean scan(JdbcTemplate jdbc, String argument) throws SQLException {
     List<Violation> violations;
+    // With autosave=never, the error of a malformed key would abort the migration's transaction.
+    boolean hasSavepoint = setSavepoint(jdbc);
     try {
       // Unlike the table-valued function, the PRAGMA does not need an administrator.
       violations =
@@ -95,10 +100,17 @@ final class Orphans {
                       new ForeignKey(row.getString(1), row.getString(3), row.getInt(4)),
                       row.getString(2)));
     } catch (SQLException e) {
-      if (INVALID_FOREIGN_KEY.equals(e.getSQLState())) {
-        return false;
+      if (!INVALID_FOREIGN_KEY.equals(e.getSQLState())) {
+        throw e;
       }
-      throw e;
+      if (hasSavepoint) {
+        jdbc.execute("ROLLBACK TO " + SAVEPOINT);
+        jdbc.execute("RELEASE " + SAVEPOINT);
+      }
+      return false;
+    }
+    if (hasSavepoint) {
+      jdbc.execute("RELEASE " + SAVEPOINT);
     }
     Map<ForeignKey, List<String>> rowids = new LinkedHashMap<>();
     for (Violation violation : violations) {
@@ -108,6 +120,19 @@ final class Orphans {
       add(jdbc, entry.getKey(), entry.getValue().stream().limit(rowsMax).toList());
     }
     return true;
+  }
+
+  /** Returns false outside a transaction. JDBC does not tell of one that a script has begun. */
+  private static boolean setSavepoint(JdbcTemplate jdbc) throws SQLException {
+    try {
+      jdbc.execute("SAVEPOINT " + SAVEPOINT);
+      return true;
+    } catch (SQLException e) {
+      if (NO_TRANSACTION.equals(e.getSQLState())) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   private void add(JdbcTemplate jdbc, ForeignKey key, List<String> rowids) throws SQLException {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrations are atomic, leave no new orphans, and leave foreign keys on. */
@@ -308,12 +309,20 @@ final class FlywayIntegrityIT {
     assertRolledBack(flyway(OFF + "DELETE FROM purchase WHERE customer = 9;" + DELETE), ORPHANS);
   }
 
-  @Test
-  void malformedKeyNeitherBlocksMigrationsNorHidesOtherOrphans() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"always, true", "never, true", "never, false"})
+  void malformedKeyNeitherBlocksMigrationsNorHidesOtherOrphans(
+      String autosave, boolean inTransaction) throws Exception {
+    pool.close();
+    pool = new OneConnectionPool(pool.getJdbcUrl() + "&autosave=" + autosave);
     pool.execute(OFF, "CREATE TABLE letter (name TEXT REFERENCES letter (name))", ON);
-    assertRolledBack(flyway(OFF + DELETE), ORPHANS);
+    String block = OFF + "BEGIN;\n%sCOMMIT;";
+    assertRolledBack(flyway(block.formatted(DELETE)).executeInTransaction(inTransaction), ORPHANS);
 
-    assertThat(flyway(OFF + REBUILD).load().migrate().migrationsExecuted).isEqualTo(1);
+    Flyway rebuild = flyway(block.formatted(REBUILD)).executeInTransaction(inTransaction).load();
+    rebuild.repair();
+
+    assertThat(rebuild.migrate().migrationsExecuted).isEqualTo(1);
   }
 
   /** Writes the scripts as versions 1, 2 and so on. */
