@@ -40,6 +40,9 @@ final class BatchParts {
   private int bytes;
   private long bytesOfAll;
 
+  /** The part of {@link #bytesOfAll} that only repeats a {@link TypedBatch}'s text. */
+  private long bytesRepeated;
+
   private BatchParts(GeneratedKeys keys) {
     int names = keys.columns().stream().mapToInt(name -> 3 * name.length() + 3).sum();
     this.bytesMax = Limits.VERSION_1_FRAME_BYTES_MAX - HEADER_BYTES - names;
@@ -59,9 +62,11 @@ final class BatchParts {
       return cut;
     }
     int entries = 0;
+    String previous = null;
     for (StatementCall call : calls) {
-      cut.add(call, entries);
+      cut.add(call, entries, call.parameterCount() > 0 && call.sql().equals(previous));
       entries += call.parameterRows().size();
+      previous = call.sql();
     }
     cut.endPart();
     return cut;
@@ -73,10 +78,10 @@ final class BatchParts {
 
   /**
    * Returns whether the whole batch fits one message by size, ignoring the limits on statement and
-   * row counts.
+   * row counts. A prepared statement's text counts once, however often its types change.
    */
   boolean wouldFitOneMessage() {
-    return bytesOfAll <= bytesMax;
+    return bytesOfAll - bytesRepeated <= bytesMax;
   }
 
   /**
@@ -123,10 +128,11 @@ final class BatchParts {
     return true;
   }
 
-  private void add(StatementCall call, int entriesBefore) throws SQLException {
+  private void add(StatementCall call, int entriesBefore, boolean repeatsText) throws SQLException {
     measure.reset();
     measure.writeString(call.sql());
     int callBytes = CALL_BYTES + measure.size() + call.types().size();
+    bytesRepeated += repeatsText ? callBytes : 0;
     List<Object[]> rows = call.parameterRows();
     int begin = 0;
     int rowsBytes = 0;

@@ -17,7 +17,8 @@ final class TypedBatch {
    * one call is faster than many.
    */
   private static final Pattern PLAIN_INSERT =
-      Pattern.compile("(?is)\\s*+INSERT\\s[^?]*?\\bVALUES\\s*+\\([?,\\s]*+\\)[^?]*+");
+      Pattern.compile(
+          "(?is)\\s*+INSERT\\s(?![^?]*?\\bSELECT\\b)[^?]*?\\bVALUES\\s*+\\([?,\\s]*+\\)[^?]*+");
 
   /**
    * Consecutive entries whose types agree.

@@ -3,7 +3,9 @@ package dev.lockstep.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.BoundType;
+import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.StatementCall;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,22 @@ final class TypedBatchTest {
 
     assertThat(batch.calls("insert into t (a) values (?) RETURNING a", batch.rows())).hasSize(1);
     assertThat(batch.calls("INSERT INTO t VALUES (? / 2)", batch.rows())).hasSize(2);
+    assertThat(batch.calls("INSERT INTO t SELECT a / 2 FROM (VALUES (?)) v (a)", batch.rows()))
+        .hasSize(2);
+  }
+
+  /** Only a batch that would fit one message is atomic in autocommit mode. */
+  @Test
+  void changingTypesDoNotMakeABatchCountAsLarge() throws SQLException {
+    for (int i = 0; i < 2000; i++) {
+      add(1L, i % 2 == 0 ? BoundType.INTEGER : BoundType.BIGINT);
+    }
+    String sql = "UPDATE t SET a = ? -- " + "x".repeat(10_000);
+
+    BatchParts parts = BatchParts.of(batch.calls(sql, batch.rows()), GeneratedKeys.NONE);
+
+    assertThat(parts.all()).hasSize(2);
+    assertThat(parts.wouldFitOneMessage()).isTrue();
   }
 
   private void add(Object value, BoundType type) {
