@@ -63,7 +63,7 @@ final class CycleClauses extends TreeWalker<RuntimeException> {
     for (int i = 0; i < found.tables.size(); i++) {
       CommonTable table = found.tables.get(i);
       if (table.cycle() != null) {
-        found.refuseSorting(table.cycle().path());
+        found.refuseSorting(table.cycle().path(), catalog);
         found.expand(table, columnsOf(found.tables.subList(0, i + 1), catalog));
       }
     }
@@ -91,10 +91,10 @@ final class CycleClauses extends TreeWalker<RuntimeException> {
   }
 
   /** Texts would sort otherwise than records: {@code (10)} before {@code (9)}. */
-  private void refuseSorting(String path) throws StatementException {
+  private void refuseSorting(String path, Catalog catalog) throws StatementException, SQLException {
     Set<String> names = new TreeSet<>(SqlNames.ORDER);
     names.add(path);
-    List<Expression> keys = new ArrayList<>(sortKeys);
+    boolean sortsByPosition = false;
     for (QueryTree query : queries) {
       List<Output> outputs = query.selects().get(0).outputs();
       for (Output output : outputs) {
@@ -105,17 +105,28 @@ final class CycleClauses extends TreeWalker<RuntimeException> {
       for (Expression key : query.orderBy()) {
         if (key.operand(0).form() == Form.NUMBER
             && NumberTypes.parse(key.operand(0).name()) instanceof Long position
-            && position >= 1
-            && position <= outputs.size()) {
-          keys.add(outputs.get(position.intValue() - 1).expression());
+            && position >= 1) {
+          sortsByPosition |= isAmong(query, position - 1, names, catalog);
         }
       }
     }
-    if (keys.stream().anyMatch(key -> isAmong(key, names))) {
+    if (sortsByPosition || sortKeys.stream().anyMatch(key -> isAmong(key, names))) {
       throw Refusal.unsupported(
           "the path %s of CYCLE cannot be sorted; compute an array of the keys in the query"
               .formatted(path));
     }
+  }
+
+  /** Whether the result with a zero-based index is one of the columns. */
+  private static boolean isAmong(QueryTree query, long index, Set<String> columns, Catalog catalog)
+      throws SQLException {
+    List<Output> outputs = query.selects().get(0).outputs();
+    if (outputs.stream().noneMatch(output -> output.expression().form() == Form.STAR)) {
+      return index < outputs.size() && isAmong(outputs.get((int) index).expression(), columns);
+    }
+    List<String> labels = VisibleColumns.labelsOf(query, catalog);
+    String label = index < labels.size() ? labels.get((int) index) : null;
+    return label != null && columns.contains(label);
   }
 
   private static boolean isAmong(Expression value, Set<String> columns) {
