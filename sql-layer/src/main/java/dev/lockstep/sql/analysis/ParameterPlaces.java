@@ -73,6 +73,9 @@ final class ParameterPlaces {
   private static final Set<String> BEFORE_CONDITIONS =
       setOf("( , SELECT WHERE HAVING ON AND OR NOT WHEN THEN ELSE");
 
+  /** The parenthesis is that of {@code DISTINCT ON (…)}. */
+  private static final Set<String> BEFORE_RESULTS = setOf(", ALL DISTINCT )");
+
   private static final Set<String> AFTER_OPERANDS = setOf(", ; ) ]");
 
   private static final Set<String> BEFORE_ROW_COUNTS = setOf("LIMIT OFFSET FIRST NEXT WAIT");
@@ -279,7 +282,7 @@ final class ParameterPlaces {
     String after = at(last + 1);
     boolean isResult =
         (level.clause.equals("SELECT") || level.clause.equals("RETURNING"))
-            && (before.equals(level.clause) || before.equals(",") || before.equals("DISTINCT"))
+            && (before.equals(level.clause) || BEFORE_RESULTS.contains(before))
             && (last + 1 == tokens.size()
                 || AFTER_OPERANDS.contains(after)
                 || CLAUSES.contains(after));

@@ -48,6 +48,8 @@ final class OpenParametersTest {
             typed("SELECT ?1, (?1), ?1 a, abs(?1) FROM t", "DATE")
                 .replace(" CAST(?1 AS DATE)", "#"))
         .isEqualTo("SELECT # AS \"?column?\", (#) AS \"?column?\", # a, abs(#) FROM t");
+    assertThat(typed("SELECT ALL ?", "DATE")).endsWith("AS \"?column?\"");
+    assertThat(typed("SELECT DISTINCT ON (a) ? FROM t", "DATE")).contains("AS \"?column?\"");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
@@ -9,7 +10,10 @@ import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.Typed;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -153,14 +157,26 @@ public final class Parameters {
     }
     List<Integer> numbers = new ArrayList<>();
     for (Operand operand : operands) {
-      if (operand.is(Form.CAST)
-          && operand.bound().ungrouped().operand(0).is(Form.PARAMETER)
-          && !operand.type().isUntyped()) {
-        numbers.add(Integer.valueOf(operand.bound().ungrouped().operand(0).ungrouped().name()));
+      if (operand.node() != null && !operand.type().isUntyped()) {
+        addCastParameters(operand.bound(), numbers);
       }
     }
     if (!numbers.isEmpty()) {
       checks.add(new ParameterCheck(Rule.CAST_CONVERTS_TEXT, numbers));
+    }
+  }
+
+  /** Follows the columns of subqueries, as in {@code WITH given AS (SELECT CAST(? AS DATE) d)}. */
+  private static void addCastParameters(Bound value, List<Integer> numbers) {
+    Deque<Bound> pending = new ArrayDeque<>(List.of(value));
+    Set<Bound> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    while (!pending.isEmpty()) {
+      Bound node = pending.pop().ungrouped();
+      if (node.is(Form.CAST) && node.operand(0).is(Form.PARAMETER)) {
+        numbers.add(Integer.valueOf(node.operand(0).ungrouped().name()));
+      } else if (node.meaning() instanceof Reference name && seen.add(node)) {
+        pending.addAll(name.column().lineage().values());
+      }
     }
   }
 

@@ -12,6 +12,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
+import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,6 +87,28 @@ final class BoundValuesIT {
     String distinct = "SELECT group_concat(DISTINCT s ORDER BY s) FROM ";
     assertThat(answer(lockstep, distinct + "note", null)).isEqualTo("1.50,2,true,x");
     assertThat(answer(lockstep, distinct + "untyped", null)).isEqualTo("1,1.5,2.0,x");
+  }
+
+  @Test
+  void typedValueInASubqueryDoesNotConvertATextBesideIt() throws SQLException {
+    String sql =
+        "WITH given AS (SELECT ? AS x) SELECT coalesce(x, name), name = x"
+            + " FROM given, (SELECT CAST('pen' AS TEXT) AS name) AS article";
+    try (Connection connection =
+            DriverManager.getConnection(node.jdbcUrl() + OPTIONS + "&dialect=postgresql");
+        PreparedStatement query = connection.prepareStatement(sql)) {
+      // Hibernate binds a NULL of unknown type in this way.
+      query.setNull(1, Types.VARBINARY);
+      try (ResultSet row = query.executeQuery()) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getString(1)).isEqualTo("pen");
+      }
+      query.setObject(1, LocalDate.of(2026, 1, 31));
+      try (ResultSet row = query.executeQuery()) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getObject(2)).isEqualTo(false);
+      }
+    }
   }
 
   @Test
