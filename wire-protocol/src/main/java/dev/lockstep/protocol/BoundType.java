@@ -35,7 +35,10 @@ public enum BoundType {
   DATE_ARRAY("DATE[]"),
   TIME_ARRAY("TIME[]"),
   TIMESTAMP_ARRAY("TIMESTAMP[]"),
-  TIMESTAMPTZ_ARRAY("TIMESTAMPTZ[]");
+  TIMESTAMPTZ_ARRAY("TIMESTAMPTZ[]"),
+  TEXT_ARRAY("TEXT[]"),
+  BYTEA_ARRAY("BYTEA[]"),
+  JSONB_ARRAY("JSONB[]");
 
   /** The first version of the protocol that carries types. Older nodes get only the values. */
   public static final int VERSION = 6;

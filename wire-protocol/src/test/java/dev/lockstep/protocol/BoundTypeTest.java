@@ -53,7 +53,8 @@ final class BoundTypeTest {
             "[NONE, BOOLEAN, SMALLINT, INTEGER, BIGINT, NUMERIC, DOUBLE, BYTEA, UUID, DATE, TIME,"
                 + " TIMESTAMP, TIMESTAMPTZ, INTERVAL, BOOLEAN_ARRAY, SMALLINT_ARRAY, INTEGER_ARRAY,"
                 + " BIGINT_ARRAY, NUMERIC_ARRAY, DOUBLE_ARRAY, UUID_ARRAY, DATE_ARRAY, TIME_ARRAY,"
-                + " TIMESTAMP_ARRAY, TIMESTAMPTZ_ARRAY");
+                + " TIMESTAMP_ARRAY, TIMESTAMPTZ_ARRAY, TEXT_ARRAY, BYTEA_ARRAY,"
+                + " JSONB_ARRAY");
   }
 
   private static String hex(StatementCall call, int version) {

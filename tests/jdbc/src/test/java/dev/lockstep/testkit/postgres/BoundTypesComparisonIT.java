@@ -114,6 +114,7 @@ final class BoundTypesComparisonIT {
         Timestamp.valueOf("2026-10-24 22:00:00"),
         java.sql.Date.valueOf("2026-03-29"),
         new long[] {10, 9},
+        new String[] {"10", "9"},
         null);
   }
 
