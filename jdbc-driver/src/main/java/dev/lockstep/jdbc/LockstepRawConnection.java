@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
@@ -39,7 +40,9 @@ final class LockstepRawConnection implements RawConnection {
     statement.setLargeMaxRows(rowsMax);
     Execution execution =
         statement.executeNow(
-            List.of(new StatementCall(statement.prepared(sql), List.<Object[]>of(copyOf(values)))),
+            List.of(
+                new StatementCall(
+                    statement.prepared(sql), List.<Object[]>of(copyOf(values)), typesOf(values))),
             Expectation.ANY,
             generatedKeys ? GeneratedKeys.KEY : GeneratedKeys.NONE);
     RawResult last = new RawResult(connection, StatementResult.ofCounts(0), null, "");
@@ -54,6 +57,16 @@ final class LockstepRawConnection implements RawConnection {
               execution.warning());
     }
     return last;
+  }
+
+  /** Returns the types that a prepared statement would send with the same values. */
+  private List<BoundType> typesOf(Object[] values) {
+    if (!connection.moments().hasSessionZone()) {
+      return List.of();
+    }
+    return Arrays.stream(values)
+        .map(each -> each == null ? BoundType.NONE : BoundTypes.of(each.getClass(), each))
+        .toList();
   }
 
   /** Copies blobs too, because the driver sends the values again after a failover. */

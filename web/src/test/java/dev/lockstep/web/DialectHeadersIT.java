@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,27 @@ final class DialectHeadersIT {
                  {"type": "blob", "base64": "AP8"},
                  {"type": "integer", "value": "1", "text": "1"}]
                 """));
+  }
+
+  @Test
+  void argumentsKeepTheirTypes() {
+    Map<String, Object> statement =
+        Map.of(
+            "sql",
+            "SELECT to_jsonb(ARRAY[?, ?]), jsonb_build_object('a', ?), coalesce(?, paid) FROM sale",
+            "args",
+            List.of(
+                Map.of("type", "integer", "value", "10"),
+                Map.of("type", "integer", "value", "9"),
+                Map.of("type", "float", "value", 2.5),
+                Map.of("type", "null")));
+
+    try (ClientStream stream = berlin.stream()) {
+      JsonNode answer = stream.send(Map.of("type", "execute", "stmt", statement));
+
+      assertThat(answer.at("/response/result/rows/0").findValuesAsText("value"))
+          .containsExactly("[10, 9]", "{\"a\": 2.5}", "1");
+    }
   }
 
   @Test
