@@ -38,6 +38,9 @@ spec:
   replicas: 3
   # Start all pods together, because the first node cannot become ready without the others.
   podManagementPolicy: Parallel
+  # With that policy, Kubernetes' own rolling update would stop a pod while another is down, and ignore the disruption
+  # budget. So a change restarts nothing. CONTAINERS.md shows how to restart the pods one by one.
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app: lockstep}
   template:
@@ -107,7 +110,7 @@ spec:
             httpGet: {path: /health/live, port: health}
             periodSeconds: 2
             failureThreshold: 150
-          # A rolling update stops the next pod only when all copies of databases on this one have caught up.
+          # The disruption budget lets the next pod go only when all copies of databases on this one have caught up.
           readinessProbe:
             httpGet: {path: /health/caught-up, port: health}
             periodSeconds: 5

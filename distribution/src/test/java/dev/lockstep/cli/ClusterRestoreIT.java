@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.protocol.History;
 import dev.lockstep.server.backup.ArchiveOptions;
 import dev.lockstep.server.backup.BackupManifest;
+import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -209,6 +211,70 @@ final class ClusterRestoreIT {
     assertThat(valuesIn("shop", "reused", "later")).containsExactly("shop", "second", "later");
     assertThat(sql("shop", "\\l")).doesNotContain("dropped");
     assertThat(history().replaces(original)).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void archiveBeginsAnewAfterAllDisksWereSetBack() throws Exception {
+    found(3);
+    fill("shop", "billing");
+    List<String> ids = List.copyOf(cluster.running());
+    restartAll(ids, id -> copy(dataOf(id), directory.resolve("snapshot-" + id)));
+    for (String database : List.of("shop", "billing")) {
+      sql(database, "UPDATE t SET v = 'given up'; ".repeat(30));
+      awaitArchive(database);
+    }
+    restartAll(
+        ids,
+        id -> {
+          StateCopy.remove(dataOf(id));
+          copy(directory.resolve("snapshot-" + id), dataOf(id));
+        });
+
+    for (String database : List.of("shop", "billing")) {
+      sql(database, "UPDATE t SET v = 'new'");
+    }
+    String moment = Instant.now().toString();
+    eventually(() -> assertThat(run(1, "status", node)).contains("has begun a new archive"));
+    String[] verify = {"restore", "--all", "--archive", archive(), "--verify", "--to-time"};
+    eventually(() -> assertThat(run(0, with(verify, moment))).contains("billing can be restored"));
+    assertThat(run(1, with(verify, "2999-01-01T00:00:00Z"))).contains("the archive reaches only");
+    Stream.of("shop", "billing").forEach(this::awaitArchive);
+    String[] restore = {"restore", "--archive", archive(), "--database", "billing", "--into"};
+    run(0, with(restore, node + "/latest"));
+    run(0, with(restore, node + "/old", "--history", "abandoned-1"));
+    assertThat(valuesIn("latest", "old")).containsExactly("new", "given up");
+
+    restartAll(ids, id -> {});
+    eventually(() -> run(0, "status", node));
+  }
+
+  private interface DiskChange {
+    void on(String node) throws IOException;
+  }
+
+  private void restartAll(List<String> ids, DiskChange change) throws Exception {
+    for (String id : ids) {
+      cluster.stop(id);
+      change.on(id);
+    }
+    for (String id : ids) {
+      cluster.start(id);
+    }
+    cluster.awaitLeader(PATIENCE);
+    node = cluster.jdbcUrl("n1").replaceAll(".*//|/.*", "");
+  }
+
+  private Path dataOf(String id) {
+    return cluster.databaseDirectory(id).getParent();
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
   }
 
   /** Replaces the cluster by a new one, which writes to the same archive. */

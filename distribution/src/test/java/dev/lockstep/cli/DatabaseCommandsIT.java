@@ -202,7 +202,20 @@ final class DatabaseCommandsIT {
     assertThat(List.of("earlier", "latest"))
         .extracting(DatabaseCommandsIT::valueIn)
         .containsExactly("old", "new");
-    assertThat(run(0, "restore", "--archive", archive, "--verify", "--database", "reused").out())
+    assertThat(run(1, "restore", "--archive", archive, "--verify", "--database", "reused").err())
+        .contains("several histories");
+    assertThat(
+            run(
+                    0,
+                    "restore",
+                    "--archive",
+                    archive,
+                    "--verify",
+                    "--database",
+                    "reused",
+                    "--history",
+                    newer)
+                .out())
         .contains("database reused")
         .doesNotContain("billing");
     assertThat(

@@ -33,6 +33,14 @@ final class DeployedFilesIT {
         .doesNotContain("LOCKSTEP_BOOTSTRAP");
   }
 
+  /** With parallel pods, a rolling update stops one pod while another is down. */
+  @Test
+  void changeOfTheManifestStopsNoPod() {
+    assertThat(ToolProgram.ROOT.resolve("distribution/src/main/deploy/kubernetes/lockstep.yaml"))
+        .content()
+        .contains("\n  updateStrategy: {type: OnDelete}\n");
+  }
+
   /** Its certificate may be renewed a minute later, or the clock be set. */
   @Test
   void systemdLeavesNodesAloneOnlyWhereSettingsAreWrong() throws Exception {

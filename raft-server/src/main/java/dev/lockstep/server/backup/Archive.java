@@ -8,9 +8,7 @@ import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.ForwardingStateMachine;
 import dev.lockstep.server.log.StateMachine;
-import dev.lockstep.server.store.DirectoryStore;
 import dev.lockstep.server.store.ObjectStore;
-import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -18,7 +16,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A node's continuous archive, which consists of base backups and of every applied log entry with
@@ -29,39 +26,14 @@ import java.util.stream.Stream;
 public final class Archive implements AutoCloseable {
   private static final long SNAPSHOT_WAITS_MILLIS = 10_000;
 
-  private final String place;
+  private final ArchiveSupervisor supervisor;
   private final EntryArchive entries;
-
-  /** Uploads segments to an object store; null if the archive is a local directory. */
-  private final SegmentUpload upload;
-
-  private final BaseBackups bases;
   private final Replica replica;
 
-  private Archive(Replica replica, ArchiveOptions options, BaseBackups.Origin origin)
-      throws IOException {
-    Path directory = options.directory();
-    StoreLocation location = options.store();
-    boolean stored = location != null;
-    this.place = (stored ? location : directory).toString();
+  private Archive(Replica replica, ArchiveSupervisor supervisor) {
     this.replica = replica;
-    // Each background thread owns and closes its own store client.
-    this.upload =
-        stored ? new SegmentUpload(directory, ObjectStore.open(location), origin.database()) : null;
-    this.bases =
-        new BaseBackups(
-            directory,
-            stored ? ObjectStore.open(location) : new DirectoryStore(directory),
-            origin,
-            replica,
-            options);
-    this.entries =
-        new EntryArchive(
-            directory,
-            stored ? EntryArchive.Kind.SPOOL : EntryArchive.Kind.ARCHIVE,
-            origin.cluster(),
-            origin.database(),
-            bases::require);
+    this.supervisor = supervisor;
+    this.entries = supervisor.entries();
   }
 
   /**
@@ -80,17 +52,32 @@ public final class Archive implements AutoCloseable {
       String sqliteVersion,
       String lockstepVersion)
       throws IOException {
-    Archive archive =
-        new Archive(
-            replica,
-            options,
-            new BaseBackups.Origin(cluster, database, node, sqliteVersion, lockstepVersion));
-    archive.entries.start();
-    archive.bases.start();
-    if (archive.upload != null) {
-      archive.upload.start();
-    }
-    return archive;
+    return open(
+        replica,
+        options,
+        ObjectStore::open,
+        new BaseBackups.Origin(cluster, database, node, sqliteVersion, lockstepVersion));
+  }
+
+  static Archive open(
+      Replica replica, ArchiveOptions options, Destination.Stores stores, BaseBackups.Origin origin)
+      throws IOException {
+    ArchiveSupervisor supervisor = new ArchiveSupervisor(options, stores, origin, replica);
+    supervisor.start();
+    return new Archive(replica, supervisor);
+  }
+
+  /** Gives the log, without which an existing archive is not continued. */
+  public void logOpened(CommittedLog log) {
+    supervisor.logOpened(log);
+  }
+
+  /**
+   * Lets the archive reach the present moment when it closes. Call while the log still runs. Blocks
+   * for up to a second.
+   */
+  public void prepareClose() {
+    supervisor.confirmLastHeartbeat();
   }
 
   /**
@@ -103,33 +90,13 @@ public final class Archive implements AutoCloseable {
 
   /** Adds the archive's location, progress and last error to a node's status. */
   public void describe(Map<String, String> values) {
-    BackupManifest newest = bases.newest();
-    long written = entries.archived();
-    long lagMillis = entries.lagMillis(newest == null ? 0 : newest.state().index());
-    values.put("archive.directory", place);
-    values.put("archive.index", String.valueOf(upload == null ? written : upload.uploaded()));
-    values.put(
-        "archive.lagMillis",
-        String.valueOf(
-            upload == null ? lagMillis : Math.max(lagMillis, upload.lagMillis(written))));
-    values.put("archive.base.index", newest == null ? "" : "" + newest.state().index());
-    values.put("archive.base.time", newest == null ? "" : newest.time().toString());
-    values.put(
-        "archive.failure",
-        Stream.of(upload == null ? "" : upload.failure(), entries.failure(), bases.failure())
-            .filter(failure -> !failure.isEmpty())
-            .findFirst()
-            .orElse(""));
+    supervisor.describe(values);
   }
 
   /** Flushes the queued entries, and stops the background threads. */
   @Override
   public void close() throws InterruptedException {
-    bases.close();
-    entries.close();
-    if (upload != null) {
-      upload.close();
-    }
+    supervisor.close();
   }
 
   /** Wraps the replica to archive the entries that it applies. */
@@ -165,6 +132,7 @@ public final class Archive implements AutoCloseable {
                 archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE);
                 CommittedEntry entry = batch.next();
                 applying.add(entry);
+                supervisor.delivered(entry.index());
                 return entry;
               }
             });
@@ -172,6 +140,7 @@ public final class Archive implements AutoCloseable {
         // An entry that is left unapplied may still be voided. The log delivers it again.
         archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE);
         applying.clear();
+        supervisor.wake();
       }
     }
 
@@ -217,6 +186,7 @@ public final class Archive implements AutoCloseable {
     public SnapshotWriter beginSnapshot() {
       SnapshotWriter writer = replica.beginSnapshot();
       long index = entries.given();
+      supervisor.snapshotHas(replica.appliedIndex());
       return new SnapshotWriter() {
         @Override
         public void write(Path target) throws Exception {
@@ -234,7 +204,10 @@ public final class Archive implements AutoCloseable {
     @Override
     public void loadSnapshot(Path snapshot, long index, long term)
         throws IOException, SQLException {
-      entries.skipTo(ReplicaSnapshots.lastCommandOf(snapshot));
+      long lastCommand = ReplicaSnapshots.lastCommandOf(snapshot);
+      entries.skipTo(lastCommand);
+      supervisor.delivered(lastCommand);
+      supervisor.snapshotHas(index);
       replica.loadSnapshot(snapshot, index, term);
     }
 

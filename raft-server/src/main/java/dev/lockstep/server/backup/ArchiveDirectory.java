@@ -5,6 +5,7 @@ import dev.lockstep.server.command.Command;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -38,6 +40,19 @@ final class ArchiveDirectory {
 
   static String baseName(long index) {
     return String.format(Locale.ROOT, "base-%019d.db", index);
+  }
+
+  /**
+   * Returns what tells a file or directory from another one at the same path, as after a mount.
+   * Returns nothing if the path does not exist.
+   */
+  static Optional<Object> identityOf(Path path) throws IOException {
+    try {
+      Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+      return Optional.of(key == null ? path : key);
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
   }
 
   static boolean isBase(String name) {

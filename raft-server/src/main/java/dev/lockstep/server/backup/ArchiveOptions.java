@@ -71,4 +71,16 @@ public record ArchiveOptions(Path directory, StoreLocation store, long everyMill
         ? new ArchiveOptions(directory.resolve(name), null, everyMillis, keep)
         : new ArchiveOptions(spool, store.resolve(name), everyMillis, keep);
   }
+
+  /**
+   * Returns the options for a node's first, second or later directory, given those of its first.
+   */
+  ArchiveOptions numbered(int number) {
+    String suffix = number == 1 ? "" : "." + number;
+    return store == null
+        ? new ArchiveOptions(
+            directory.resolveSibling(directory.getFileName() + suffix), null, everyMillis, keep)
+        : new ArchiveOptions(
+            directory, store.parent().resolve(store.name() + suffix), everyMillis, keep);
+  }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,13 +23,16 @@ final class ArchiveSegmentWriter implements AutoCloseable {
 
   private final Path file;
   private final FileChannel channel;
+  private final Optional<Object> identity;
 
   /** The length of the valid part of the file. */
   private long bytes;
 
   private int count;
 
-  private ArchiveSegmentWriter(Path file, FileChannel channel, long bytes, int count) {
+  private ArchiveSegmentWriter(Path file, FileChannel channel, long bytes, int count)
+      throws IOException {
+    this.identity = ArchiveDirectory.identityOf(file);
     this.file = file;
     this.channel = channel;
     this.bytes = bytes;
@@ -115,10 +119,8 @@ final class ArchiveSegmentWriter implements AutoCloseable {
       Files.delete(file);
       return lastIndex;
     }
-    try (ArchiveSegmentWriter writer =
-        new ArchiveSegmentWriter(
-            file, FileChannel.open(file, StandardOpenOption.WRITE), position, count)) {
-      writer.finish();
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      new ArchiveSegmentWriter(file, channel, position, count).finish();
     }
     return lastIndex;
   }
@@ -135,9 +137,9 @@ final class ArchiveSegmentWriter implements AutoCloseable {
 
   /** Writes entries and forces them to the disk: all of them, or none. */
   void append(List<ArchiveSegment.Entry> entries) throws IOException {
-    if (!Files.exists(file)) {
-      // Fail explicitly: writes through the open channel would succeed on a deleted file, and the
-      // entries would be lost.
+    if (!ArchiveDirectory.identityOf(file).equals(identity)) {
+      // Fail explicitly: writes through the open channel would succeed on a deleted or hidden
+      // file, and the entries would be lost.
       throw new IOException(file + " was removed while it was written");
     }
     ByteBuffer buffer =

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
@@ -42,6 +43,7 @@ public final class ArchiveSurvey {
     StringJoiner lines = new StringJoiner(System.lineSeparator());
     for (Path directory : directories) {
       List<BackupFile> bases = ArchiveDirectory.bases(directory);
+      Optional<ArchiveMark> heartbeat = ArchiveMark.read(directory, ArchiveMark.HEARTBEAT);
       boolean named = !databases.furtherNames().isEmpty() && !bases.isEmpty();
       lines.add(
           directory + (named ? ", database " + bases.get(0).manifest().database() : "") + ":");
@@ -56,6 +58,11 @@ public final class ArchiveSurvey {
             i + 1 < bases.size() ? bases.get(i + 1).manifest().state().index() : Long.MAX_VALUE;
         lines.add("  " + base.file().getFileName() + ": " + reach(directory, fetcher, state, next));
       }
+      heartbeat.ifPresent(
+          mark ->
+              lines.add("  heartbeat: complete up to " + mark.time() + ", index " + mark.index()));
+      ArchiveMark.read(directory, ArchiveMark.ABANDONED)
+          .ifPresent(mark -> lines.add("  abandoned at " + mark.time() + ": the log was set back"));
     }
     List<ArchivedHistory> histories =
         database.isEmpty()

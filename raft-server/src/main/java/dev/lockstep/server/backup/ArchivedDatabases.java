@@ -88,6 +88,20 @@ public final class ArchivedDatabases {
     return named("", choice, target);
   }
 
+  /** Like {@link #named} for each database. Two that had the same name count as two. */
+  public List<ArchivedHistory> each(HistoryChoice choice, PointInTime.Target target)
+      throws IOException {
+    List<ArchivedHistory> chosen = new ArrayList<>();
+    for (String id : ids()) {
+      chosen.add(choice.among(withId(id), target, fetcher));
+    }
+    return chosen;
+  }
+
+  private List<String> ids() {
+    return nodes.stream().map(node -> databaseIdOf(node.directory())).distinct().sorted().toList();
+  }
+
   /** Returns the histories of the database with this id, which is empty for the first database. */
   List<ArchivedHistory> withId(String databaseId) {
     return ArchivedHistory.of(
@@ -96,12 +110,7 @@ public final class ArchivedDatabases {
 
   /** Returns all histories of all databases. */
   List<ArchivedHistory> histories() {
-    return nodes.stream()
-        .map(node -> databaseIdOf(node.directory()))
-        .distinct()
-        .sorted()
-        .flatMap(id -> withId(id).stream())
-        .toList();
+    return ids().stream().flatMap(id -> withId(id).stream()).toList();
   }
 
   /** Returns the archives of a database, including those of earlier databases with its name. */

@@ -38,7 +38,7 @@ public final class ArchivedHistories {
     List<ArchivedHistory> all = new ArchivedDatabases(directory, fetcher).withId("");
     List<String> lines = new ArrayList<>();
     for (ArchivedHistory history : all) {
-      if (!history.id().equals(ownId)
+      if (!history.sharedId().equals(ownId)
           && all.stream().noneMatch(other -> other.replaces(history, Instant.MAX))) {
         lines.add(history.describe(fetcher));
       }

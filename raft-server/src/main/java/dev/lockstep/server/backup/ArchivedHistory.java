@@ -18,8 +18,21 @@ public final class ArchivedHistory {
   /** The node that began to archive first comes first. */
   private final List<NodeArchive> nodes = new ArrayList<>();
 
+  /** The {@linkplain Forks branches} with the same id that this one has taken the place of. */
+  private final List<ArchivedHistory> earlierBranches;
+
+  private final Optional<Instant> since;
+  private final Optional<Instant> abandoned;
+
   private ArchivedHistory(NodeArchive first) {
-    nodes.add(first);
+    this(new Forks.Branch(List.of(first), Optional.empty(), Optional.empty()), List.of());
+  }
+
+  private ArchivedHistory(Forks.Branch branch, List<ArchivedHistory> earlierBranches) {
+    this.nodes.addAll(branch.nodes());
+    this.earlierBranches = List.copyOf(earlierBranches);
+    this.since = branch.since();
+    this.abandoned = branch.abandoned();
   }
 
   /** Groups the nodes' archives by history, the oldest history first. */
@@ -40,7 +53,15 @@ public final class ArchivedHistory {
         histories.add(own);
       }
     }
-    return histories;
+    return histories.stream().flatMap(history -> history.branches().stream()).toList();
+  }
+
+  private List<ArchivedHistory> branches() {
+    List<ArchivedHistory> branches = new ArrayList<>();
+    for (Forks.Branch branch : Forks.divide(nodes)) {
+      branches.add(new ArchivedHistory(branch, branches));
+    }
+    return branches;
   }
 
   /** Versions up to 0.3.0 recorded no id. Only the entries that their archives share can tell. */
@@ -70,8 +91,22 @@ public final class ArchivedHistory {
     return nodes.stream().map(NodeArchive::id).filter(id -> !id.isEmpty()).findAny().orElse("");
   }
 
-  /** Returns the history's id. If none is recorded, its first directory's name stands for it. */
+  /** Returns the id by which an operator names the history. */
   public String id() {
+    return (abandoned.isEmpty() ? "" : "abandoned-" + (earlierBranches.size() + 1) + "-")
+        + sharedId();
+  }
+
+  /** Whether the log was known at that time to have been set back, and to lack these writes. */
+  boolean wasAbandonedAt(Instant time) {
+    return abandoned.filter(found -> !found.isAfter(time)).isPresent();
+  }
+
+  /**
+   * Returns the id that all branches of the history have. If none is recorded, the first
+   * directory's name stands for it.
+   */
+  String sharedId() {
     return recordedId().isEmpty()
         ? nodes.get(0).directory().getFileName().toString()
         : recordedId();
@@ -103,6 +138,9 @@ public final class ArchivedHistory {
   }
 
   boolean existedAt(Instant time) {
+    if (since.isPresent()) {
+      return !since.get().isAfter(time);
+    }
     return !begin().isAfter(time)
         || recordsUntil(Instant.MAX)
             .map(History::beganMillis)
@@ -117,6 +155,8 @@ public final class ArchivedHistory {
   boolean replaces(ArchivedHistory other, Instant time) {
     if (this == other) {
       return false;
+    } else if (earlierBranches.contains(other)) {
+      return existedAt(time);
     }
     // A node's directory passes to another history only by a recovery.
     return (sharesDirectoryWith(other) && begin().isAfter(other.begin()))

@@ -4,6 +4,7 @@ import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** A backup or archive to read from: a local path, or a local mirror of an object store. */
@@ -63,21 +64,24 @@ public final class BackupSource implements FileFetcher, AutoCloseable {
   }
 
   static BackupSource ofArchive(StoreLocation location, Path room) throws IOException {
-    return outlined(location, room, ArchiveDirectory::isArchived);
+    // The marks come first. A heartbeat then names no entry that the listing lacks.
+    return outlined(location, room, List.of(ArchiveMark::isMark, ArchiveDirectory::isArchived));
   }
 
   /** Opens a {@link BackupSet}, like {@link #ofArchive(String, Path)}. */
   public static BackupSource ofSet(String place, Path room) throws IOException {
     return StoreLocation.isUrl(place)
-        ? outlined(StoreLocation.parse(place), room, BackupSet::isOfSet)
+        ? outlined(StoreLocation.parse(place), room, List.of(BackupSet::isOfSet))
         : new BackupSource(Path.of(place), null, null);
   }
 
-  private static BackupSource outlined(StoreLocation location, Path room, Predicate<String> wanted)
-      throws IOException {
+  private static BackupSource outlined(
+      StoreLocation location, Path room, List<Predicate<String>> kinds) throws IOException {
     StoreMirror mirror = StoreMirror.open(location, room);
     try {
-      mirror.outline(wanted, name -> name.endsWith(".manifest"));
+      for (Predicate<String> wanted : kinds) {
+        mirror.outline(wanted, name -> name.endsWith(".manifest") || ArchiveMark.isMark(name));
+      }
       return new BackupSource(mirror.directory(), mirror, null);
     } catch (IOException | RuntimeException e) {
       mirror.close();

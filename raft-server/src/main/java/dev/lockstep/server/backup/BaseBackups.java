@@ -74,6 +74,7 @@ final class BaseBackups implements AutoCloseable {
   private long indexMin;
   private BackupManifest newest;
   private String failure = "";
+  private boolean permitted;
   private boolean closed;
   private int pollsWithoutHistory;
 
@@ -101,7 +102,19 @@ final class BaseBackups implements AutoCloseable {
   }
 
   void start() {
+    permit();
+    startWithoutPermit();
+  }
+
+  /** Starts the thread, which only notes the backups that are owed until {@link #permit}. */
+  void startWithoutPermit() {
     thread.start();
+  }
+
+  /** Allows base backups, because the destination is known to belong to this node's log. */
+  synchronized void permit() {
+    permitted = true;
+    notifyAll();
   }
 
   /**
@@ -210,7 +223,8 @@ final class BaseBackups implements AutoCloseable {
   }
 
   private synchronized boolean isDue() {
-    return replica.isTrusted()
+    return permitted
+        && replica.isTrusted()
         && replica.appliedIndex() >= Math.max(1, indexMin)
         && !(newest == null && awaitsHistory())
         && (newest == null

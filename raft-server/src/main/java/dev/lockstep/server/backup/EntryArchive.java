@@ -42,12 +42,14 @@ final class EntryArchive implements AutoCloseable {
    */
   static final long DISK_RESERVE_BYTES = 128L << 20;
 
-  private final Path directory;
   private final Kind kind;
   private final String cluster;
   private final String database;
   private final LongConsumer gap;
-  private final Thread thread;
+
+  // These two change only while no thread runs.
+  private volatile Path directory;
+  private volatile Thread thread;
 
   // The entries waiting to be written. This field and the following fields are guarded by {@code
   // this}.
@@ -74,6 +76,11 @@ final class EntryArchive implements AutoCloseable {
    */
   private long wanted;
 
+  /** The highest index that the directory had at first or was given since; -1 before that. */
+  private long known = -1;
+
+  private boolean mustLeaveDirectory;
+  private boolean hasLeftDirectory;
   private String failure = "";
 
   /** Whether the log is closing, which ends all waits for the archive. */
@@ -117,18 +124,47 @@ final class EntryArchive implements AutoCloseable {
     this.cluster = cluster;
     this.database = database;
     this.gap = gap;
-    this.thread = DaemonThreads.create("lockstep-archive-" + database, this::run);
   }
 
   /** Starts the thread, and waits a limited time for it to find the last archived index. */
   void start() {
+    startIn(directory);
+  }
+
+  /** Like {@link #start}, in another directory. Call again only after {@link #hasLeftDirectory}. */
+  synchronized void startIn(Path chosen) {
+    if (closed) {
+      return;
+    }
+    directory = chosen;
+    known = -1;
+    mustLeaveDirectory = false;
+    hasLeftDirectory = false;
+    thread = DaemonThreads.create("lockstep-archive-" + database, this::run);
     thread.start();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(OPEN_MILLIS_MAX);
-    synchronized (this) {
-      while (archived < 0 && failure.isEmpty() && await(end)) {
-        // The call of await() in the loop condition does the waiting.
-      }
+    while (known < 0 && failure.isEmpty() && await(end)) {
+      // The call of await() in the loop condition does the waiting.
     }
+  }
+
+  /** Sets the last archived index before the thread starts. Entries up to it are not queued. */
+  synchronized void expect(long last) {
+    archived = last;
+  }
+
+  /** Asks the thread to end, because the directory has been replaced. */
+  synchronized void leaveDirectory() {
+    mustLeaveDirectory = true;
+    notifyAll();
+  }
+
+  /**
+   * Whether the thread has ended because the directory was replaced by one that it must not simply
+   * continue, as when a volume is mounted late. Entries are still queued.
+   */
+  synchronized boolean hasLeftDirectory() {
+    return hasLeftDirectory;
   }
 
   /**
@@ -263,6 +299,9 @@ final class EntryArchive implements AutoCloseable {
           if (last < 0) {
             last = recover();
           }
+          if (last < 0) {
+            break;
+          }
           List<ArchiveSegment.Entry> entries = next();
           if (entries.isEmpty()) {
             break;
@@ -318,7 +357,7 @@ final class EntryArchive implements AutoCloseable {
 
   /**
    * Repairs the last segment file if a crash left it unfinished, and returns the last archived
-   * index.
+   * index. Returns -1 if the thread must {@linkplain #hasLeftDirectory leave the directory}.
    */
   private long recover() throws IOException {
     PrivateFiles.createDirectories(directory);
@@ -332,7 +371,13 @@ final class EntryArchive implements AutoCloseable {
       // The file had no entries and was deleted, so get the last index from the previous file.
       last = 0;
     }
+    boolean abandoned = Files.exists(directory.resolve(ArchiveMark.ABANDONED));
     synchronized (this) {
+      if (kind == Kind.ARCHIVE && known >= 0 && (last > known || abandoned || mustLeaveDirectory)) {
+        hasLeftDirectory = true;
+        return -1;
+      }
+      known = Math.max(known, last);
       archived = last;
       missed = 0;
       while (!queue.isEmpty() && queue.peek().entry().index() <= last) {
@@ -352,6 +397,9 @@ final class EntryArchive implements AutoCloseable {
     synchronized (this) {
       try {
         while (!closed && (queue.isEmpty() || (!isHurried() && waitedMillis() < GATHER_MILLIS))) {
+          if (mustLeaveDirectory) {
+            throw new IOException(directory + " was removed or replaced");
+          }
           if (queue.isEmpty() && given > archived) {
             miss(archived, given);
           }
@@ -368,6 +416,7 @@ final class EntryArchive implements AutoCloseable {
           break;
         }
         entries.add(queued.entry());
+        known = Math.max(known, queued.entry().index());
       }
     }
     if (!entries.isEmpty()) {
@@ -450,6 +499,8 @@ final class EntryArchive implements AutoCloseable {
       closed = true;
       notifyAll();
     }
-    thread.join(OPEN_MILLIS_MAX);
+    if (thread != null) {
+      thread.join(OPEN_MILLIS_MAX);
+    }
   }
 }

@@ -42,6 +42,12 @@ public record HistoryChoice(List<String> named, String destination) {
                       .noneMatch(
                           other ->
                               other.canReach(target) && other.replaces(history, target.time())));
+      if (left.size() == 1 && left.get(0).wasAbandonedAt(target.time())) {
+        throw new BackupException(
+            "the database was set back, and has lost writes that this archive still has:"
+                + list(histories, fetcher)
+                + "if you want them, choose their history with --history ID");
+      }
     }
     if (left.size() > 1) {
       boolean tooEarly = left.stream().noneMatch(history -> history.existedAt(target.time()));
@@ -64,7 +70,7 @@ public record HistoryChoice(List<String> named, String destination) {
       return histories;
     }
     List<ArchivedHistory> others =
-        histories.stream().filter(history -> !history.id().equals(destination)).toList();
+        histories.stream().filter(history -> !history.sharedId().equals(destination)).toList();
     if (others.isEmpty()) {
       throw new BackupException(
           "the archive has only the history of the running database "

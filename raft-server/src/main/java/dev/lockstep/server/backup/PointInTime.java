@@ -4,12 +4,15 @@ import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.SetClock;
 import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +53,12 @@ public final class PointInTime {
   /** The last entry of each node's directory that belongs to the history. Set by {@link #bases}. */
   private final Map<Path, Long> historyEnds = new HashMap<>();
 
+  /** The heartbeats of the history's nodes. Set by {@link #bases}. */
+  private final List<ArchiveMark> heartbeats = new ArrayList<>();
+
+  /** The highest log index of a node that writes heartbeats; -1 if none does. */
+  private long farthestWithHeartbeats = -1;
+
   private boolean existed;
 
   /**
@@ -86,6 +95,9 @@ public final class PointInTime {
   /** Receives progress reports. */
   public interface Progress {
     void applied(AppliedState state);
+
+    /** Receives what the operator should know about how far the archive goes. */
+    default void notice(String text) {}
   }
 
   /** Creates a restore that uses {@link Verification#STRICT}. */
@@ -131,6 +143,10 @@ public final class PointInTime {
           node.bases().stream().filter(target::includes).reduce((older, newer) -> newer);
       long end = node.end(fetcher).index();
       farthest = Math.max(farthest, end);
+      if (node.heartbeat().isPresent()) {
+        heartbeats.add(node.heartbeat().get());
+        farthestWithHeartbeats = Math.max(farthestWithHeartbeats, end);
+      }
       if (base.isPresent()) {
         ends.put(base.get(), end);
         historyEnds.put(node.directory(), node.indexMax());
@@ -183,10 +199,42 @@ public final class PointInTime {
    *     disk fails
    */
   public AppliedState run(List<BackupFile> bases, Path file) throws IOException {
+    return firstSuccess(bases, base -> run(base, file));
+  }
+
+  /**
+   * Fails where {@link #run} would, except that it runs no entry, and so sees no result.
+   *
+   * @return the position that the restored database would have
+   */
+  public AppliedState check(List<BackupFile> bases) throws IOException {
+    return firstSuccess(bases, this::check);
+  }
+
+  private AppliedState check(BackupFile newest) throws IOException {
+    BackupFile base = whole(newest);
+    try {
+      AppliedState state;
+      try (Connection connection = Connections.unchanging(base.file())) {
+        state = StateConnection.readApplied(connection);
+      }
+      fetcher.release(base.file());
+      return replayFrom(base, new Replay.Dry(state));
+    } catch (SQLException e) {
+      throw new BackupException(base.file() + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  private interface Attempt {
+    AppliedState from(BackupFile base) throws IOException;
+  }
+
+  private static AppliedState firstSuccess(List<BackupFile> bases, Attempt attempt)
+      throws IOException {
     IOException failure = null;
     for (BackupFile base : bases) {
       try {
-        return run(base, file);
+        return attempt.from(base);
       } catch (BackupException | MissingEntriesException e) {
         if (!base.equals(bases.get(bases.size() - 1))) {
           LOG.warn("passed over: {}", e.getMessage());
@@ -239,19 +287,7 @@ public final class PointInTime {
       Path result;
       try (Replica replica =
           Replica.open(new StateOptions(states, manifest.cluster(), manifest.database()))) {
-        if (!replica.applied().equals(manifest.state())) {
-          throw new BackupException(
-              base.file()
-                  + " holds "
-                  + replica.applied()
-                  + ", its manifest says "
-                  + manifest.state());
-        }
-        ReplayCheck check = new ReplayCheck(base, replica, verification);
-        replay(base.file().getParent(), replica, check);
-        check.finish();
-        state = replica.applied();
-        requireBegun(base.file().getParent(), state);
+        state = replayFrom(base, new Replay.OnReplica(replica));
         result = replica.currentFile();
       }
       // Open and close the database for writing, so that SQLite removes any leftover write-ahead
@@ -267,6 +303,24 @@ public final class PointInTime {
     } finally {
       StateCopy.remove(work);
     }
+  }
+
+  private AppliedState replayFrom(BackupFile base, Replay replay) throws IOException, SQLException {
+    AppliedState expected = base.manifest().state();
+    if (!replay.applied().equals(expected)) {
+      throw new BackupException(
+          base.file() + " holds " + replay.applied() + ", its manifest says " + expected);
+    }
+    Path directory = base.file().getParent();
+    ReplayCheck check = new ReplayCheck(base, replay, verification);
+    long leap = replay(directory, replay, check, 0);
+    while (leap > 0) {
+      long corrected = correctionAfter(directory, leap);
+      leap = corrected > 0 ? replay(directory, replay, check, corrected) : 0;
+    }
+    check.finish();
+    requireBegun(directory, replay.applied());
+    return replay.applied();
   }
 
   /**
@@ -287,14 +341,6 @@ public final class PointInTime {
               + bases.get(0).manifest().time()
               + ", after "
               + target.time());
-    }
-  }
-
-  private void replay(Path directory, Replica replica, ReplayCheck check) throws IOException {
-    long leap = replay(directory, replica, check, 0);
-    while (leap > 0) {
-      long corrected = correctionAfter(directory, leap);
-      leap = corrected > 0 ? replay(directory, replica, check, corrected) : 0;
     }
   }
 
@@ -320,21 +366,21 @@ public final class PointInTime {
   }
 
   /**
-   * Applies archived log entries to the replica, up to the time or index that is being restored.
+   * Applies archived log entries, up to the time or index that is being restored.
    *
    * @param beforeIndex entries up to this index are applied regardless of their timestamps
    * @return the index of the entry at which the replay stopped, if its timestamp is so far after
    *     the previous one that the leader's clock may have jumped ahead; otherwise 0
    */
-  private long replay(Path directory, Replica replica, ReplayCheck check, long beforeIndex)
+  private long replay(Path directory, Replay replay, ReplayCheck check, long beforeIndex)
       throws IOException {
-    long clock = replica.lastClockMillis();
+    long clock = replay.applied().clockMillis();
     long leap = 0;
     // List the base backups before reading the log entries, because a running node may still be
     // adding backups and entries to this archive.
     List<BackupFile> bases = ArchiveDirectory.bases(directory, damage -> {});
     try (ArchivedEntries entries =
-        ArchivedEntries.after(directory, replica.appliedIndex(), fetcher)) {
+        ArchivedEntries.after(directory, replay.applied().index(), fetcher)) {
       List<ArchiveSegment.Entry> together = new ArrayList<>();
       long bytes = 0;
       ArchiveSegment.Entry next = next(entries);
@@ -349,16 +395,16 @@ public final class PointInTime {
         together.add(next);
         bytes += next.bytes();
         if (together.size() == ENTRIES_TOGETHER_MAX || bytes > BYTES_TOGETHER_MAX) {
-          apply(replica, check, together);
+          apply(replay, check, together);
           bytes = 0;
         }
         next = next(entries);
       }
-      apply(replica, check, together);
+      apply(replay, check, together);
       if (next == null && entries.last() < target.index()) {
-        requireEnd(directory, bases, entries.last());
+        requireEnd(directory, bases, entries.last(), clock);
       } else if (next != null && next.index() > historyEnd) {
-        requireEnd(directory, List.of(), historyEnd);
+        requireEnd(directory, List.of(), historyEnd, clock);
       }
     }
     return leap;
@@ -376,7 +422,16 @@ public final class PointInTime {
    * Throws if log entries that the restore needs are missing. Called when the archived entries run
    * out before the restore's target is reached.
    */
-  private void requireEnd(Path directory, List<BackupFile> bases, long last) throws IOException {
+  private void requireEnd(Path directory, List<BackupFile> bases, long last, long clockMillis)
+      throws IOException {
+    Optional<Instant> heartbeat =
+        heartbeats.stream()
+            .filter(mark -> mark.index() <= last)
+            .map(ArchiveMark::time)
+            .max(Comparator.naturalOrder());
+    if (heartbeat.filter(time -> !time.isBefore(target.time())).isPresent()) {
+      return;
+    }
     for (BackupFile base : bases) {
       long index = base.manifest().state().index();
       if (index > last) {
@@ -395,22 +450,46 @@ public final class PointInTime {
           last,
           farthest);
     }
+    long promised = heartbeats.stream().mapToLong(ArchiveMark::index).max().orElse(0);
+    if (promised > last) {
+      throw new MissingEntriesException("a heartbeat says that they were there", last, promised);
+    }
+    Instant lastWrite = Instant.ofEpochMilli(clockMillis);
+    requireTime(last, heartbeat.filter(lastWrite::isBefore).orElse(lastWrite));
   }
 
-  private void apply(Replica replica, ReplayCheck check, List<ArchiveSegment.Entry> entries)
+  /**
+   * Throws if the target is a time about which the archive knows nothing.
+   *
+   * @param reached the time up to which the archive, which ends at {@code last}, is complete
+   */
+  private void requireTime(long last, Instant reached) throws BackupException {
+    // Versions up to 0.4.0 write no heartbeats, and one of their nodes may have gone on alone.
+    boolean hasHeartbeats = farthestWithHeartbeats >= last;
+    if (target.equals(Target.LATEST)) {
+      if (hasHeartbeats) {
+        progress.notice("the archive has every write up to " + reached);
+      }
+    } else if (reached.isBefore(target.time()) && hasHeartbeats) {
+      throw new BackupException(
+          ("the archive reaches only %s, so it may lack writes before %s. If the database runs, try"
+                  + " again in some seconds; otherwise give --to-time %s, or no time")
+              .formatted(reached, target.time(), reached));
+    } else if (reached.isBefore(target.time())) {
+      progress.notice(
+          ("warning: the archive ends at %s, and has no heartbeats. Either nothing was written from"
+                  + " then to %s, or the archive lacks it")
+              .formatted(reached, target.time()));
+    }
+  }
+
+  private void apply(Replay replay, ReplayCheck check, List<ArchiveSegment.Entry> entries)
       throws IOException {
     if (!entries.isEmpty()) {
-      replica.apply(entries.stream().map(ArchiveSegment.Entry::entry).iterator());
-      if (replica.fault().isPresent()) {
-        throw new BackupException(
-            "the entries cannot be applied after index "
-                + replica.appliedIndex()
-                + ": "
-                + replica.fault().get());
-      }
+      replay.apply(entries);
       check.applied(entries);
       entries.clear();
-      progress.applied(replica.applied());
+      progress.applied(replay.applied());
     }
   }
 }

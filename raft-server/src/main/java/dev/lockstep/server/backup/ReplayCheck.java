@@ -1,8 +1,8 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.apply.Replica;
-import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class ReplayCheck {
   private static final Logger LOG = LoggerFactory.getLogger(ReplayCheck.class);
 
   private final BackupFile base;
-  private final Replica replica;
+  private final Replay replay;
   private final Verification verification;
   private final String sqliteVersion;
 
@@ -37,20 +37,20 @@ final class ReplayCheck {
   /**
    * Creates the check for a replay that starts at a base backup.
    *
-   * @param replica a replica opened on that base backup
+   * @param replay the replay, which is still at that base backup
    */
-  ReplayCheck(BackupFile base, Replica replica, Verification verification) throws SQLException {
+  ReplayCheck(BackupFile base, Replay replay, Verification verification) throws SQLException {
     this.base = base;
-    this.replica = replica;
+    this.replay = replay;
     this.verification = verification;
-    this.verifiedIndex = replica.appliedIndex();
-    try (SqliteReader reader = SqliteReader.open(replica.currentFile())) {
-      this.sqliteVersion = reader.connection().getMetaData().getDatabaseProductVersion();
+    this.verifiedIndex = replay.applied().index();
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:")) {
+      this.sqliteVersion = connection.getMetaData().getDatabaseProductVersion();
     }
   }
 
   /**
-   * Checks the entries that the replica has just applied.
+   * Checks the entries that have just been applied.
    *
    * @throws IOException if an entry's result differs from the archived result
    */
@@ -59,7 +59,7 @@ final class ReplayCheck {
       if (differs || !entry.hasDigest()) {
         continue;
       }
-      if (replica.history().digestAt(entry.index()).equals(Optional.of(entry.digest()))) {
+      if (replay.digestAfter(entry).equals(Optional.of(entry.digest()))) {
         verifiedIndex = entry.index();
       } else if (verification == Verification.IGNORE_DIGESTS) {
         differs = true;
@@ -77,7 +77,7 @@ final class ReplayCheck {
    *     different SQLite version
    */
   void finish() throws IOException {
-    if (differs || verifiedIndex == replica.appliedIndex() || isSameSqlite()) {
+    if (differs || verifiedIndex == replay.applied().index() || isSameSqlite()) {
       return;
     }
     String doubt =

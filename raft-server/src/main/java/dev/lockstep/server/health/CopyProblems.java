@@ -171,6 +171,13 @@ final class CopyProblems {
     }
     addIfReported(
         ProblemKind.ARCHIVE_FAILING, member, "does not archive: ", "archive.failure", ARCHIVE_GAP);
+    addIfReported(
+        ProblemKind.ARCHIVE_ABANDONED,
+        member,
+        "has begun a new archive, because its log lacks writes that are archived in ",
+        "archive.abandoned",
+        "Its data was probably set back to a disk snapshot. 'lockstep restore --archive DIR"
+            + " --verify' lists the old archive, which is kept.");
     long lagMillis = member.number("archive.lagMillis");
     if (member.text("archive.failure").isEmpty() && lagMillis > ARCHIVE_LAG_MILLIS_MAX) {
       add(

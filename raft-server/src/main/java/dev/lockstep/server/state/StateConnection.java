@@ -393,7 +393,12 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   public AppliedState readApplied() throws SQLException {
-    try (Statement statement = writer.connection().createStatement();
+    return readApplied(writer.connection());
+  }
+
+  /** Reads the position of any state file, such as a base backup. */
+  public static AppliedState readApplied(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
         ResultSet row =
             statement.executeQuery(
                 "SELECT applied_index, applied_term, clock, digest FROM sqlite_lockstep_state")) {

@@ -35,7 +35,9 @@ final class TestArchives {
 
   static Archive open(Replica replica, ArchiveOptions options, String sqliteVersion)
       throws IOException {
-    return Archive.open(replica, options, "c1", "shop", "n1", sqliteVersion, "1");
+    Archive archive = Archive.open(replica, options, "c1", "shop", "n1", sqliteVersion, "1");
+    archive.logOpened(new TestLog(TestArchives::entry));
+    return archive;
   }
 
   /** The version of SQLite in this build. */

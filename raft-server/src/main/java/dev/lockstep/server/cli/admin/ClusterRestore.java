@@ -1,9 +1,6 @@
 package dev.lockstep.server.cli.admin;
 
 import dev.lockstep.protocol.History;
-import dev.lockstep.server.backup.ArchivedCluster;
-import dev.lockstep.server.backup.ArchivedDatabases;
-import dev.lockstep.server.backup.ArchivedHistory;
 import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.HistoryChoice;
 import dev.lockstep.server.cli.admin.RestoreSource.Restored;
@@ -43,30 +40,14 @@ record ClusterRestore(
   /** Restores the databases that the cluster had at a moment. */
   void fromArchive(ArchiveMoment moment, List<String> namedHistories)
       throws IOException, SQLException {
-    ArchivedDatabases archive = new ArchivedDatabases(moment.archive().path(), moment.archive());
     HistoryChoice choice =
         new HistoryChoice(namedHistories, destination.historyToFill(destination.firstDatabase()));
-    ArchivedHistory firstHistory = archive.first(choice, moment.target());
-    progress.database(firstHistory.database());
     try (RestoreDirectory directory = new RestoreDirectory()) {
-      Restored first = moment.of(firstHistory).restore(directory.file(), replacesOriginal);
-      ArchivedCluster cluster =
-          ArchivedCluster.of(
-              first.file(), archive, moment.archive(), choice, moment.target(), except);
-      List<ArchivedHistory> chosen = new ArrayList<>(List.of(firstHistory));
+      ArchiveMoment.Cluster cluster =
+          moment.cluster(choice, except, directory.file(), replacesOriginal);
+      Restored first = cluster.first();
       List<Part> parts = new ArrayList<>(List.of(new Part(first.database(), unused -> first)));
-      for (ArchivedHistory history : cluster.further()) {
-        RestoreSource.OfArchive source = moment.of(history);
-        source.moment().existedAtTarget();
-        chosen.add(history);
-        parts.add(partOf(source));
-      }
-      choice.requireUsed(chosen);
-      for (String name : cluster.unlisted()) {
-        progress.tell(
-            "the archive also has a database %s, which %s does not list; --into HOST:PORT/%s restores it"
-                .formatted(name, first.database(), name));
-      }
+      cluster.further().forEach(source -> parts.add(partOf(source)));
       run(parts);
     }
   }

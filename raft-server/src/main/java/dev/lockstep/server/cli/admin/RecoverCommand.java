@@ -4,6 +4,7 @@ import dev.lockstep.server.cli.common.AdminLoginFlags;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.SqliteLibrary;
+import dev.lockstep.server.log.entries.LastEntry;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.runtime.QuorumLossRecovery;
 import java.io.IOException;
@@ -24,8 +25,8 @@ import picocli.CommandLine.Spec;
           + " can then join it. WHAT ONLY THE LOST MEMBERS HAD IS GONE, although clients were told"
           + " that it was stored.",
       "Without --lose-what-the-others-had it only shows how far the node is. Run it on each"
-          + " remaining node, and choose the one with the highest term, and among these the highest"
-          + " index.",
+          + " remaining node, and choose the one whose log ends in the highest term, and among"
+          + " these at the highest index.",
       "With --skip-entry, all nodes continue after a log entry that none of them survives: stop"
           + " all, run it on each, start all."
     },
@@ -70,6 +71,7 @@ public final class RecoverCommand implements Callable<Integer> {
               + survivor.appliedIndex()
               + " of term "
               + survivor.appliedTerm());
+      out.println(endOfLog(stored.data()));
       if (survivor.unfinishedIndex() > 0) {
         out.println("it ended while it applied the entry at index " + survivor.unfinishedIndex());
       }
@@ -106,6 +108,16 @@ public final class RecoverCommand implements Callable<Integer> {
     } catch (IOException e) {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
       return ExitCodes.FAILED;
+    }
+  }
+
+  private static String endOfLog(Path data) throws NodeStartException {
+    try {
+      LastEntry last = QuorumLossRecovery.endOfLog(data);
+      return "its log ends in term %d at index %d; compare the nodes by these two numbers"
+          .formatted(last.term(), last.index());
+    } catch (IOException e) {
+      return "the end of its log is not known: " + e.getMessage();
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.lockstep.server.cli.admin;
 
-import dev.lockstep.server.backup.ArchiveSurvey;
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.backup.BackupSet;
 import dev.lockstep.server.backup.BackupSource;
+import dev.lockstep.server.backup.HistoryChoice;
 import dev.lockstep.server.backup.PointInTime;
 import dev.lockstep.server.backup.Verification;
 import dev.lockstep.server.cli.common.Addresses;
@@ -104,8 +104,8 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--verify",
       description =
-          "Only check the backup: its checksum, SQLite's integrity check, and for an archive"
-              + " whether entries are missing.")
+          "Only check the backup: its checksum and SQLite's integrity check. For an archive, fail"
+              + " wherever the restore would, but replay no entries.")
   private boolean verify;
 
   @Option(
@@ -188,7 +188,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    boolean replays = archive != null && !verify;
+    boolean replays = archive != null;
     refuseIf(
         all && (node.isGiven() || !node.database().isEmpty() || toIndex != null),
         "--all takes --into or --verify, and neither --database nor --to-index");
@@ -210,7 +210,9 @@ public final class RestoreCommand implements Callable<Integer> {
         "--allow-other-sqlite and --ignore-digests are for a restore from an --archive");
     refuseIf(!histories.isEmpty() && !replays, "--history is for a restore from an --archive");
     refuseIf(histories.contains(""), "--history needs an id");
-    refuseIf(!except.isEmpty() && (!all || verify), "--except is for a restore with --all");
+    refuseIf(
+        !except.isEmpty() && (!all || (verify && !replays)),
+        "--except is for a restore with --all");
     refuseIf(setBack && into == null, "--set-back needs --into");
     refuseIf(replaceOriginal && verify, "--verify replaces nothing: leave out --replace-original");
   }
@@ -244,7 +246,7 @@ public final class RestoreCommand implements Callable<Integer> {
     ClusterProgress progress = moment.progress();
     try {
       if (verify) {
-        verify(source, progress);
+        verify(moment);
       } else if (all) {
         restoreAll(moment);
       } else {
@@ -262,19 +264,16 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void verify(BackupSource source, ClusterProgress progress) throws IOException {
-    if (archive != null) {
-      progress.done(
-          source.inWords(
-              ArchiveSurvey.of(
-                  source.path(),
-                  node.database(),
-                  source,
-                  what -> progress.at(source.inWords(what), ""))));
-      return;
-    }
-    for (RestoreSource.OfBackup backup : backups(source, progress)) {
-      progress.done(source.inWords(backup.verify()));
+  private void verify(ArchiveMoment moment) throws IOException, SQLException {
+    ArchiveVerification check = new ArchiveVerification(moment, new HistoryChoice(histories, ""));
+    if (archive == null) {
+      for (RestoreSource.OfBackup backup : backups(moment.archive(), moment.progress())) {
+        moment.progress().done(moment.archive().inWords(backup.verify()));
+      }
+    } else if (all) {
+      check.ofCluster(Set.copyOf(except));
+    } else {
+      check.ofDatabase(node.database());
     }
   }
 

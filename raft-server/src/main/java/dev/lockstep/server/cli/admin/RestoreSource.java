@@ -113,6 +113,12 @@ interface RestoreSource {
       return bases.get(0).file();
     }
 
+    /** Checks all that needs no replay, and returns a sentence that says so. */
+    String verify() throws IOException {
+      progress.at("checking the base backup", "");
+      return manifest().database() + " can be restored" + upTo(moment.check(bases));
+    }
+
     @Override
     public void check() {
       // The replay checks each file that it reads, and passes over damaged ones.

@@ -3,6 +3,7 @@ package dev.lockstep.server.node.runtime;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.Archive;
 import dev.lockstep.server.backup.ArchivedDatabases;
+import dev.lockstep.server.backup.CommittedLog;
 import dev.lockstep.server.backup.SpoolCleanup;
 import dev.lockstep.server.client.DatabaseService;
 import dev.lockstep.server.lock.AlarmThread;
@@ -240,6 +241,9 @@ public final class Database {
                             .withElectionGuards(acknowledged, members::isNewcomer),
                         machine),
                 archive == null ? replica : archive.stateMachine()));
+    if (archive != null) {
+      archive.logOpened(CommittedLog.of(log, node.clock::now));
+    }
     peers.logOpened(log, acknowledged);
     replication.push(confirming.start(log, pools.timer()));
     skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
@@ -440,8 +444,16 @@ public final class Database {
     }
   }
 
+  /** Lets a restore reach the last moment of a database that is stopped or dropped. */
+  private void prepareArchive() {
+    if (archive != null) {
+      archive.prepareClose();
+    }
+  }
+
   /** Gives up the leadership, and answers all pending requests. */
   private void drain() {
+    prepareArchive();
     stopReconciler();
     transferLeadership();
     service.refuseRequests();
@@ -466,6 +478,7 @@ public final class Database {
   void kill() {
     try {
       clients.close();
+      prepareArchive();
       log.abandon();
     } finally {
       resources.close();

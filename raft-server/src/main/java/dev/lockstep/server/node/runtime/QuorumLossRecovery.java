@@ -4,6 +4,8 @@ import dev.lockstep.protocol.AdminRequest;
 import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.log.entries.LastEntry;
+import dev.lockstep.server.log.jraft.storage.StoppedLogEnd;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeStartException;
@@ -69,6 +71,19 @@ public final class QuorumLossRecovery {
           replica.databases().live());
     } catch (IOException | RuntimeException e) {
       throw new NodeStartException(Reason.FAILED, e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Returns the last entry in the log of a stopped node, which {@link #goOnAlone} would commit. The
+   * applied index can be much lower, since a power failure takes the state's last commits.
+   *
+   * @throws IOException if the log cannot be read
+   */
+  public static LastEntry endOfLog(Path data) throws NodeStartException, IOException {
+    NodeConfig config = stored(data);
+    try (DataDirectory directory = DataDirectory.openStopped(data, config.database())) {
+      return StoppedLogEnd.in(directory.logOf(config.database()));
     }
   }
 

@@ -155,6 +155,7 @@ final class ClusterReportTest {
     assertTold("disk.full", "3 MiB left", "The disk of n2 is full: 3 MiB left");
     assertTold("snapshot.failure", "no room", "n2 cannot take snapshots");
     assertTold("archive.failure", "no such disk", "n2 does not archive: no such disk. Until");
+    assertTold("archive.abandoned", "/backup/n2", "n2 has begun a new archive");
     assertTold("archive.lagMillis", "61000", "n2 does not archive: it is 61 s behind.");
     assertTold("applied.index", "1", "n2 is 19,999 log entries behind");
     assertTold("version.lockstep", "0.2.0", "The nodes run different versions: 0.1.0 with");
