@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
  * <p>An instance is valid until the schema changes, apart from added objects. Not thread-safe.
  */
 public final class InliningLimit {
+  /** So few tokens stay within the limit if a subquery and an alias each multiply them. */
+  private static final int HARMLESS_TOKENS = 256;
 
   private final Connection connection;
   private final StoredSources stored;
@@ -109,15 +111,21 @@ public final class InliningLimit {
             .anyMatch(i -> shape.word(i).equals("AS") && shape.isSymbol(i + 1, '('));
   }
 
-  /** Whether the statement has a view or several subqueries. Others are not worth parsing. */
+  /**
+   * Whether the statement has a view, several subqueries, or a long query. Others are not worth
+   * parsing.
+   */
   private boolean mayHaveChain(StatementShape shape) {
     int subqueries = 0;
-    for (int i = 1; i < shape.tokens().size(); i++) {
-      if (shape.isSymbol(i - 1, '(')
-          && (shape.word(i).equals("SELECT") || shape.word(i).equals("WITH"))) {
-        subqueries++;
+    boolean hasQuery = false;
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      if (shape.word(i).equals("SELECT") || shape.word(i).equals("WITH")) {
+        hasQuery = true;
+        subqueries += i > 0 && shape.isSymbol(i - 1, '(') ? 1 : 0;
       }
     }
-    return subqueries > 1 || namesView(shape);
+    return subqueries > 1
+        || (hasQuery && shape.tokens().size() > HARMLESS_TOKENS)
+        || namesView(shape);
   }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.FunctionTable;
+import dev.lockstep.sql.inlining.Inlining.Use;
 import dev.lockstep.sql.inlining.SourceSize.Column;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
@@ -22,27 +22,45 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Estimates the size of one statement's queries after {@link Inlining}. Each view and common table
- * is visited once in a pass. In doubt the estimate is low, so that a cheap statement is not
- * refused.
+ * is visited at most twice in a pass. In doubt the estimate is high, because a statement that is
+ * accepted wrongly can end the process.
  */
 final class QueryEstimator {
-  private final StoredSources stored;
+  /** About how many nodes take as much memory as a SELECT with its FROM clause. */
+  private static final int NODES_OF_A_SELECT = 4;
 
-  // In both maps, UNKNOWN marks a definition that is being visited, and so ends a recursion.
-  private final Map<String, SourceSize> views = new HashMap<>();
-  private final Map<CommonTable, SourceSize> commonTables = new IdentityHashMap<>();
+  /**
+   * The estimate for a view or common table.
+   *
+   * @param copiedNodes its size before inlining, with all definitions that it uses
+   * @param filtered whether the estimate holds for a use below a condition too
+   */
+  private record Known(SourceSize size, double copiedNodes, boolean filtered) {
+    /** Marks a definition that is being visited, and so ends a recursion. */
+    static final Known VISITING = new Known(SourceSize.UNKNOWN, 0, true);
+  }
+
+  private final StoredSources stored;
+  private final Map<QueryTree, Known> definitions = new IdentityHashMap<>();
 
   /** The common tables seen to have several uses. SQLite pushes no conditions into them. */
   private final Set<CommonTable> shared = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Gives both passes the same trees, because {@link #shared} compares by identity. */
+  /** Gives each view one tree, because the collections above compare by identity. */
   private final Map<String, StatementTree> parsedViews = new HashMap<>();
 
-  /** Bounds this class's own memory: {@code *} can double the number of columns at each level. */
-  private int columnsOfStars;
+  /**
+   * The size before inlining. SQLite copies a view or common table for each use, even one that it
+   * materializes, and expands each {@code *}. Both can double the size at each level.
+   */
+  private double copiedNodes;
+
+  /** Whether the query being visited, or one around it, {@linkplain PushDown#filters filters}. */
+  private boolean filtered;
 
   QueryEstimator(StoredSources stored) {
     this.stored = stored;
@@ -52,16 +70,25 @@ final class QueryEstimator {
    * Prepares a second pass if the first has found shared common tables, and returns whether it has.
    */
   boolean restartIfShared() {
-    views.clear();
-    commonTables.clear();
-    columnsOfStars = 0;
+    definitions.clear();
+    copiedNodes = 0;
     return !shared.isEmpty();
+  }
+
+  /** Assumes a condition around all queries, as that of an UPDATE or DELETE. */
+  void assumeFilter() {
+    filtered = true;
+  }
+
+  private void copy(double nodes) throws StatementException {
+    copiedNodes += nodes;
+    new Size(copiedNodes, copiedNodes, 0).checkLimits();
   }
 
   SourceSize query(QueryTree query, Scope outer) throws StatementException, SQLException {
     Scope common = outer.with(query.with());
     Scope first = new Scope(common);
-    SourceSize result = select(query.selects().get(0), first, common);
+    SourceSize result = select(query.selects().get(0), query, first, common);
     Size rest = expressions(query.orderBy(), first).plus(expressions(query.limits(), common));
     for (Select term : query.selects().subList(1, query.selects().size())) {
       if (term.isValues()) {
@@ -69,132 +96,172 @@ final class QueryEstimator {
           rest = rest.plus(expression(value.expression(), common));
         }
       } else {
-        result = result.union(select(term, new Scope(common), common));
+        result = result.union(select(term, query, new Scope(common), common));
       }
     }
     return result.plus(rest);
   }
 
-  private SourceSize subquery(QueryTree query, Scope outer)
+  private SourceSize select(Select select, QueryTree query, Scope scope, Scope outer)
       throws StatementException, SQLException {
-    return query(query, outer).inlined(Inlining.of(query));
-  }
-
-  private SourceSize select(Select select, Scope scope, Scope outer)
-      throws StatementException, SQLException {
-    Size fixed = from(select.from(), scope, outer);
-    SourceSize outputs = outputs(select.outputs(), scope);
+    copy(NODES_OF_A_SELECT);
+    boolean wasFiltered = filtered;
+    filtered |= PushDown.filters(select);
+    Size fixed = from(select.from(), Use.in(select, query), scope, outer);
+    SourceSize outputs = outputs(select.outputs(), PushDown.pastWindows(select), scope);
     scope.add(null, outputs);
     for (Expression clause : select.clauses()) {
-      fixed =
-          fixed.plus(
-              clause.equals(select.where()) ? condition(clause, scope) : expression(clause, scope));
+      boolean isCondition = clause.equals(select.where()) || clause.equals(select.having());
+      fixed = fixed.plus(isCondition ? condition(clause, scope) : expression(clause, scope));
     }
+    filtered = wasFiltered;
     return outputs.plus(fixed);
   }
 
-  /** Returns the size of a WHERE or ON clause, whose terms SQLite pushes down one by one. */
-  Size condition(Expression grouped, Scope scope) throws StatementException, SQLException {
+  /**
+   * Returns the size of a WHERE, HAVING or ON clause, whose terms SQLite pushes down one by one.
+   */
+  Size condition(Expression clause, Scope scope) throws StatementException, SQLException {
+    return condition(clause, term -> true, scope);
+  }
+
+  private Size condition(Expression grouped, Predicate<Expression> mayMove, Scope scope)
+      throws StatementException, SQLException {
     Expression clause = grouped.ungrouped();
     if (clause.form() == Form.PREDICATE && clause.name().equals("AND")) {
-      return condition(clause.operand(0), scope)
-          .plus(condition(clause.operand(1), scope))
+      return condition(clause.operand(0), mayMove, scope)
+          .plus(condition(clause.operand(1), mayMove, scope))
           .withOperator();
     }
-    return term(clause, scope).asCondition();
+    return term(clause, mayMove, scope).asCondition();
   }
 
   /** Returns the size of an expression that can only be pushed down as a whole. */
-  private Size term(Expression term, Scope scope) throws StatementException, SQLException {
+  private Size term(Expression term, Predicate<Expression> mayMove, Scope scope)
+      throws StatementException, SQLException {
     Size size = expression(term, scope);
-    boolean isPushed =
-        !scope.spansSources(term)
-            && !term.contains(
-                part ->
-                    part.query() != null
-                        || FunctionTable.isVolatileCall(part)
-                        || part.isAggregateCall());
-    return isPushed ? size : size.withoutPushDown();
+    return mayMove.test(term) && PushDown.mayMove(term, scope) ? size : size.withoutPushDown();
   }
 
   SourceSize outputs(List<Output> outputs, Scope scope) throws StatementException, SQLException {
+    return outputs(outputs, output -> true, scope);
+  }
+
+  private SourceSize outputs(List<Output> outputs, Predicate<Expression> mayMove, Scope scope)
+      throws StatementException, SQLException {
     List<Column> columns = new ArrayList<>();
     for (Output output : outputs) {
       Expression value = output.expression();
       if (value.form() == Form.STAR) {
         List<Column> star = scope.star(value.qualifier());
-        columnsOfStars += star.size();
-        Size.of(columnsOfStars).checkLimits();
-        columns.addAll(star);
+        copy(star.size());
+        boolean moves = mayMove.test(value);
+        for (Column column : star) {
+          columns.add(moves ? column : new Column(column.name(), column.size().withoutPushDown()));
+        }
       } else {
         String label = value.bare().form() == Form.COLUMN ? value.bare().name() : "";
-        columns.add(
-            new Column(output.alias() == null ? label : output.alias(), term(value, scope)));
+        String name = output.alias() == null ? label : output.alias();
+        columns.add(new Column(name, term(value, mayMove, scope)));
       }
     }
     return new SourceSize(columns, Size.of(columns.size()));
   }
 
   /** Adds the sources of a FROM clause to {@code scope}, and returns the size of the clause. */
-  Size from(List<Join> joins, Scope scope, Scope outer) throws StatementException, SQLException {
+  Size from(List<Join> joins, Use use, Scope scope, Scope outer)
+      throws StatementException, SQLException {
     Size size = Size.NONE;
-    boolean hasRightJoin = joins.stream().anyMatch(Join::isRightOuter);
-    for (Join join : joins) {
-      Inlining inlining =
-          hasRightJoin || join.isLeftOuter() ? Inlining.NOWHERE : Inlining.EVERYWHERE;
-      size = size.plus(addSource(join, inlining, scope, outer));
+    boolean wasFiltered = filtered;
+    int lastRightJoin = -1;
+    for (int i = 0; i < joins.size(); i++) {
+      lastRightJoin = joins.get(i).isRightOuter() ? i : lastRightJoin;
+    }
+    for (int i = 0; i < joins.size(); i++) {
+      Join join = joins.get(i);
+      boolean staysOuter = !wasFiltered && (join.isLeftOuter() || i <= lastRightJoin);
+      int before = scope.sourceCount();
+      filtered = wasFiltered || PushDown.filtersItsSource(join);
+      size = size.plus(addSource(join, staysOuter ? use.outerJoined() : use, scope, outer));
+      filtered = wasFiltered;
+      for (String name : join.natural() ? scope.namesSharedWith(before) : join.using()) {
+        size = size.plus(scope.merge(name, join.isRightOuter()));
+      }
       if (join.on() != null) {
-        size =
-            size.plus(
-                inlining == Inlining.NOWHERE
-                    ? expression(join.on(), scope)
-                    : condition(join.on(), scope));
+        // The ON clause of an outer join moves only into the right operand.
+        Predicate<Expression> mayMove = term -> !staysOuter || scope.namesSourceFrom(before, term);
+        size = size.plus(condition(join.on(), mayMove, scope));
       }
     }
     return size;
   }
 
-  private Size addSource(Join join, Inlining inlining, Scope scope, Scope outer)
+  private Size addSource(Join join, Use use, Scope scope, Scope outer)
       throws StatementException, SQLException {
     if (join.source() instanceof QueryTree.Nested nested) {
-      return from(nested.joins(), scope, outer);
+      int before = scope.sourceCount();
+      Size size = from(nested.joins(), use, scope, outer);
+      scope.addAlias(join.alias(), before);
+      return size;
     }
     if (join.source() instanceof QueryTree.Named named) {
-      SourceSize source = named(named, outer).inlined(inlining);
+      SourceSize source = named(named, use, outer);
       scope.add(join.alias() == null ? named.name() : join.alias(), source);
       return source.fixed.plus(expressions(named.arguments(), scope));
     }
     SourceSize source =
         join.source() instanceof QueryTree.Derived derived
-            ? subquery(derived.query(), outer).inlined(inlining)
+            ? query(derived.query(), outer).inlined(Inlining.of(derived.query(), use))
             : SourceSize.UNKNOWN;
     scope.add(join.alias(), source);
     return source.fixed;
   }
 
-  private SourceSize named(QueryTree.Named named, Scope scope)
+  private SourceSize named(QueryTree.Named named, Use use, Scope scope)
       throws StatementException, SQLException {
     if (named.schema() != null) {
-      return SqlNames.same(named.schema(), "main") ? tableOrView(named.name()) : SourceSize.UNKNOWN;
+      return SqlNames.same(named.schema(), "main")
+          ? tableOrView(named.name(), use)
+          : SourceSize.UNKNOWN;
     }
     Scope.Definition common = scope.commonTable(named.name());
-    return common == null ? tableOrView(named.name()) : commonTable(common.table(), common.scope());
+    return common == null
+        ? tableOrView(named.name(), use)
+        : commonTable(common.table(), use, common.scope());
   }
 
-  private SourceSize commonTable(CommonTable table, Scope scope)
+  private SourceSize commonTable(CommonTable table, Use use, Scope scope)
       throws StatementException, SQLException {
-    SourceSize known = commonTables.putIfAbsent(table, SourceSize.UNKNOWN);
-    if (known != null) {
+    boolean isReused = definitions.containsKey(table.query());
+    if (isReused) {
       shared.add(table);
-      return known;
     }
+    SourceSize size = definition(table.query(), table.columns(), scope);
     Inlining inlining =
-        table.materialized() || isRecursive(table) ? Inlining.NOWHERE : Inlining.of(table.query());
-    if (inlining == Inlining.IN_CONDITIONS && shared.contains(table)) {
-      inlining = Inlining.NOWHERE;
+        table.materialized() || isRecursive(table)
+            ? Inlining.NOWHERE
+            : Inlining.of(table.query(), use);
+    boolean isComputedOnce =
+        inlining != Inlining.EVERYWHERE
+            && shared.contains(table)
+            && table.hint() != QueryTree.Materialization.NOT_MATERIALIZED;
+    if (isComputedOnce && isReused) {
+      return size.reused();
     }
-    SourceSize size = query(table.query(), scope).renamed(table.columns()).inlined(inlining);
-    commonTables.put(table, inlining == Inlining.EVERYWHERE ? size : size.reused());
+    return size.inlined(isComputedOnce ? Inlining.NOWHERE : inlining);
+  }
+
+  private SourceSize definition(QueryTree query, List<String> columns, Scope scope)
+      throws StatementException, SQLException {
+    Known known = definitions.get(query);
+    if (known != null && (known.filtered() || !filtered)) {
+      copy(known.copiedNodes());
+      return known.size();
+    }
+    definitions.put(query, Known.VISITING);
+    double before = copiedNodes;
+    SourceSize size = query(query, scope).renamed(columns);
+    definitions.put(query, new Known(size, copiedNodes - before, filtered));
     return size;
   }
 
@@ -208,18 +275,16 @@ final class QueryEstimator {
                     && SqlNames.same(named.name(), table.name()));
   }
 
-  SourceSize tableOrView(String name) throws StatementException, SQLException {
+  SourceSize tableOrView(String name, Use use) throws StatementException, SQLException {
     String definition = stored.viewDefinition(name);
     if (definition == null) {
       return stored.table(name);
     }
-    String key = SqlNames.lower(name);
-    if (views.putIfAbsent(key, SourceSize.UNKNOWN) == null
-        && parsedViews.computeIfAbsent(definition, SqlParser::tryParse)
-            instanceof Definition.CreateView view) {
-      views.put(key, subquery(view.query(), new Scope()).renamed(view.columns()));
-    }
-    return views.get(key);
+    return parsedViews.computeIfAbsent(definition, SqlParser::tryParse)
+            instanceof Definition.CreateView view
+        ? definition(view.query(), view.columns(), new Scope())
+            .inlined(Inlining.of(view.query(), use))
+        : SourceSize.UNKNOWN;
   }
 
   Size expressions(List<Expression> expressions, Scope scope)
@@ -233,6 +298,7 @@ final class QueryEstimator {
 
   Size expression(Expression grouped, Scope scope) throws StatementException, SQLException {
     Expression expression = grouped.ungrouped();
+    copy(1);
     if (expression.form() == Form.COLUMN) {
       return scope.column(expression.qualifier(), expression.name());
     }
@@ -240,7 +306,9 @@ final class QueryEstimator {
       return query(expression.query(), scope).total().withOperator();
     }
     if (expression.form() == Form.STRING || expression.form() == Form.BLOB) {
-      return Size.ofLiteral(expression.span().end() - expression.span().start());
+      Size literal = Size.ofLiteral(expression.span().end() - expression.span().start());
+      copy(literal.nodes() - 1);
+      return literal;
     }
     Size operands =
         expressions(expression.operands(), scope).plus(expressions(expression.clauses(), scope));

@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The names that are visible in one part of a statement. */
 final class Scope {
@@ -28,6 +30,12 @@ final class Scope {
   private final Scope outer;
   private final Map<String, CommonTable> commonTables = new HashMap<>();
   private final List<Source> sources = new ArrayList<>();
+
+  /** The sources within joins in parentheses, under the aliases of those joins. */
+  private final List<Source> aliased = new ArrayList<>();
+
+  /** The columns of USING in a RIGHT or FULL join, by their names in lower case. */
+  private final Map<String, Size> coalesced = new HashMap<>();
 
   Scope() {
     this(null);
@@ -60,8 +68,61 @@ final class Scope {
     }
   }
 
+  /** Lets the alias of a join in parentheses stand for the sources from {@code first} on. */
+  void addAlias(String alias, int first) {
+    if (alias != null) {
+      for (Source source : List.copyOf(sources.subList(first, sources.size()))) {
+        aliased.add(new Source(alias, source.size()));
+      }
+    }
+  }
+
+  int sourceCount() {
+    return sources.size();
+  }
+
+  /** Returns the columns that a NATURAL join of the sources from {@code first} on compares. */
+  List<String> namesSharedWith(int first) {
+    List<Source> left = sources.subList(0, first);
+    return sources.subList(first, sources.size()).stream()
+        .flatMap(source -> source.size().columns.stream())
+        .map(Column::name)
+        .filter(name -> left.stream().anyMatch(source -> source.size().column(name) != null))
+        .toList();
+  }
+
+  /**
+   * Returns the size of the comparison for a column of USING.
+   *
+   * @param coalesces whether the column's bare name then stands for its value on either side
+   */
+  Size merge(String name, boolean coalesces) {
+    Size both =
+        sources.stream()
+            .map(source -> source.size().column(name))
+            .filter(Objects::nonNull)
+            .reduce(Size.NONE, Size::plus)
+            .withOperator();
+    if (coalesces) {
+      coalesced.put(SqlNames.lower(name), both);
+    }
+    return both.withoutPushDown();
+  }
+
+  /** Whether the expression names a column of one of the sources from {@code first} on. */
+  boolean namesSourceFrom(int first, Expression expression) {
+    return expression.contains(
+        part ->
+            part.form() == Expression.Form.COLUMN
+                && sources.indexOf(sourceOf(part.qualifier(), part.name())) >= first);
+  }
+
   /** Returns the size of a column reference. The qualifier may be null. */
   Size column(String qualifier, String name) {
+    Size merged = qualifier == null ? coalesced.get(SqlNames.lower(name)) : null;
+    if (merged != null) {
+      return merged;
+    }
     Source source = sourceOf(qualifier, name);
     if (source != null) {
       return source.size().column(name);
@@ -80,9 +141,11 @@ final class Scope {
   }
 
   private Source sourceOf(String qualifier, String name) {
-    for (Source source : sources) {
-      if (source.matches(qualifier) && source.size().column(name) != null) {
-        return source;
+    for (List<Source> candidates : List.of(sources, aliased)) {
+      for (Source source : candidates) {
+        if (source.matches(qualifier) && source.size().column(name) != null) {
+          return source;
+        }
       }
     }
     return null;
@@ -90,9 +153,16 @@ final class Scope {
 
   /** Returns the columns of {@code qualifier.*}, or those of {@code *} for null. */
   List<Column> star(String qualifier) {
-    return sources.stream()
+    return Stream.concat(sources.stream(), qualifier == null ? Stream.empty() : aliased.stream())
         .filter(source -> source.matches(qualifier))
         .flatMap(source -> source.size().columns.stream())
+        .map(
+            each ->
+                qualifier == null
+                    ? new Column(
+                        each.name(),
+                        coalesced.getOrDefault(SqlNames.lower(each.name()), each.size()))
+                    : each)
         .toList();
   }
 }

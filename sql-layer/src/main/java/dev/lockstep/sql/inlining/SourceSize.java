@@ -84,6 +84,6 @@ final class SourceSize {
         columns.stream()
             .map(each -> new Column(each.name(), reference.apply(each.size())))
             .toList(),
-        withLargestColumn());
+        total());
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.inlining;
 
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.inlining.Inlining.Use;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -54,9 +55,10 @@ final class StatementEstimator {
   private Size update(StatementTree.SearchedChange update) throws StatementException, SQLException {
     Scope common = new Scope().with(update.target().with());
     Scope scope = new Scope(common);
-    SourceSize target = queries.tableOrView(update.target().table());
+    queries.assumeFilter();
+    SourceSize target = queries.tableOrView(update.target().table(), Use.ANYWHERE);
     scope.add(update.target().alias(), target);
-    Size size = target.total().plus(queries.from(update.from(), scope, common));
+    Size size = target.total().plus(queries.from(update.from(), Use.ANYWHERE, scope, common));
     for (Expression clause : update.clauses()) {
       size = size.plus(queries.condition(clause, scope));
     }

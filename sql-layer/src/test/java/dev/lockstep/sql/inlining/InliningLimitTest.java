@@ -47,7 +47,10 @@ final class InliningLimitTest {
         TRIPLING,
         "#(X) AS NOT MATERIALIZED (SELECT max(p.x, -p.x, 2 * P.x) FROM @ p)",
         "# AS (SELECT * FROM (SELECT iif(x > 0, x, -x) x FROM @))",
-        "# AS (SELECT (SELECT iif(x > 0, x, -x)) x FROM @)"
+        "# AS (SELECT (SELECT iif(x > 0, x, -x)) x FROM @)",
+        "# AS (SELECT iif(x > 0, x, -x) x FROM @ ORDER BY 1)",
+        "# AS (SELECT iif(x > 0, x, -x) x FROM @ UNION ALL SELECT x + 1 FROM c0)",
+        "# AS (SELECT p.x * p.x + p.x x FROM c0 b LEFT JOIN @ p WHERE p.x > 0)"
       })
   void repeatedColumnsGrowExponentially(String level) throws Exception {
     assertAccepted(chain(level, 6));
@@ -75,6 +78,31 @@ final class InliningLimitTest {
       })
   void chainsThatDoNotGrowAreAccepted(String level) throws Exception {
     assertAccepted(chain(level, 20));
+  }
+
+  @Test
+  void eachUseOfACommonTableIsACopy() throws Exception {
+    String doubling = "# AS MATERIALIZED (SELECT p.x FROM @ p, @ q)";
+    assertAccepted(chain(doubling, 8));
+    assertRefused(chain(doubling, 18).replace("c0", "(SELECT 1 x)"));
+  }
+
+  @Test
+  void singleSubqueryCounts() {
+    String many = "max(x" + ", x".repeat(99) + ")";
+    String more = many + (" + " + many).repeat(11);
+    assertRefused("SELECT " + more + " FROM (SELECT " + more + " x FROM c0)");
+  }
+
+  @Test
+  void columnsOfUsingCount() {
+    assertRefused("SELECT count(*) FROM c0 JOIN (" + chain(TRIPLING, LEVELS) + ") USING (x)");
+  }
+
+  @Test
+  void longReportWithSortedStepsIsAccepted() throws Exception {
+    assertAccepted(chain("# AS (SELECT *, iif(x > 0, x, -x) AS # FROM @ ORDER BY x)", 40));
+    assertAccepted(chain("# AS (SELECT round(x * 1.1, 2) x FROM @ WHERE x > 0 ORDER BY 1)", 40));
   }
 
   @Test
