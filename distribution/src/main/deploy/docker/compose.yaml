@@ -34,8 +34,6 @@ x-node: &node
   # The heap gets 40 % of the memory.
   mem_limit: 2g
   read_only: true
-  # Commands such as "restore" load SQLite's library from there, which Docker forbids by default.
-  tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   healthcheck:
@@ -51,24 +49,28 @@ x-node: &node
     interval: 5s
     start_period: 5m
 
+# Commands such as "restore" put whole databases into /tmp. So it is a volume on disk, not in memory.
 services:
   db1:
     <<: *node
     environment: {<<: *settings, LOCKSTEP_NODE: n1, LOCKSTEP_ADDRESS: "db1:7410:7400"}
-    volumes: ["./cluster/db1:/secrets:ro", "db1:/data", "archive:/archive"]
+    volumes: ["./cluster/db1:/secrets:ro", "db1:/data", "tmp1:/tmp", "archive:/archive"]
     # The console.
     ports: ["127.0.0.1:7490:7490"]
   db2:
     <<: *node
     environment: {<<: *settings, LOCKSTEP_NODE: n2, LOCKSTEP_ADDRESS: "db2:7410:7400"}
-    volumes: ["./cluster/db2:/secrets:ro", "db2:/data", "archive:/archive"]
+    volumes: ["./cluster/db2:/secrets:ro", "db2:/data", "tmp2:/tmp", "archive:/archive"]
   db3:
     <<: *node
     environment: {<<: *settings, LOCKSTEP_NODE: n3, LOCKSTEP_ADDRESS: "db3:7410:7400"}
-    volumes: ["./cluster/db3:/secrets:ro", "db3:/data", "archive:/archive"]
+    volumes: ["./cluster/db3:/secrets:ro", "db3:/data", "tmp3:/tmp", "archive:/archive"]
 
 volumes:
   db1:
   db2:
   db3:
+  tmp1:
+  tmp2:
+  tmp3:
   archive:

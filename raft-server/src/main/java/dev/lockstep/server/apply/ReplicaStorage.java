@@ -4,6 +4,7 @@ import dev.lockstep.server.disk.CopyDisks;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.DiskWatch;
 import dev.lockstep.server.disk.TransferThrottle;
+import dev.lockstep.server.disk.VacuumRoom;
 import dev.lockstep.server.state.ReaderGaps;
 import dev.lockstep.server.state.WalLimit;
 import java.io.IOException;
@@ -74,6 +75,11 @@ public final class ReplicaStorage {
     }
   }
 
+  /** Returns the size of the largest content that this node has room to compact. */
+  public long vacuumBytesMax() {
+    return VacuumRoom.measure(writer.currentFile().getParent());
+  }
+
   /** Returns whether SQLite's WAL file is large enough to need a reset. */
   public boolean isWalLong() {
     return writer.checkpoints().isWalLong();
@@ -115,6 +121,7 @@ public final class ReplicaStorage {
     values.put("file.bytes", String.valueOf(stateBytes()));
     values.put("file.walBytes", String.valueOf(walBytes()));
     values.put("disk.freeBytes", String.valueOf(room.freeBytes()));
+    values.put(VacuumRoom.KEY, String.valueOf(vacuumBytesMax()));
     disks.describe(values);
   }
 }

@@ -120,7 +120,8 @@ public final class DiskSpace {
     return bytes;
   }
 
-  private static long reserveOf(long totalBytes) {
+  /** Returns how many bytes stay free on a disk of this size. */
+  public static long reserveOf(long totalBytes) {
     return Math.min(RESERVE_BYTES_MAX, totalBytes / RESERVE_PART);
   }
 

@@ -16,6 +16,8 @@ import dev.lockstep.server.command.Command;
  *     parameters
  * @param walBytesMax the size of the WAL above which old snapshots are ended; 0 for half of the
  *     free disk
+ * @param temporaryBytesMax the size of all temporary files above which the statement that has
+ *     written the most fails; 0 for a size that suits the disk and the memory
  */
 public record WorkLimits(
     long statementMillisMax,
@@ -24,7 +26,8 @@ public record WorkLimits(
     long databaseBytesMax,
     int slowStatementMillis,
     boolean slowStatementParameters,
-    long walBytesMax) {
+    long walBytesMax,
+    long temporaryBytesMax) {
   /**
    * The default memory limit for query results that clients have not read yet, rounded down to
    * whole MiB.
@@ -41,9 +44,30 @@ public record WorkLimits(
     check("databaseBytesMax", databaseBytesMax, 0, Long.MAX_VALUE);
     check("slowStatementMillis", slowStatementMillis, 0, Integer.MAX_VALUE);
     check("walBytesMax", walBytesMax, 0, Long.MAX_VALUE);
+    check("temporaryBytesMax", temporaryBytesMax, 0, Long.MAX_VALUE);
   }
 
-  /** Creates limits with the default size of the WAL. */
+  /** Creates limits with the default size of temporary files. */
+  public WorkLimits(
+      long statementMillisMax,
+      int writeBytesMax,
+      long resultBytesMax,
+      long databaseBytesMax,
+      int slowStatementMillis,
+      boolean slowStatementParameters,
+      long walBytesMax) {
+    this(
+        statementMillisMax,
+        writeBytesMax,
+        resultBytesMax,
+        databaseBytesMax,
+        slowStatementMillis,
+        slowStatementParameters,
+        walBytesMax,
+        0);
+  }
+
+  /** Creates limits with the default sizes of the WAL and of temporary files. */
   public WorkLimits(
       long statementMillisMax,
       int writeBytesMax,

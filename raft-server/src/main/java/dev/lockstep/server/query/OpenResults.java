@@ -57,6 +57,11 @@ public final class OpenResults implements AutoCloseable {
     return new OpenResults(budget, query);
   }
 
+  /** Limits the size of the plan's values by their number, and returns the limit. */
+  int capValues(Plan running) {
+    return query.capValues(running.largeValues());
+  }
+
   QueryMemory room() {
     return query.room();
   }

@@ -3,6 +3,7 @@ package dev.lockstep.server.query;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.crash.Run;
@@ -10,6 +11,8 @@ import dev.lockstep.server.execute.NativeRows;
 import dev.lockstep.server.execute.RowEncoder;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.request.QueryMemoryGuard;
+import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -82,6 +85,11 @@ public final class QueryCursor implements OpenRows {
 
   /** Whether the cursor is closed. Guarded by {@code this}. */
   private boolean closed;
+
+  /** Why prefetching was aborted, or null. */
+  private volatile Failure aborted;
+
+  private int valueBytesMax = QueryMemory.VALUE_BYTES_MAX;
 
   /** The size of the largest row so far, used as an estimate for later rows. */
   private long rowBytesMax;
@@ -212,7 +220,12 @@ public final class QueryCursor implements OpenRows {
     Run.Scope running = batch.enter();
     int taken;
     try {
-      taken = NativeRows.with(statement, rows -> read(rows, rowsMax(count), out, whole, enough));
+      taken =
+          reader.withValuesUpTo(
+              valueBytesMax,
+              () ->
+                  NativeRows.with(
+                      statement, rows -> read(rows, rowsMax(count), out, whole, enough)));
     } finally {
       running.leave();
     }
@@ -319,7 +332,7 @@ public final class QueryCursor implements OpenRows {
    * closed.
    */
   private synchronized boolean handOver(RowBatch rows, RowsMemory memory, Throwable failure) {
-    if (!closed && failure == null) {
+    if (!closed && failure == null && aborted == null) {
       return ahead.add(rows, memory, isWorthReadingOn(rows));
     }
     memory.close();
@@ -329,11 +342,36 @@ public final class QueryCursor implements OpenRows {
         // this query ends. End the query before ahead.fail() lets other requests use the
         // connection, or the interrupt could abort their statements.
         release();
+      } else if (aborted != null) {
+        Stepping.reset(statement);
       }
+    } catch (SQLException e) {
+      LOG.warn("an aborted query did not end", e);
+      lease.spoil();
     } finally {
-      ahead.fail(failure);
+      ahead.fail(aborted == null ? failure : new SQLException(aborted.message()));
     }
     return false;
+  }
+
+  /** Aborts the query if rows are being prefetched. A later fetch then fails. Thread-safe. */
+  synchronized void abortReadAhead(Failure why) {
+    if (!closed && ahead != null && ahead.isReading()) {
+      aborted = why;
+      Reads.interrupt(reader);
+    }
+  }
+
+  /** Sets the size of the largest text, blob or row that the remaining rows may compute. */
+  void limitValues(int bytes) {
+    valueBytesMax = bytes;
+  }
+
+  /** Returns the error for a failed fetch if a limit of the node has caused it, otherwise null. */
+  Failure limitBehind(SQLException e) {
+    return valueBytesMax < QueryMemory.VALUE_BYTES_MAX && SqlErrors.isTooBig(e)
+        ? QueryMemoryGuard.TOO_LARGE
+        : aborted;
   }
 
   /**

@@ -74,6 +74,7 @@ public final class QueryRunner {
         execute.transaction() == 0 ? Plan.Purpose.AUTOCOMMIT : Plan.Purpose.TRANSACTION;
     Plan plan = statements.under(state.schemaVersion(), planned, reader, execute, purpose);
     results.setPlan(plan);
+    int valueBytesMax = results.capValues(plan);
     traits.session(execute.settings()).applyTo(reader);
     if (plan.usesSession()) {
       setSession(reader, execute);
@@ -101,8 +102,11 @@ public final class QueryRunner {
             } else if (!alone) {
               reader.beginStatement();
             }
-            results.add(
-                QueryCursor.open(lease, call, columns, counted, alone, execute.maxRows()), execute);
+            int laterBytesMax = reader.valueLimitFor(valueBytesMax, call.sql());
+            QueryCursor cursor =
+                QueryCursor.open(lease, call, columns, counted, alone, execute.maxRows());
+            cursor.limitValues(laterBytesMax);
+            results.add(cursor, execute);
             return null;
           });
     }

@@ -19,6 +19,7 @@ import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
@@ -198,13 +199,14 @@ public final class Reads {
   public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
     QueryMemoryGuard.Query query = database.queries().begin(request);
     try {
-      return fetchNow(request, fetch);
+      return fetchNow(request, query, fetch);
     } finally {
       query.end();
     }
   }
 
-  private ServerMessage fetchNow(Request request, Fetch fetch) throws RefusedException {
+  private ServerMessage fetchNow(Request request, QueryMemoryGuard.Query query, Fetch fetch)
+      throws RefusedException {
     QueryCursor cursor = cursors.take(fetch.cursor());
     if (cursor == null) {
       return closed(fetch.cursor());
@@ -218,13 +220,18 @@ public final class Reads {
       request.await(cursor.ready());
       cursor.reader().resume();
       request.enter(() -> interrupt(cursor.reader()));
+      BooleanSupplier overdraws = query.watchIfOutOfRoom();
       RowBatch batch = cursor.next(fetch.fetchSize(), rows, false);
+      if (overdraws != null && overdraws.getAsBoolean()) {
+        return Failures.NO_TEMPORARY_ROOM;
+      }
       keep = !cursor.exhausted();
       statistics.fetched(cursor.counted(), batch.rowCount());
       answer = new ServerMessage.Rows(batch, !keep);
-      ahead = cursor.reserveAfter(batch) ? batch : null;
+      ahead = overdraws == null && cursor.reserveAfter(batch) ? batch : null;
     } catch (SQLException e) {
-      Failure failure = failure(e, 0, cursor.lease());
+      Failure limit = cursor.limitBehind(e);
+      Failure failure = limit != null ? limit : failure(e, 0, cursor.lease());
       // NO_MEMORY would tell the client to retry the fetch. That cannot work, because the error
       // closes the cursor, so send MEMORY_LOST instead.
       answer = failure.equals(Failures.NO_MEMORY) ? Failures.MEMORY_LOST : failure;
@@ -245,6 +252,7 @@ public final class Reads {
     try {
       request.answer(ended == null ? answer : ended);
     } finally {
+      query.continueAfterAnswer(cursor::abortReadAhead);
       cursor.readAhead(fetch.fetchSize(), ahead);
     }
     return null;
@@ -289,10 +297,7 @@ public final class Reads {
         lease.spoil();
         if (e.getErrorCode() == SQLiteErrorCode.SQLITE_FULL.code) {
           // On a read-only connection, "disk full" can only concern the query's temporary files.
-          // Report a final error, because a retry would fill the disk again.
-          yield Failures.statement(
-              SqlState.DISK_FULL,
-              "the query needs more room for temporary files than the node has: see SQLITE_TMPDIR");
+          yield Failures.NO_TEMPORARY_ROOM;
         }
         if (SqlErrors.isNoMemory(e)) {
           yield Failures.NO_MEMORY;

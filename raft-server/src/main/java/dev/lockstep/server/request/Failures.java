@@ -50,6 +50,13 @@ public final class Failures {
   public static final Failure MEMORY_LOST =
       new Failure(FailureKind.UNAVAILABLE, SqlState.OUT_OF_MEMORY.code(), NO_MEMORY.message());
 
+  /** A final error, because a retry would fill the disk again. */
+  public static final Failure NO_TEMPORARY_ROOM =
+      statement(
+          SqlState.DISK_FULL,
+          "the statement needs more room for temporary files than the node has; look for a missing"
+              + " join condition, or see temporary-mib-max and SQLITE_TMPDIR");
+
   /** A write was applied, but there was not enough memory to build its answer. */
   public static final Failure UNANSWERED =
       outcomeUnknown("this node is short of memory", Topology.UNKNOWN);

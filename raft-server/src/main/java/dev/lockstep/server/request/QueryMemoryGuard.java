@@ -16,20 +16,23 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps queries within the process's memory limit. Thread-safe.
+ * Keeps queries within the process's memory limit, and enforces the {@link TemporaryFileLimit}.
+ * Thread-safe.
  *
  * <p>A query must acquire a permit before it handles large text or blob values, and must reserve
  * memory for the final phase of sorting such values. To catch other memory growth, this class polls
  * the process's resident size, and interrupts the newest query when memory is low.
  *
- * <p>A write is monitored only while the leader runs it as a trial. Interrupting it while its log
- * entry is applied would make the replicas diverge.
+ * <p>A write is monitored only while the leader runs it as a trial, or as a step of a transaction.
+ * Interrupting it while its log entry is applied would make the replicas diverge.
  */
 public final class QueryMemoryGuard {
-  static final Failure TOO_LARGE =
+  public static final Failure TOO_LARGE =
       Failures.statement(
           SqlState.OUT_OF_MEMORY, "the query needs more memory than this node has left");
 
@@ -99,6 +102,7 @@ public final class QueryMemoryGuard {
   /** Whether no query was running at the end of the last periodic memory check. */
   private boolean rested = true;
 
+  private final TemporaryFileLimit temporary;
   private final LongSupplier nanoTime;
   private final Executor later;
   private final Permits medium = new Permits(QueryMemory.MEDIUM_BYTES);
@@ -130,7 +134,14 @@ public final class QueryMemoryGuard {
   /** A running query. Confined to the thread that executes its request. */
   public final class Query implements QueryMemory {
     private final Request request;
+    private final TemporaryFileLimit.Usage usage = temporary.usage(this::abort);
     private Runnable interrupt = () -> {};
+
+    /** Aborts the work that goes on after the request's answer; null before that answer. */
+    private volatile Consumer<Failure> abortAfterAnswer;
+
+    /** The size up to which all values of one row fit in memory together. */
+    private int valueBytesCap = VALUE_BYTES_MAX;
 
     /**
      * The semaphore from which this query holds a permit to handle large text or blob values; null
@@ -167,25 +178,63 @@ public final class QueryMemoryGuard {
       return memory == null ? UNCOUNTED : this;
     }
 
+    /**
+     * Limits the size of the query's values, so that those of one row fit in memory together.
+     *
+     * @param largeValues how many large values the query may hold at once
+     * @return the limit
+     */
+    public int capValues(int largeValues) {
+      valueBytesCap = Math.max(SMALL_BYTES, QueryMemoryGuard.this.valueBytesMax(largeValues));
+      return valueBytesCap;
+    }
+
+    /** Keeps the query monitored while its thread prefetches rows for a later request. */
+    public void continueAfterAnswer(Consumer<Failure> abort) {
+      abortAfterAnswer = abort;
+    }
+
+    private void abort(Failure why) {
+      Consumer<Failure> abort = abortAfterAnswer;
+      if (abort != null) {
+        abort.accept(why);
+      } else {
+        request.outcome().interruptAgain();
+        request.outcome().end(why);
+      }
+    }
+
+    /**
+     * Returns a test of whether this query has written since this call, or null unless temporary
+     * files are at their limit. A query that streams its rows fills its files in fetches that are
+     * too short for the periodic check.
+     */
+    public BooleanSupplier watchIfOutOfRoom() {
+      return temporary.watchIfReached();
+    }
+
     @Override
     public int valueBytesMax() {
-      return permits == null ? SMALL_BYTES : permits.valueBytesMax();
+      // Only a reader asks. It enforces this limit, and forecasts the sorts of larger rows.
+      usage.sortsUnforeseen = permits != null && !temporary.countsByThread();
+      return Math.min(valueBytesCap, permits == null ? SMALL_BYTES : permits.valueBytesMax());
     }
 
     @Override
     public boolean widen() {
+      boolean capped = valueBytesMax() == valueBytesCap;
       Permits wanted = permits == null ? medium : large;
       // The query needs a permit for larger values, and may have to wait for it. Release its
       // current permit and memory first. Otherwise the waiting query could block other queries, or
       // be cancelled to free memory for them.
       end();
       try {
-        if (!awaitPermit(wanted)) {
-          // The query waited too long for a permit to handle larger values, so abort the request.
+        if (capped || !awaitPermit(wanted)) {
+          // The query may not have larger values, or waited too long for them. Abort the request.
           // Aborting normally interrupts the SQLite connection, which here would only break the
           // transaction's other open results. Calling check() first unregisters that interrupt.
           request.check();
-          request.outcome().end(GIVES_WAY);
+          request.outcome().end(capped ? TOO_LARGE : GIVES_WAY);
           return false;
         }
         run();
@@ -273,8 +322,10 @@ public final class QueryMemoryGuard {
    * @param later an executor that delays each task, used to schedule the next check of the memory
    *     use
    */
-  QueryMemoryGuard(ProcessMemory memory, LongSupplier nanoTime, Executor later) {
+  QueryMemoryGuard(
+      ProcessMemory memory, TemporaryFileLimit temporary, LongSupplier nanoTime, Executor later) {
     this.memory = memory;
+    this.temporary = temporary;
     this.gauge =
         memory == null
             ? null
@@ -289,24 +340,33 @@ public final class QueryMemoryGuard {
     }
   }
 
-  public static QueryMemoryGuard ofThisProcess(ScheduledExecutorService timer) {
+  /**
+   * @param temporaryBytesMax the limit for temporary files, or 0 for the default
+   */
+  public static QueryMemoryGuard ofThisProcess(
+      ScheduledExecutorService timer, long temporaryBytesMax) {
     return new QueryMemoryGuard(
         ProcessMemory.ofThisProcess().orElse(null),
+        new TemporaryFileLimit(new TemporarySpace(), temporaryBytesMax),
         System::nanoTime,
         poll -> timer.schedule(poll, POLL_MILLIS, TimeUnit.MILLISECONDS));
   }
 
   /**
-   * Starts monitoring a query, which may be aborted with SQLSTATE 53200 (out of memory). The caller
-   * then registers an interrupt action with {@link Query#enter}.
+   * Starts monitoring a query, which may be aborted with SQLSTATE 53200 (out of memory) or 53100
+   * (disk full). The caller then registers an interrupt action with {@link Query#enter}.
    *
    * @return a handle on which the caller must call {@link Query#end}
    */
   public Query begin(Request request) {
+    Query query = beginWrite(request);
+    query.usage.sortsUnforeseen = true;
+    return query;
+  }
+
+  /** Like {@link #begin}, for a write that is not in the log. It may sort a whole index. */
+  public Query beginWrite(Request request) {
     Query query = new Query(request);
-    if (memory == null) {
-      return query;
-    }
     try {
       query.run();
       return query;
@@ -407,6 +467,13 @@ public final class QueryMemoryGuard {
             .sorted(Comparator.comparingLong(Aged::nanos).reversed())
             .map(Aged::query)
             .toList();
+    temporary.enforce(oldestFirst.stream().map(query -> query.usage).toList(), roomBytes, now);
+    if (memory != null) {
+      judgeMemory(oldestFirst, now);
+    }
+  }
+
+  private void judgeMemory(List<Query> oldestFirst, long now) {
     measure(oldestFirst, now);
     MemoryGauge.Level level = gauge.level();
     if (level == MemoryGauge.Level.EXHAUSTED && oldestFirst.size() > 1) {
@@ -462,7 +529,7 @@ public final class QueryMemoryGuard {
       // Let the client retry only if several queries were running. A query that exhausted the
       // memory on its own would just fail again.
       boolean again = queries.size() > 1 && query.isRepeatable();
-      query.request.outcome().end(again ? GIVES_WAY : TOO_LARGE);
+      query.abort(again ? GIVES_WAY : TOO_LARGE);
     }
   }
 }

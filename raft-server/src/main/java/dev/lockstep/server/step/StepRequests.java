@@ -85,11 +85,11 @@ public final class StepRequests {
       if (answer != null) {
         return answer;
       }
-      boolean reads = earlyPlan != null && !earlyPlan.plan().writes();
+      Plan read = earlyPlan == null || earlyPlan.plan().writes() ? null : earlyPlan.plan();
       do {
         List<NumberRange> numbers = sequences.ranges();
 
-        answer = run(request, execute, numbers, reads, transaction);
+        answer = run(request, execute, numbers, read, transaction);
       } while (sequences.reserveLacking());
       return answer;
     } catch (SQLException e) {
@@ -132,13 +132,13 @@ public final class StepRequests {
   /**
    * Runs the request once, with the given reserved sequence values.
    *
-   * @param reads whether the request is a query, which may be interrupted when memory is short
+   * @param read the request's plan if it is known to be a query, otherwise null
    */
   private ServerMessage run(
       Request request,
       Execute execute,
       List<NumberRange> numbers,
-      boolean reads,
+      Plan read,
       OpenTransaction transaction)
       throws RefusedException {
     SystemQuery query = new SystemQuery(database, system, traits);
@@ -153,11 +153,25 @@ public final class StepRequests {
         request,
         transaction,
         interrupt,
-        reads ? () -> watched(request, transaction.active(), interrupt, step) : step);
+        () ->
+            read == null
+                ? watchedWrite(request, step)
+                : watched(request, read, transaction.active(), interrupt, step));
+  }
+
+  private ServerMessage watchedWrite(Request request, OpenTransaction.Locking<ServerMessage> work)
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
+    QueryMemoryGuard.Query write = database.queries().beginWrite(request);
+    try {
+      return work.run();
+    } finally {
+      write.end();
+    }
   }
 
   private ServerMessage watched(
       Request request,
+      Plan read,
       ActiveTransaction active,
       Runnable interrupt,
       OpenTransaction.Locking<ServerMessage> work)
@@ -165,6 +179,7 @@ public final class StepRequests {
     QueryMemoryGuard.Query query = database.queries().begin(request);
     try {
       query.enter(interrupt);
+      query.capValues(read.largeValues());
       active.setRoom(query.room());
       return work.run();
     } finally {

@@ -308,7 +308,7 @@ final class LongWrites {
     private Failure tryOut(Request request, WriteTrial trial) throws TransactionLostException {
       long begun = System.nanoTime();
       Future<?> watch = watchForHang(request);
-      QueryMemoryGuard.Query memory = database.queries().begin(request);
+      QueryMemoryGuard.Query memory = database.queries().beginWrite(request);
       CommandResult result;
       Run.Scope running = request.run().enter();
       try {

@@ -3,8 +3,11 @@ package dev.lockstep.server.write;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -73,17 +76,35 @@ public final class SizeLimit {
       pollScheduled.set(false);
       return;
     }
-    try (Statement statement = lease.reader().connection().createStatement();
-        ResultSet size = statement.executeQuery(USED_BYTES)) {
-      if (size.next()) {
-        usedBytes = size.getLong(1);
-      }
+    try {
+      usedBytes = usedBytesIn(lease.reader());
     } catch (SQLException e) {
       LOG.warn("the size of the database is not known", e);
       lease.spoil();
     } finally {
       pollScheduled.set(false);
       lease.release();
+    }
+  }
+
+  /** Returns the present size of the database's content. Blocks. */
+  long measure(Request request) throws RefusedException {
+    ReaderPool.Lease lease = readers.take(request);
+    try {
+      return usedBytesIn(lease.reader());
+    } catch (SQLException e) {
+      lease.spoil();
+      throw new RefusedException(
+          Failures.unavailable("the size of the database is not known: " + e.getMessage()));
+    } finally {
+      lease.release();
+    }
+  }
+
+  private static long usedBytesIn(SqliteReader reader) throws SQLException {
+    try (Statement statement = reader.connection().createStatement();
+        ResultSet size = statement.executeQuery(USED_BYTES)) {
+      return size.next() ? size.getLong(1) : 0;
     }
   }
 }

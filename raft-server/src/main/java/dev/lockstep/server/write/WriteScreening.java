@@ -27,6 +27,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>a write whose SQLite bytecode is obviously short is proposed at once;
+ *   <li>a VACUUM must pass the {@link VacuumCheck};
  *   <li>a write that may never finish goes to {@link LongWrites};
  *   <li>any other write gets a {@link DryRun}, and goes to {@link LongWrites} if the dry run times
  *       out.
@@ -38,11 +39,14 @@ final class WriteScreening {
   private final ServedDatabase database;
   private final WriteBarrier holds;
   private final LongWrites longWrites;
+  private final VacuumCheck vacuum;
 
-  WriteScreening(ServedDatabase database, WriteBarrier holds, LongWrites longWrites) {
+  WriteScreening(
+      ServedDatabase database, WriteBarrier holds, LongWrites longWrites, VacuumCheck vacuum) {
     this.database = database;
     this.holds = holds;
     this.longWrites = longWrites;
+    this.vacuum = vacuum;
   }
 
   /**
@@ -75,6 +79,7 @@ final class WriteScreening {
     // then append a write that was never properly checked.
     database.requireLeader();
     if (plan.isVacuum()) {
+      vacuum.check(request);
       return write;
     }
     if (isPlain(plan) && (plan.schemaVersion() == schema.version() || plan.usesNamedLocks())) {

@@ -101,7 +101,8 @@ public final class Writes implements AutoCloseable {
     this.longWrites =
         new LongWrites(
             database, proposals, floors, new Followers(() -> replica.members().members(), others));
-    this.screening = new WriteScreening(database, holds, longWrites);
+    this.screening =
+        new WriteScreening(database, holds, longWrites, new VacuumCheck(database, size, others));
     this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
     this.faultyLeader = new FaultyLeader(database.membership(), database.log(), replica);
     this.stock = new SequenceCache(term -> leads(database.log().status(), term), System::nanoTime);

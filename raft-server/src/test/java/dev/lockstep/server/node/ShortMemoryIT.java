@@ -325,6 +325,36 @@ final class ShortMemoryIT {
     }
   }
 
+  /** Each would take 1 GB in a step that cannot be interrupted. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void largeRowsFailInLaterFetchesAndAfterWritesToo() throws Exception {
+    start(128, "600m");
+    String numbers = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 99)";
+    String value = ", zeroblob(iif(i < 9, 1, 20000000)) || i";
+    String wide = numbers + " SELECT i" + value.repeat(50) + " FROM n";
+    String sort = numbers + " SELECT i, zeroblob(10000000) FROM n ORDER BY -i";
+    try (ProtocolClient client = connect()) {
+      client.socket().setSoTimeout((int) PATIENCE.toMillis());
+      assertTooLarge(client.execute(wide));
+      for (String late :
+          List.of(
+              wide,
+              "VALUES (1, 1), (2, 2), (3, 3) UNION ALL SELECT * FROM ("
+                  + sort
+                  + " LIMIT -1 OFFSET 0)")) {
+        Executed begun = (Executed) client.ask(client.call(late).fetchSize(1).build());
+        assertTooLarge(client.ask(new Fetch(begun.results().get(0).rows().cursor(), 0)));
+      }
+
+      client.execute("CREATE TABLE number(n)");
+      client.inTransaction(1, "INSERT INTO number VALUES (7)");
+      assertTooLarge(client.inTransaction(1, sort.replace("FROM n ORDER", "FROM n, number ORDER")));
+      assertThat(client.commit(1)).isInstanceOf(ServerMessage.Done.class);
+    }
+    assertThat(peakMib()).isLessThan(600);
+  }
+
   private interface Question {
     ServerMessage askOf(ProtocolClient client) throws IOException;
   }

@@ -41,6 +41,7 @@ final class QueryMemoryGuardTest {
     return new QueryMemoryGuard(
         new ProcessMemory(
             limitMib << 20, 800L << 20, resident::get, () -> trims.incrementAndGet() > 0),
+        new TemporaryFileLimit(new TemporarySpace(), 0),
         nanos::get,
         looks::add);
   }
@@ -102,6 +103,17 @@ final class QueryMemoryGuardTest {
         .pollInterval(1, TimeUnit.MILLISECONDS)
         .until(() -> !client.thread.isAlive() || client.waits());
     return client;
+  }
+
+  @Test
+  void valuesOfOneRowMustFitInMemoryTogether() throws Exception {
+    Client client = send("SELECT many").decided();
+
+    assertThat(client.query.capValues(1_047)).isEqualTo(1 << 20);
+    assertThat(client.query.widen()).isTrue();
+    assertThat(client.query.valueBytesMax()).isEqualTo(1 << 20);
+    assertThat(client.query.widen()).isFalse();
+    assertThat(client.end()).isEqualTo(QueryMemoryGuard.TOO_LARGE);
   }
 
   private Client send(String sql) {

@@ -79,7 +79,7 @@ final class VoidedWriteIT {
   }
 
   @Test
-  void vacuumWithoutTemporaryRoomFails() throws Exception {
+  void vacuumWithoutTemporaryRoomIsRefused() throws Exception {
     Path temporary = directory.resolve("temporary");
     try (SmallDisk disk = SmallDisk.mount(temporary, 1);
         ProcessCluster cluster =
@@ -92,7 +92,7 @@ final class VoidedWriteIT {
         assertThat(outcome(url, "INSERT INTO t VALUES (zeroblob(8000000))")).isEqualTo("ok");
       }
 
-      assertThat(outcome(url, "VACUUM")).startsWith("58000");
+      assertThat(outcome(url, "VACUUM")).startsWith("53100 VACUUM was not run");
 
       assertThat(outcome(url, "INSERT INTO t VALUES (1)")).isEqualTo("ok");
       assertThat(disk.freeBytes()).isPositive();

@@ -123,6 +123,14 @@ final class LimitFlags {
   private long walMibMax;
 
   @Option(
+      names = "--temporary-mib-max",
+      paramLabel = "MIB",
+      description =
+          "Size of all statements' temporary files (53100). 0: half of the free disk, at most eight"
+              + " times the memory for queries. Default: ${DEFAULT-VALUE}.")
+  private long temporaryMibMax;
+
+  @Option(
       names = "--slow-statement-millis",
       paramLabel = "MS",
       description =
@@ -160,7 +168,8 @@ final class LimitFlags {
             bytes("--database-mib-max", databaseMibMax, 0),
             Range.check("--slow-statement-millis", slowStatementMillis, 0, Integer.MAX_VALUE),
             slowStatementParameters,
-            walMibMax == 0 ? 0 : bytes("--wal-mib-max", walMibMax, 64)));
+            walMibMax == 0 ? 0 : bytes("--wal-mib-max", walMibMax, 64),
+            bytes("--temporary-mib-max", temporaryMibMax, 0)));
   }
 
   private static long bytes(String name, long mib, long min) {

@@ -2,7 +2,6 @@ package dev.lockstep.server.node.runtime;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.server.disk.NativeLibraries;
-import dev.lockstep.server.disk.TemporaryFiles;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.net.ClientListener;
 import dev.lockstep.server.node.LogFactory;
@@ -108,7 +107,7 @@ public final class Databases {
     LOG.info("node {} opens {}", config.node(), config.dataDirectory());
     try {
       NativeLibraries.load(first.directory().libraries());
-      TemporaryFiles.fallBackTo(config.dataDirectory());
+      node.offerTemporaryDirectory();
       rejoinIfReplaced();
       directories.removePartial();
       for (Path directory : directories.all()) {

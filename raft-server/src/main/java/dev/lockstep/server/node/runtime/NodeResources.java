@@ -2,6 +2,7 @@ package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.server.disk.DiskMonitor;
 import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.disk.TemporaryFiles;
 import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.net.ClientListener;
@@ -19,6 +20,7 @@ import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.runtime.connection.CacheBudget;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -42,7 +44,9 @@ final class NodeResources implements AutoCloseable {
       new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-memory"));
   private final ListenerOptions options;
   private final ClientRouter router;
+  private final Path dataDirectory;
   private ClientListener listener;
+  private boolean offered;
 
   NodeResources(
       NodeConfig config,
@@ -53,13 +57,21 @@ final class NodeResources implements AutoCloseable {
     this.measurements = measurements;
     this.options = ComponentOptions.listener(config);
     this.router = router;
+    this.dataDirectory = config.dataDirectory();
     this.disks = new DiskMonitor(config.dataDirectory());
     this.aside = new AsideDirectory(config.dataDirectory(), new FileOperations());
     this.snapshotRate = new TransferThrottle(config.snapshots().bytesPerSecond());
     this.repairRate = new TransferThrottle(config.snapshots().bytesPerSecond());
-    this.queries = QueryMemoryGuard.ofThisProcess(memoryTimer);
+    this.queries =
+        QueryMemoryGuard.ofThisProcess(memoryTimer, config.limits().work().temporaryBytesMax());
     memoryTimer.setKeepAliveTime(THREAD_IDLE_SECONDS, TimeUnit.SECONDS);
     memoryTimer.allowCoreThreadTimeOut(true);
+  }
+
+  /** Lets SQLite keep temporary files in the data directory, which this node must have locked. */
+  synchronized void offerTemporaryDirectory() throws IOException {
+    offered = true;
+    TemporaryFiles.offer(dataDirectory);
   }
 
   /** Opens the client port, but accepts no connection yet. Does nothing if the port is open. */
@@ -80,6 +92,10 @@ final class NodeResources implements AutoCloseable {
       listener.close();
     }
     memoryTimer.shutdownNow();
+    if (offered) {
+      offered = false;
+      TemporaryFiles.withdraw(dataDirectory);
+    }
     disks.close();
   }
 }

@@ -39,6 +39,7 @@ final class LimitFlagsTest {
                 "--write-kib-max=13",
                 "--database-mib-max=14",
                 "--wal-mib-max=65",
+                "--temporary-mib-max=66",
                 "--slow-statement-millis=15",
                 "--slow-statement-parameters"))
         .isEqualTo(
@@ -53,7 +54,7 @@ final class LimitFlagsTest {
                 8,
                 9,
                 10,
-                new WorkLimits(12, 13 << 10, 11 << 20, 14 << 20, 15, true, 65 << 20)));
+                new WorkLimits(12, 13 << 10, 11 << 20, 14 << 20, 15, true, 65 << 20, 66 << 20)));
   }
 
   @ParameterizedTest

@@ -82,6 +82,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   /** The attached system schema; null until a query needs it. */
   private SystemSchema system;
 
+  private int valueBytesMax = QueryMemory.VALUE_BYTES_MAX;
   private boolean showsSystem;
   private long clockMillis = SYSTEM_CLOCK;
 
@@ -325,7 +326,34 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     }
   }
 
+  /** Returns {@code bytes}, or more if a literal of the query or of the schema needs it. */
+  public int valueLimitFor(int bytes, String query) throws SQLException {
+    return bytes == QueryMemory.VALUE_BYTES_MAX
+        ? bytes
+        : literals.limitFor(bytes, List.of(query), begin(), true);
+  }
+
+  /**
+   * Runs {@code work} once, with no text, blob or row larger than {@code bytes}.
+   *
+   * @param bytes a result of {@link #valueLimitFor}
+   */
+  public <T, E extends Exception> T withValuesUpTo(int bytes, Attempt<T, E> work)
+      throws SQLException, E {
+    int before = valueBytesMax;
+    if (bytes >= before) {
+      return work.run();
+    }
+    try {
+      limitValues(bytes);
+      return work.run();
+    } finally {
+      limitValues(before);
+    }
+  }
+
   private void limitValues(int bytes) throws SQLException {
+    valueBytesMax = bytes;
     connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, bytes);
     context.setValueBytesMax(bytes);
   }
