@@ -31,7 +31,7 @@ final class Interpreter {
   private final StatementRunner.Run run;
   private final Fuel fuel;
   private final AfterTriggers triggers;
-  private final ProgramMemory memory = new ProgramMemory();
+  private final ProgramMemory memory;
 
   /** The client's values, followed by the leader's hidden ones. */
   private Object[] bound;
@@ -52,6 +52,7 @@ final class Interpreter {
     this.statements = statements;
     this.connection = connection;
     this.run = run;
+    this.memory = new ProgramMemory(run.script().memoryWatcher());
     this.fuel = run.script().fuel();
     this.triggers = new AfterTriggers(rowEvents, statements, run.script(), memory, this::invoke);
   }

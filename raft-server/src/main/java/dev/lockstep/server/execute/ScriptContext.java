@@ -8,6 +8,7 @@ import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.feed.ReplacedTables;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * The context shared by the statements of a command or transaction: clock, random seed, statement
@@ -48,6 +49,7 @@ public final class ScriptContext {
   private Digest difference = Digest.ZERO;
 
   private final Fuel fuel = new Fuel();
+  private LongConsumer memoryWatcher = bytes -> {};
 
   /** Null unless the leader wants to lock what a program touches. */
   private PartObserver observer;
@@ -71,6 +73,18 @@ public final class ScriptContext {
 
   public Fuel fuel() {
     return fuel;
+  }
+
+  /**
+   * Sets who is told how many bytes a program holds, and may abort it by an unchecked exception.
+   * Never for a log entry, whose outcome must not depend on a node's memory.
+   */
+  public void watchMemory(LongConsumer watcher) {
+    memoryWatcher = watcher;
+  }
+
+  LongConsumer memoryWatcher() {
+    return memoryWatcher;
   }
 
   /** Sets who watches the statements of programs; null for nobody. */

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ReadOnlyCall;
 import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.SessionState;
@@ -115,7 +116,7 @@ public final class QueryRunner {
 
   private ReadOnlyCall runProgram(
       Execute execute, StatementCall call, SqliteReader reader, OpenResults results, Tick given)
-      throws SQLException {
+      throws SQLException, RefusedException {
     Tick tick = given != null ? given : new Tick(reader.clockMillis(), database.nextSeed(), 0);
     SessionValues values = database.replica().sessions().valuesOf(execute.session());
     return reader.within(
@@ -131,7 +132,12 @@ public final class QueryRunner {
                   StatementCommand.Rows.RESULT,
                   execute.maxRows(),
                   traits.session(execute.settings()));
-          return ReadOnlyCall.run(reader, query, script);
+          try (CallMemory memory = new CallMemory(CallMemory.SHARED)) {
+            script.watchMemory(memory);
+            return ReadOnlyCall.run(reader, query, script);
+          } catch (CallMemory.ShortException e) {
+            throw new RefusedException(Failures.NO_MEMORY);
+          }
         });
   }
 

@@ -9,8 +9,12 @@ import java.lang.management.ManagementFactory;
  * memory.
  */
 public final class StackSizes {
-  /** The size for any thread that may compile SQL: 16 MiB, or {@code -Xss} if that is larger. */
-  public static final long SQL_BYTES = Math.max(16L << 20, jvmDefaultBytes());
+  /**
+   * The size for any thread that may compile SQL: 32 MiB, or {@code -Xss} if that is larger. The
+   * deepest expression that a statement may have, below the longest chain of triggers, takes up to
+   * 24 MiB on x86-64.
+   */
+  public static final long SQL_BYTES = Math.max(32L << 20, jvmDefaultBytes());
 
   /**
    * The size for the thread that applies the log. An overflow there would recur at every restart,

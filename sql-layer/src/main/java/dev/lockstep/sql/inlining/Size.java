@@ -22,7 +22,9 @@ record Size(double nodes, double nodesInCondition, int depth) {
   /** About how much memory SQLite takes for a node. */
   private static final int NODE_BYTES = 170;
 
-  /** Leaves most of a 16 MiB stack for nested queries and triggers, which SQLite limits itself. */
+  /**
+   * Leaves most of a thread's stack for nested queries and triggers, which SQLite limits itself.
+   */
   private static final int DEPTH_MAX = 20_000;
 
   static Size of(int nodes) {
