@@ -1,7 +1,6 @@
 package dev.lockstep.server.log.jraft;
 
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -198,7 +197,7 @@ public final class JRaftLog implements ReplicatedLog {
     this.readBatcher = new ReadIndexBatcher(node, timer);
     callbacks.whenApplied(readBatcher::applied);
     if (options.beginning() == LogOptions.Beginning.ALONE) {
-      Status alone = node.resetPeers(new Configuration(List.of(peers.self())));
+      Status alone = node.goOnAlone();
       LOG.warn(
           "resetting the Raft configuration to the single voter {}: {}", options.member(), alone);
     }

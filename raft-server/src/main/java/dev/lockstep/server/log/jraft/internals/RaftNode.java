@@ -34,6 +34,7 @@ import dev.lockstep.server.log.jraft.request.PendingReads;
 import dev.lockstep.server.log.jraft.request.ReadIndexBatcher;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -104,6 +105,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   private volatile long settledTerm = -1;
 
+  /** The end of the log with which this member went on alone; otherwise 0. */
+  private volatile long recoveredIndex;
+
   /**
    * The Raft term in which this member is to take over by a leadership transfer, or -1. A candidate
    * normally waits for the old leader's read lease to expire before counting votes. In this term it
@@ -160,6 +164,12 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     } finally {
       writeLock.unlock();
     }
+  }
+
+  /** Makes this member the only voter, which then commits its whole log. */
+  public Status goOnAlone() {
+    recoveredIndex = getLastLogIndex();
+    return resetPeers(new Configuration(List.of(getServerId())));
   }
 
   /** Sets when this member refuses a request to stand at once, such as a transfer of leadership. */
@@ -266,7 +276,6 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
    * @return false if the request must be handled on a thread that may block
    */
   public boolean beginAppend(AppendEntriesRequest request) {
-
     if (appendsLarge
         || request.getTerm() != settledTerm
         || isFarBehind(request.getCommittedIndex())) {
@@ -348,7 +357,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   /**
    * Refuses a read until a joint configuration is committed. SOFAJRaft would ask only a majority of
-   * the new voters, while a majority of the old ones can still elect another leader.
+   * the new voters, while a majority of the old ones can still elect another leader. Also refuses
+   * it until a member that {@linkplain #goOnAlone goes on alone} has committed its log, because
+   * SOFAJRaft lets a single voter answer before its first commit.
    */
   @Override
   public void handleReadIndexRequest(
@@ -358,12 +369,18 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
       if (isLeader(false)
           && !((ConfigurationEntry) CONFIGURATION.get((NodeImpl) this)).isStable()) {
         answer.run(new Status(RaftError.EAGAIN, "the voters are changing"));
+      } else if (isLeader(false) && commitIndex() < recoveredIndex) {
+        answer.run(new Status(RaftError.EAGAIN, "the log is not committed yet"));
       } else {
         super.handleReadIndexRequest(request, answer);
       }
     } finally {
       readLock.unlock();
     }
+  }
+
+  private long commitIndex() {
+    return ((BallotBox) BALLOT_BOX.get((NodeImpl) this)).getLastCommittedIndex();
   }
 
   @Override
@@ -393,7 +410,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   public ByteBuffer committedCommand(long index) {
     // Return only entries that this member knows to be committed. A later entry in a follower's log
     // may still be replaced by the leader.
-    if (index > ((BallotBox) BALLOT_BOX.get((NodeImpl) this)).getLastCommittedIndex()) {
+    if (index > commitIndex()) {
       return null;
     }
     LogEntry entry = ((LogManager) LOG_MANAGER.get((NodeImpl) this)).getEntry(index);
@@ -472,9 +489,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
       return -1;
     }
     try {
-      return isLeader(false) && lease.holds(storedTerm.getAsLong())
-          ? ((BallotBox) BALLOT_BOX.get((NodeImpl) this)).getLastCommittedIndex()
-          : -1;
+      return isLeader(false) && lease.holds(storedTerm.getAsLong()) ? commitIndex() : -1;
     } finally {
       readLock.unlock();
     }
