@@ -41,9 +41,13 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
       // A restart would not mend a disk either, and the node opens the copy again by itself.
       return new NodeHealth(!replica.isTrusted() || replica.hasPassingFault(), false, reasons);
     }
-    String diskFailure = replica.storage().disks().failure();
+    String diskFailure = replica.disks().failure();
     if (!diskFailure.isEmpty()) {
-      return new NodeHealth(true, false, List.of("the disk fails: " + diskFailure));
+      reasons.add("the disk fails: " + diskFailure);
+      // A leader stays only if no other would do better. It may be the last node that is ready.
+      if (!log.status().leads() || replica.disks().isHung()) {
+        return new NodeHealth(true, false, reasons);
+      }
     }
     replica.diskFull().ifPresent(full -> reasons.add("the disk is full: " + full));
     replica.noMemory().ifPresent(reasons::add);

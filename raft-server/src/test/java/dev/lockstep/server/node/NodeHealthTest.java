@@ -111,6 +111,22 @@ final class NodeHealthTest {
     assertHealth(true, false, "the disk fails: a sync in " + directory + " takes 5 s");
   }
 
+  /** If all disks are slow, a load balancer must still have a node. */
+  @Test
+  void leaderThatStaysWithASlowDiskIsReadyUntilTheDiskHangs() throws IOException {
+    DiskWatch disk = new DiskWatch(directory);
+    replica.storage().watch(CopyDisks.of(disk));
+    disk.sync(() -> disk.advance(DiskWatch.SLOW_MILLIS));
+    disk.advance(DiskWatch.HUNG_MILLIS);
+    assertHealth(true, false, "the disk fails");
+
+    status = new LogStatus(LogStatus.Role.LEADER, 4, "n1");
+    assertHealth(true, true, "the disk fails");
+
+    disk.sync(() -> disk.advance(DiskWatch.HUNG_MILLIS));
+    assertHealth(true, false, "the disk fails");
+  }
+
   @Test
   void nodeThatCannotReadAnEntryNeedsANewStart() {
     List<CommittedEntry> unreadable = List.of(new CommittedEntry(1, 1, new byte[] {-1, -1}, null));
