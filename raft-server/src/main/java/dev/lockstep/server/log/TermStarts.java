@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
 
 /**
  * Where the latest terms begin in the committed log: from a term's start on, no command is of an
@@ -89,12 +90,15 @@ public final class TermStarts {
     return all;
   }
 
-  /** Reads the {@link #FILE} in a directory. Versions up to 0.4.0 write none. */
+  /**
+   * Reads the {@link #FILE} in a directory. A damaged one says nothing, and versions up to 0.4.0
+   * write none.
+   */
   public static TermStarts readIn(Path directory) throws IOException {
     try {
-      String line = Files.readString(directory.resolve(FILE), StandardCharsets.ISO_8859_1);
-      // A number that is cut off would still be a number.
-      return line.endsWith("\n") ? parse(line.strip()) : NONE;
+      String content = Files.readString(directory.resolve(FILE), StandardCharsets.ISO_8859_1);
+      TermStarts read = parse(content.lines().findFirst().orElse(""));
+      return content.equals(read.withChecksum()) ? read : NONE;
     } catch (NoSuchFileException e) {
       return NONE;
     }
@@ -102,7 +106,13 @@ public final class TermStarts {
 
   /** Writes the {@link #FILE} in a directory, without forcing it to the disk. */
   public void writeIn(Path directory) throws IOException {
-    Path written = Files.writeString(directory.resolve(FILE + ".new"), text() + "\n");
+    Path written = Files.writeString(directory.resolve(FILE + ".new"), withChecksum());
     Files.move(written, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private String withChecksum() {
+    CRC32C crc = new CRC32C();
+    crc.update(text().getBytes(StandardCharsets.ISO_8859_1));
+    return text() + "\n" + Long.toHexString(crc.getValue()) + "\n";
   }
 }

@@ -46,6 +46,16 @@ final class TermStartsTest {
     assertThat(many.mismatch(15, 1)).isEmpty();
   }
 
+  /** A wrong start would condemn the state of each member that gets this file in a snapshot. */
+  @Test
+  void fileWithAChangedDigitSaysNothing(@TempDir Path directory) throws IOException {
+    starts.writeIn(directory);
+    Path file = directory.resolve(TermStarts.FILE);
+    Files.writeString(file, Files.readString(file).replace("7=50", "7=40"));
+
+    assertThat(TermStarts.readIn(directory).mismatch(45, 3)).isEmpty();
+  }
+
   @Test
   void missingOrDamagedFileSaysNothing(@TempDir Path directory) throws IOException {
     assertThat(TermStarts.readIn(directory).text()).isEmpty();
