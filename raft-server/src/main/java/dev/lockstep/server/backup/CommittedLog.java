@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** What the archive needs to know about the log that it records. Thread-safe. */
@@ -24,8 +25,11 @@ public interface CommittedLog {
   /** Returns the time by the clock that dates writes. */
   long nowMillis();
 
+  /** Whether that clock has not been compared with the others' since the start, or a jump. */
+  boolean isClockDoubtful();
+
   /** Returns the view of a node's log. */
-  static CommittedLog of(ReplicatedLog log, LongSupplier clock) {
+  static CommittedLog of(ReplicatedLog log, LongSupplier clock, BooleanSupplier isDoubtful) {
     return new CommittedLog() {
       @Override
       public CompletableFuture<Long> readIndex() {
@@ -49,6 +53,11 @@ public interface CommittedLog {
       @Override
       public long nowMillis() {
         return clock.getAsLong();
+      }
+
+      @Override
+      public boolean isClockDoubtful() {
+        return isDoubtful.getAsBoolean();
       }
     };
   }

@@ -53,10 +53,12 @@ final class Heartbeats {
 
   /** Asks for a heartbeat. The result completes when the leader has answered, or nobody will. */
   CompletableFuture<?> ask(CommittedLog log) {
+    // A time in the future would claim writes that the archive lacks, and refute other archives.
+    boolean isDated = !log.isClockDoubtful();
     Instant time = Instant.ofEpochMilli(log.nowMillis());
     return log.readIndex()
         .orTimeout(INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
-        .handle((index, failure) -> answered(failure == null, time));
+        .handle((index, failure) -> answered(isDated && failure == null, time));
   }
 
   private synchronized boolean answered(boolean success, Instant time) {

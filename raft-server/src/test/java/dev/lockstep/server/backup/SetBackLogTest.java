@@ -153,6 +153,20 @@ final class SetBackLogTest {
     assertThat(restore(Target.LATEST).clockMillis()).isEqualTo(NEW + 4);
   }
 
+  /** The node ran only briefly, and never learnt from the others that its clock is wrong. */
+  @Test
+  void nodeWithAClockThatIsAheadRefutesNoDirectory() throws Exception {
+    try (Node node = new Node("ahead", OLD)) {
+      node.log.advanceClock(3_600_000);
+      node.log.doubtClock();
+      node.apply(4);
+      node.awaitBase(4);
+    }
+    archive("n1", OLD, 9);
+
+    assertThat(restore(Target.LATEST).index()).isEqualTo(9);
+  }
+
   @Test
   void abandonedWritesAreNotRestoredWhileTheNewBaseBackupIsMissing() throws Exception {
     archive("n1", OLD, 9);

@@ -14,6 +14,7 @@ final class TestLog implements CommittedLog {
   private volatile long committed = Long.MAX_VALUE;
   private volatile boolean hasLeader;
   private volatile long aheadMillis;
+  private volatile boolean isClockDoubtful;
 
   TestLog(LongFunction<CommittedEntry> entries) {
     this.entries = entries;
@@ -29,6 +30,15 @@ final class TestLog implements CommittedLog {
 
   void dropBefore(long index) {
     first = index;
+  }
+
+  void doubtClock() {
+    isClockDoubtful = true;
+  }
+
+  @Override
+  public boolean isClockDoubtful() {
+    return isClockDoubtful;
   }
 
   void advanceClock(long millis) {

@@ -242,7 +242,7 @@ public final class Database {
                         machine),
                 archive == null ? replica : archive.stateMachine()));
     if (archive != null) {
-      archive.logOpened(CommittedLog.of(log, node.clock::now));
+      archive.logOpened(CommittedLog.of(log, node.clock::now, node.clock::isDoubtful));
     }
     peers.logOpened(log, acknowledged);
     replication.push(confirming.start(log, pools.timer()));
