@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,7 +12,6 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -49,16 +45,10 @@ final class FailedFsyncIT {
 
   @Test
   void leaderWithAFailedFsyncStopsAndReopensAndNothingIsLost() throws Exception {
-    Path library = compileFailingFsync();
-    try (ProcessCluster cluster =
-        ProcessCluster.start(
-            directory,
-            3,
-            Map.of(
-                "LD_PRELOAD",
-                library.toString(),
-                "FAILING_FSYNC",
-                directory.resolve("{node}.fails").toString()))) {
+    assumeTrue(System.getProperty("os.name").equals("Linux"), "LD_PRELOAD needs Linux");
+    assumeTrue(FaultyFsync.hasCompiler(), "cc is not installed");
+    FaultyFsync fsync = new FaultyFsync(directory);
+    try (ProcessCluster cluster = ProcessCluster.start(directory, 3, fsync.compile())) {
       cluster.awaitLeader(PATIENCE);
       execute(cluster, "CREATE TABLE note (id INTEGER PRIMARY KEY)");
       Future<Long> writer =
@@ -66,12 +56,12 @@ final class FailedFsyncIT {
       awaitProgress();
       String failing = cluster.awaitLeader(PATIENCE);
 
-      Path trigger = Files.createFile(directory.resolve(failing + ".fails"));
+      fsync.begin(failing, FaultyFsync.Mode.FAIL_IN_LOG);
 
       await().atMost(PATIENCE).until(() -> isStopped(cluster, failing));
       awaitProgress();
       assertThat(cluster.awaitLeader(PATIENCE)).isNotEqualTo(failing);
-      Files.delete(trigger);
+      fsync.end(failing);
       await()
           .atMost(PATIENCE)
           .until(
@@ -130,28 +120,5 @@ final class FailedFsyncIT {
   private static void assertFilesAreEqual(ProcessCluster cluster) throws Exception {
     SameState.await(cluster, PATIENCE);
     SameState.stopAndCompare(cluster);
-  }
-
-  private Path compileFailingFsync() throws IOException, InterruptedException {
-    assumeTrue(System.getProperty("os.name").equals("Linux"), "LD_PRELOAD needs Linux");
-    Path source = directory.resolve("failing-fsync.c");
-    try (InputStream in = FailedFsyncIT.class.getResourceAsStream("/failing-fsync.c")) {
-      Files.copy(in, source);
-    }
-    Path library = directory.resolve("failing-fsync.so");
-    Optional<Integer> exit =
-        run("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl");
-    assumeTrue(exit.isPresent(), "cc is not installed");
-    assertThat(exit).as("exit code of the compiler").contains(0);
-    return library;
-  }
-
-  /** The exit code; empty if there is no such program. */
-  private static Optional<Integer> run(String... command) throws InterruptedException {
-    try {
-      return Optional.of(new ProcessBuilder(command).inheritIO().start().waitFor());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
   }
 }

@@ -70,16 +70,20 @@ final class CopyFaults {
       default -> throw new IllegalArgumentException(fault + " has other steps");
     }
     outage.await();
+    startAndAwaitRepair(node, database);
+    return node;
+  }
 
+  /** Starts a node, and lets it repair a copy once the list of problems has named that. */
+  void startAndAwaitRepair(String node, String database) throws IOException {
     holdRepair(node, true);
     Stopwatch absence = Stopwatch.createStarted();
     processes.start(node);
     cluster.problems().awaitProblem(node, database, DAMAGE);
     holdRepair(node, false);
-    if (first) {
+    if (database.equals(ProcessCluster.DATABASE)) {
       cluster.awaitReturn(absence);
     }
-    return node;
   }
 
   /** Holds or releases everything by which a node completes a repair. */

@@ -94,18 +94,25 @@ final class MovingDatabases {
 
   /** Returns the nodes that lead one of these databases now. */
   List<String> leaders() throws SQLException {
-    List<String> leaders = new ArrayList<>();
+    return column(
+        "SELECT leader FROM lockstep.all_databases WHERE NOT is_first AND leader IS NOT NULL");
+  }
+
+  /** Returns the databases that a node leads now, which may include the first. */
+  List<String> ledBy(String node) throws SQLException {
+    return column("SELECT name FROM lockstep.all_databases WHERE leader = '" + node + "'");
+  }
+
+  private List<String> column(String query) throws SQLException {
+    List<String> values = new ArrayList<>();
     try (Connection connection = DriverManager.getConnection(firstUrl);
         Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery(
-                "SELECT leader FROM lockstep.all_databases"
-                    + " WHERE NOT is_first AND leader IS NOT NULL ORDER BY name")) {
+        ResultSet rows = statement.executeQuery(query)) {
       while (rows.next()) {
-        leaders.add(rows.getString(1));
+        values.add(rows.getString(1));
       }
     }
-    return leaders;
+    return values;
   }
 
   /** Returns within a second, so that faults hit the moves in different phases. */

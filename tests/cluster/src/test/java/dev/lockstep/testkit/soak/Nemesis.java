@@ -4,6 +4,7 @@ import static dev.lockstep.testkit.soak.SoakCluster.SURVIVOR;
 
 import com.google.common.base.Stopwatch;
 import dev.lockstep.server.health.ProblemKind;
+import dev.lockstep.testkit.FaultyFsync;
 import dev.lockstep.testkit.ProcessCluster;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -39,6 +40,7 @@ final class Nemesis {
   private final SoakReport report;
   private final Random random;
   private final CopyFaults copyFaults;
+  private final VolumeFaults volumeFaults;
 
   Nemesis(SoakCluster cluster, NodeDisks disks, SoakReport report, Random random) {
     this.cluster = cluster;
@@ -48,6 +50,7 @@ final class Nemesis {
     this.report = report;
     this.random = random;
     this.copyFaults = new CopyFaults(cluster, report, random);
+    this.volumeFaults = new VolumeFaults(cluster, copyFaults, report, random);
   }
 
   /** Draws each fault except the last round's once before it repeats any. */
@@ -74,12 +77,15 @@ final class Nemesis {
     } else if (fault.damagesCopy()) {
       return copyFaults.injectAndHeal(fault, outage);
     }
-    databases.beginSwap(random);
+    if (fault != Fault.RETURN_VOLUME_EARLY) {
+      // That volume needs a copy of the database that the survivor lacks, so nothing may move.
+      databases.beginSwap(random);
+    }
     List<String> ids = processes.nodes();
     String kind = SoakReport.words(fault);
     if (fault != Fault.KILL_ALL) {
       List<String> candidates = new ArrayList<>(ids);
-      if (fault == Fault.KILL || fault == Fault.WIPE || fault == Fault.RESTART) {
+      if (fault.endsProcess()) {
         candidates.remove(SURVIVOR);
       }
       Collections.shuffle(candidates, random);
@@ -88,12 +94,16 @@ final class Nemesis {
     }
     cluster.watch().requireRunningNodes();
     report.progress(kind + " " + ids);
-    for (String id : ids) {
-      inject(fault, id);
-    }
-    outage.await();
-    for (String id : ids) {
-      heal(fault, id);
+    if (fault.returnsVolume()) {
+      volumeFaults.injectAndHeal(fault, ids.get(0), outage);
+    } else {
+      for (String id : ids) {
+        inject(fault, id);
+      }
+      outage.await();
+      for (String id : ids) {
+        heal(fault, id);
+      }
     }
     report.count("Injected", kind);
     return kind + " " + ids;
@@ -149,7 +159,8 @@ final class Nemesis {
     return "fatal entry " + died;
   }
 
-  private void inject(Fault fault, String id) throws IOException, InterruptedException {
+  private void inject(Fault fault, String id)
+      throws IOException, InterruptedException, SQLException {
     switch (fault) {
       case KILL, KILL_ALL -> processes.kill(id);
       case WIPE -> {
@@ -157,6 +168,12 @@ final class Nemesis {
         cluster.files(id).wipe();
       }
       case FULL_DISK -> fillDisk(id);
+      case HUNG_DISK -> hangDisk(id);
+      case IO_ERROR -> {
+        failSyncs(id, FaultyFsync.Mode.FAIL);
+        cluster.problems().awaitProblem(id, "", Set.of(ProblemKind.DISK_FAILING));
+      }
+      case LOG_IO_ERROR -> failSyncs(id, FaultyFsync.Mode.FAIL_IN_LOG);
       case RESTART -> processes.stop(id);
       case PAUSE -> processes.pause(id);
       case CUT -> cluster.cut(id, true, true);
@@ -178,6 +195,36 @@ final class Nemesis {
     disks.fill(id);
   }
 
+  /** Also measures the pause of writes in each database that the node leads. */
+  private void hangDisk(String id) throws IOException, SQLException {
+    List<WritePause> pauses = new ArrayList<>();
+    try {
+      for (String database : databases.ledBy(id)) {
+        pauses.add(new WritePause(database, databases.url(database), report));
+      }
+      cluster.fsync().begin(id, FaultyFsync.Mode.HANG);
+      List<CompletableFuture<Void>> writes = pauses.stream().map(WritePause::measure).toList();
+      cluster.problems().awaitProblem(id, "", Set.of(ProblemKind.DISK_FAILING));
+      Soak.await(
+          "writes beside the hung disk of " + id,
+          () -> writes.stream().allMatch(CompletableFuture::isDone));
+    } finally {
+      for (WritePause pause : pauses) {
+        pause.close();
+      }
+    }
+  }
+
+  private void failSyncs(String id, FaultyFsync.Mode mode) throws IOException {
+    cluster.fsync().begin(id, mode);
+    cluster
+        .problems()
+        .awaitProblem(
+            id,
+            ProcessCluster.DATABASE,
+            Set.of(ProblemKind.COPY_OUT_OF_SERVICE, ProblemKind.COPY_CLOSED));
+  }
+
   private void heal(Fault fault, String id) throws IOException, InterruptedException {
     switch (fault) {
       case KILL, KILL_ALL, RESTART -> processes.start(id);
@@ -187,6 +234,7 @@ final class Nemesis {
         cluster.awaitReturn(absence);
       }
       case FULL_DISK -> disks.free(id);
+      case HUNG_DISK, IO_ERROR, LOG_IO_ERROR -> cluster.fsync().end(id);
       case PAUSE -> processes.resume(id);
       case CUT, CUT_INCOMING, CUT_OUTGOING -> cluster.reconnect();
       default -> throw new IllegalArgumentException(fault + " has its own steps");

@@ -2,11 +2,9 @@ package dev.lockstep.testkit.soak;
 
 import dev.lockstep.testkit.SmallDisk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Gives nodes a {@link SmallDisk} as their data directory, so that it can really be full. */
 final class NodeDisks implements AutoCloseable {
@@ -43,18 +41,11 @@ final class NodeDisks implements AutoCloseable {
       try (SmallDisk mounted = disk.getValue()) {
         if (!report.passed()) {
           mounted.empty();
-          copy(directory.resolve(disk.getKey()), directory.resolve(disk.getKey() + ".disk"));
+          new NodeFiles(directory.resolve(disk.getKey()))
+              .copyTo(directory.resolve(disk.getKey() + ".disk"));
         }
       } catch (IOException e) {
         report.violation("the disk of " + disk.getKey(), e.toString());
-      }
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)));
       }
     }
   }

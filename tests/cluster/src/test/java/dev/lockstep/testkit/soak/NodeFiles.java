@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -25,6 +26,24 @@ record NodeFiles(Path data) {
   void wipe() throws IOException {
     for (Path entry : entriesOf(data)) {
       new FileOperations().deleteTree(entry);
+    }
+  }
+
+  /** Replaces what the other directory has. Either may be a mount point. */
+  void moveTo(NodeFiles other) throws IOException {
+    Files.createDirectories(other.data);
+    other.wipe();
+    copyTo(other.data);
+    wipe();
+  }
+
+  void copyTo(Path directory) throws IOException {
+    Files.createDirectories(directory);
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(
+            file, directory.resolve(data.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
     }
   }
 

@@ -28,6 +28,7 @@ final class NodeLogs {
   /** The database whose copy has been damaged on a node since the last check. */
   private final Map<String, String> damaged = new HashMap<>();
 
+  private final Set<String> formerMembers = new HashSet<>();
   private final Set<List<String>> everDamaged = new HashSet<>();
 
   NodeLogs(Path directory, SoakReport report) {
@@ -41,6 +42,12 @@ final class NodeLogs {
     everDamaged.add(List.of(node, database));
   }
 
+  /** Lets a node give up the copies of a former member until the next check. */
+  void expectFormerMember(String node) {
+    formerMembers.add(node);
+    SoakCluster.DATABASES.forEach(database -> everDamaged.add(List.of(node, database)));
+  }
+
   boolean wasEverDamaged(String node, String database) {
     return everDamaged.contains(List.of(node, database));
   }
@@ -51,11 +58,15 @@ final class NodeLogs {
       newLines(node).forEach(line -> check(node, line));
     }
     damaged.clear();
+    formerMembers.clear();
   }
 
   private void check(String node, String line) {
     if (line.contains(" ERROR ")) {
       report.count("Errors other than conflicts", "in " + node + ".log");
+    }
+    if (formerMembers.contains(node) && line.contains("holds the data of a former member")) {
+      return;
     }
     Matcher withdrawn = WITHDRAWN.matcher(line);
     boolean wrong =

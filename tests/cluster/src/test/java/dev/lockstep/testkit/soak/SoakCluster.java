@@ -4,6 +4,7 @@ import com.google.common.base.Stopwatch;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.FatalSqlAgent;
+import dev.lockstep.testkit.FaultyFsync;
 import dev.lockstep.testkit.FreePorts;
 import dev.lockstep.testkit.ProcessCluster;
 import java.io.IOException;
@@ -26,6 +27,9 @@ final class SoakCluster implements AutoCloseable {
 
   static final List<String> NODES = List.of(SURVIVOR, "n2", "n3", "n4");
 
+  static final List<String> DATABASES =
+      List.of(ProcessCluster.DATABASE, MovingDatabases.STANDARD, MovingDatabases.SQLITE);
+
   /** Nodes listen at this loopback address, so that the relay can take their advertised ports. */
   private static final String BIND_HOST = "127.0.0.2";
 
@@ -42,6 +46,7 @@ final class SoakCluster implements AutoCloseable {
   private final List<URI> webPorts = new ArrayList<>();
   private final SoakOptions options;
   private final SoakReport report;
+  private final FaultyFsync fsync;
   private final ProcessCluster processes;
   private final ClusterWatch watch;
   private final ProblemWatch problems;
@@ -51,7 +56,13 @@ final class SoakCluster implements AutoCloseable {
   SoakCluster(SoakOptions options, SoakReport report) throws IOException, InterruptedException {
     this.options = options;
     this.report = report;
-    processes = ProcessCluster.found(options.directory, NODES.size(), agents(), this::prepareNode);
+    fsync = new FaultyFsync(options.directory);
+    Map<String, String> environment = new HashMap<>(agents());
+    if (!options.syncFaults().isEmpty()) {
+      environment.putAll(fsync.compile());
+    }
+    processes =
+        ProcessCluster.found(options.directory, NODES.size(), environment, this::prepareNode);
     watch = new ClusterWatch(processes);
     problems = new ProblemWatch(clientPorts, watch, report);
     logs = new NodeLogs(options.directory, report);
@@ -96,6 +107,10 @@ final class SoakCluster implements AutoCloseable {
 
   ProcessCluster processes() {
     return processes;
+  }
+
+  FaultyFsync fsync() {
+    return fsync;
   }
 
   ClusterWatch watch() {
@@ -144,6 +159,9 @@ final class SoakCluster implements AutoCloseable {
     watch.awaitFirstDatabase();
     DriverManager.getConnection(url() + "&sqlMode=standard").close();
     databases.create();
+    for (String name : DATABASES) {
+      databases.executeIn(name, WritePause.SCHEMA);
+    }
     awaitRest();
   }
 

@@ -1,9 +1,12 @@
 package dev.lockstep.testkit.soak;
 
+import com.google.common.base.Joiner;
+import dev.lockstep.testkit.FaultyFsync;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,6 +68,11 @@ final class SoakOptions {
     return faults.isEmpty() ? !without.contains(fault) : faults.contains(fault);
   }
 
+  /** Returns the faults of this run that need a C compiler. */
+  List<Fault> syncFaults() {
+    return Stream.of(Fault.values()).filter(Fault::breaksSyncs).filter(this::includes).toList();
+  }
+
   static SoakOptions parse(String... arguments) {
     SoakOptions options = new SoakOptions();
     CommandLine line = new CommandLine(options);
@@ -77,6 +85,14 @@ final class SoakOptions {
     }
     if (Files.exists(options.directory)) {
       throw new ParameterException(line, options.directory + " exists; name a new directory");
+    }
+    if (!options.syncFaults().isEmpty() && !FaultyFsync.hasCompiler()) {
+      String names = Joiner.on(',').join(options.syncFaults());
+      throw new ParameterException(
+          line,
+          "cc is not installed, and faults of syncs need it. Install a C compiler, or "
+              + (options.faults.isEmpty() ? "add --without " : "leave out ")
+              + names);
     }
     return options;
   }
