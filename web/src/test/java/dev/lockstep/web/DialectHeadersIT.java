@@ -89,6 +89,20 @@ final class DialectHeadersIT {
   }
 
   @Test
+  void insertReturnsItsOwnRowsAndNoRowid() {
+    berlin.run("CREATE TABLE ticket (id SERIAL PRIMARY KEY, seat INT)");
+
+    JsonNode returning =
+        berlin.stream().result("INSERT INTO ticket (seat) VALUES (7) RETURNING seat");
+    JsonNode plainInsert = berlin.stream().result("INSERT INTO ticket (seat) VALUES (8)");
+
+    assertThat(returning.at("/rows/0/0/value").asText()).isEqualTo("7");
+    assertThat(List.of(returning, plainInsert))
+        .allMatch(result -> result.get("last_insert_rowid").isNull())
+        .allMatch(result -> result.get("affected_row_count").asInt() == 1);
+  }
+
+  @Test
   void argumentsKeepTheirTypes() {
     Map<String, Object> statement =
         Map.of(

@@ -41,7 +41,9 @@ final class StreamExecutor {
   void execute(HranaStatement statement, ResultSink sink) throws SQLException, IOException {
     StatementText text = single(statement.sql());
     Object[] values = statement.arguments().bind(raw().parameterNames(text.sql()));
-    execute(text, values, text.verb() == StatementText.Verb.INSERT, statement.rowsMax(), sink);
+    // With the dialect, generated keys are whole rows, and would replace those of RETURNING.
+    boolean wantsRowid = text.verb() == StatementText.Verb.INSERT && !stream.options().hasDialect();
+    execute(text, values, wantsRowid, statement.rowsMax(), sink);
   }
 
   /**
