@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.jdbc.fake.Reaction;
+import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.FailureKind;
@@ -103,6 +104,26 @@ final class TransactionFailoverIT {
   }
 
   // ---- before the commit
+
+  @Test
+  void aStepIsReplayedWithTypesOnlyIfItsNodeHadThem() throws SQLException {
+    cluster.speak(BoundType.VERSION - 1);
+    try (Connection connection = inTransaction("?dialect=postgresql&sqlMode=any");
+        PreparedStatement insert = connection.prepareStatement("INSERT ?")) {
+      insert.setInt(1, 1);
+      insert.executeUpdate();
+      cluster.speak(BoundType.VERSION);
+      killLeader(0, 1);
+      insert.executeUpdate();
+      killLeader(1, 2);
+      insert.executeUpdate();
+
+      List<Resume> resumes = cluster.received(Resume.class);
+      assertThat(resumes.get(resumes.size() - 1).steps())
+          .extracting(step -> step.calls().get(0).types())
+          .containsExactly(List.of(), List.of(BoundType.INTEGER));
+    }
+  }
 
   @Test
   void aTransactionGoesOnAtTheNextLeader() throws SQLException {

@@ -4,6 +4,7 @@ import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
+import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
@@ -401,7 +402,9 @@ final class Transaction {
     if (!isReadOnly() && !cursors.isEmpty()) {
       cursors.forEach(cursor -> cursor.isCoveredBy(receipt.seen()));
     }
-    script.add(request, receipt, cursors);
+    // A newer leader must translate the step as this node has, or its result would differ.
+    boolean hadTypes = link.welcome().version() >= BoundType.VERSION;
+    script.add(hadTypes ? request : request.withoutTypes(), receipt, cursors);
   }
 
   private boolean isRead(ExecutionRequest request, Stepped step) {
