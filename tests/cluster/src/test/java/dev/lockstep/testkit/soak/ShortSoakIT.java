@@ -2,6 +2,7 @@ package dev.lockstep.testkit.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.testkit.FaultyFsync;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The soak test with all its clients and checks, in five rounds. Events end each round, not times,
+ * The soak test with all its clients and checks, in six rounds. Events end each round, not times,
  * so a slow machine only takes longer. {@code -Dlockstep.soak.seed=N} chooses another seed.
  */
 @Tag("slow")
@@ -32,7 +33,7 @@ final class ShortSoakIT {
         Soak.run(
             SoakOptions.parse(
                 "--seed=" + seed,
-                "--faults=KILL,WIPE,CUT,RECOVER",
+                "--faults=KILL,WIPE,CUT,RECOVER" + (FaultyFsync.hasCompiler() ? ",HUNG_DISK" : ""),
                 "--calm-seconds=0",
                 "--fault-seconds=0",
                 "--rate=2",

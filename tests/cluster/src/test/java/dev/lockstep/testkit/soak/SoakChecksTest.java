@@ -126,6 +126,25 @@ final class SoakChecksTest {
     assertThat(report.passed()).isEqualTo(!line.contains("ERROR"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "n2, n2 holds the data of a former member, true",
+    "n2, damaged, false",
+    "n3, n3 holds the data of a former member, false"
+  })
+  void onlyAReturnedVolumeMayCountAsAFormerMember(String node, String reason, boolean passes)
+      throws IOException {
+    NodeLogs logs = new NodeLogs(directory, report);
+    Files.writeString(
+        directory.resolve(node + ".log"),
+        "12:00 ERROR [apply] database shop is not served from this state: " + reason + "\n");
+    logs.expectFormerMember("n2");
+
+    logs.check(List.of(node));
+
+    assertThat(report.passed()).isEqualTo(passes);
+  }
+
   @Test
   void badOptionsAreRefused() {
     assertThatThrownBy(() -> SoakOptions.parse("--rate=0")).hasMessageContaining("positive");
