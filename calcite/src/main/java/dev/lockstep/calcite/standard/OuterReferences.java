@@ -100,7 +100,13 @@ final class OuterReferences extends SqlShuttle {
 
   @Override
   public SqlNode visit(SqlIdentifier name) {
-    return !name.isStar() && isOuter(name) ? replacement.apply(name) : name;
+    return !name.isStar() && isOuter(name) && !isTable(name) ? replacement.apply(name) : name;
+  }
+
+  /** Whether a name stands in FROM, where {@code lockstep.nodes} is no column. */
+  private boolean isTable(SqlIdentifier name) {
+    return !scopes.isEmpty()
+        && sources(scopes.peek().getFrom()).anyMatch(source -> Rewriter.expression(source) == name);
   }
 
   private boolean isOuter(SqlIdentifier name) {
