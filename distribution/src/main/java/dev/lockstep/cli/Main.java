@@ -11,17 +11,6 @@ import picocli.CommandLine;
 
 /** The entry point of the installed {@code lockstep} program. */
 public final class Main {
-  /** The subcommands that need the JDBC driver or other libraries that the server module lacks. */
-  private static final Object[] COMMANDS = {
-    DevCommand.class,
-    InitCommand.class,
-    new SqlCommand(),
-    CheckCommand.class,
-    DumpCommand.class,
-    ImportCommand.class,
-    FeedCommand.class
-  };
-
   private Main() {}
 
   /** Runs one command and ends the process with its exit code. */
@@ -29,7 +18,15 @@ public final class Main {
     dev.lockstep.server.cli.Main.run(commandLine(), args);
   }
 
+  /** Adds the subcommands that need the JDBC driver or other libraries that the server lacks. */
   static CommandLine commandLine() {
-    return dev.lockstep.server.cli.Main.commandLine(COMMANDS);
+    return dev.lockstep.server.cli.Main.commandLine(
+        DevCommand.class,
+        InitCommand.class,
+        new SqlCommand(),
+        CheckCommand.class,
+        DumpCommand.class,
+        ImportCommand.class,
+        FeedCommand.class);
   }
 }
