@@ -165,17 +165,15 @@
                   <testIncludes>
                     <include>dev/lockstep/sql/type/**</include>
                     <include>dev/lockstep/sql/legacy/**</include>
-                    <include>dev/lockstep/sql/function/**</include>
                     <include>dev/lockstep/sql/bind/**</include>
-                    <include>dev/lockstep/sql/describe/**</include>
                     <include>dev/lockstep/sql/lower/**</include>
-                    <include>dev/lockstep/sql/standard/**</include>
+                    <include>dev/lockstep/sql/pipeline/standard/**</include>
                   </testIncludes>
                   <compilerArgs combine.self="override">
                     <arg>-implicit:none</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.lockstep.sql.(type|legacy|function|bind|describe|lower|standard)</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.lockstep.sql.(type|legacy|bind|lower|pipeline.standard)</arg>
                   </compilerArgs>
                   <annotationProcessorPaths>
                     <path>

@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.joining;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.SqlModes;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

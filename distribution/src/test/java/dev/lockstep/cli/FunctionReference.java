@@ -1,9 +1,9 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.sql.function.FunctionTable;
-import dev.lockstep.sql.function.SqlFunction;
-import dev.lockstep.sql.function.SqlFunction.Portability;
-import dev.lockstep.sql.function.SqlFunction.Volatility;
+import dev.lockstep.sql.type.function.FunctionTable;
+import dev.lockstep.sql.type.function.SqlFunction;
+import dev.lockstep.sql.type.function.SqlFunction.Portability;
+import dev.lockstep.sql.type.function.SqlFunction.Volatility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,19 +1,19 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.FunctionTable;
-import dev.lockstep.sql.function.Overload;
-import dev.lockstep.sql.function.SqlFunction;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Trait;
+import dev.lockstep.sql.type.function.FunctionTable;
+import dev.lockstep.sql.type.function.Overload;
+import dev.lockstep.sql.type.function.SqlFunction;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -2,11 +2,11 @@ package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.sql.catalog.TableModel;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.ReplicaProvider;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,8 +1,8 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
-import dev.lockstep.sql.analysis.StatementCompiler;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.pipeline.StatementCompiler;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import java.nio.file.Path;

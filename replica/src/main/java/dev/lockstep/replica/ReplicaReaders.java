@@ -1,10 +1,10 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
-import dev.lockstep.sql.analysis.OpenParameters;
 import dev.lockstep.sql.catalog.ClientDialect;
-import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.rows.TableUse;
+import dev.lockstep.sql.facts.rows.TableUse;
+import dev.lockstep.sql.pipeline.OpenParameters;
+import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.Change;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;

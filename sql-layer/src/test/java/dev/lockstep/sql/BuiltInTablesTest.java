@@ -3,11 +3,11 @@ package dev.lockstep.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.statement.Analysis;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.Statement;

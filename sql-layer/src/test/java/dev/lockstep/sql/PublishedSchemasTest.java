@@ -2,13 +2,13 @@ package dev.lockstep.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementShape;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

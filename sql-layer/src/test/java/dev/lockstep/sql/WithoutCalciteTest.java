@@ -3,10 +3,10 @@ package dev.lockstep.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.analytical.QueryTranslation;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.analytical.QueryTranslation;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

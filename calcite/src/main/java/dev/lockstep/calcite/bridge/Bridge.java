@@ -2,7 +2,7 @@ package dev.lockstep.calcite.bridge;
 
 import static org.apache.calcite.sql.parser.SqlParserPos.ZERO;
 
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
@@ -10,7 +10,7 @@ import dev.lockstep.sql.syntax.QueryTree.Connector;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;

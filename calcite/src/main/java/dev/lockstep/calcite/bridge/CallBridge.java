@@ -2,12 +2,12 @@ package dev.lockstep.calcite.bridge;
 
 import static org.apache.calcite.sql.parser.SqlParserPos.ZERO;
 
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.lockstep.calcite.bridge;
 
 import static org.apache.calcite.sql.parser.SqlParserPos.ZERO;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.legacy.MarkedTypes;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.calcite.avatica.util.TimeUnit;

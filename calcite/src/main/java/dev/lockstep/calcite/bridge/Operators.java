@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.bridge;
 
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.QueryTree.Connector;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;

@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.analytical.QueryTranslator;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.lower.analytical.QueryTranslator;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import java.sql.SQLException;
 

@@ -1,10 +1,10 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.function.Argument;
-import dev.lockstep.sql.function.FunctionTable;
-import dev.lockstep.sql.function.SqlFunction;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.type.function.Argument;
+import dev.lockstep.sql.type.function.FunctionTable;
+import dev.lockstep.sql.type.function.SqlFunction;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;

@@ -1,11 +1,11 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.UntranslatableException;
 import dev.lockstep.sql.lower.value.EqualityKeys;
-import dev.lockstep.sql.text.AggregateNames;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
+import dev.lockstep.sql.syntax.text.AggregateNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

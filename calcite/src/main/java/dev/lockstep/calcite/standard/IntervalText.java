@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Matcher;

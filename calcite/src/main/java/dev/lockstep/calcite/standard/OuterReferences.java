@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlCall;

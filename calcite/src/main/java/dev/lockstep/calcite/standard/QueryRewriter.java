@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

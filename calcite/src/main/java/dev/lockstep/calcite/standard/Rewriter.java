@@ -2,10 +2,10 @@ package dev.lockstep.calcite.standard;
 
 import dev.lockstep.calcite.bridge.Operators;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;

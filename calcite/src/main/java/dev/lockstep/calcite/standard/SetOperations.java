@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.calcite.bridge.Bridge;
-import dev.lockstep.sql.analytical.AnalyticalForms;
-import dev.lockstep.sql.analytical.KeptLabels;
-import dev.lockstep.sql.analytical.QueryTranslator.Scope;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.lower.analytical.AnalyticalForms;
+import dev.lockstep.sql.lower.analytical.KeptLabels;
+import dev.lockstep.sql.lower.analytical.QueryTranslator.Scope;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
@@ -20,8 +20,8 @@ import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import dev.lockstep.sql.syntax.StatementTree.Target;
 import dev.lockstep.sql.syntax.StatementTree.Upsert;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.TwoPhaseUpdate;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.TwoPhaseUpdate;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.standard;
 
 import dev.lockstep.calcite.bridge.Bridge;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
 import org.apache.calcite.sql.SqlDynamicParam;

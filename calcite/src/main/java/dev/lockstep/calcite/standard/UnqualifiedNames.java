@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.UntranslatableException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.IdentityHashMap;

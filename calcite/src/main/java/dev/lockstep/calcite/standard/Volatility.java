@@ -1,9 +1,9 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.function.LockFunction;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

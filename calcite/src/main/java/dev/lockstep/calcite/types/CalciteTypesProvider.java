@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.types;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.metadata.ExpressionTypes;
+import dev.lockstep.sql.pipeline.inference.ExpressionTypes;
 
 /** Provides type inference based on Calcite's validator, whose classes are loaded on first use. */
 public final class CalciteTypesProvider implements ExpressionTypes.Provider {

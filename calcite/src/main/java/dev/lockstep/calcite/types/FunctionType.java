@@ -1,16 +1,16 @@
 package dev.lockstep.calcite.types;
 
-import static dev.lockstep.sql.metadata.ValueType.ANY;
-import static dev.lockstep.sql.metadata.ValueType.BIGINT;
-import static dev.lockstep.sql.metadata.ValueType.BLOB;
-import static dev.lockstep.sql.metadata.ValueType.INTEGER;
-import static dev.lockstep.sql.metadata.ValueType.NULL;
-import static dev.lockstep.sql.metadata.ValueType.NUMERIC;
-import static dev.lockstep.sql.metadata.ValueType.REAL;
-import static dev.lockstep.sql.metadata.ValueType.TEXT;
+import static dev.lockstep.sql.pipeline.inference.ValueType.ANY;
+import static dev.lockstep.sql.pipeline.inference.ValueType.BIGINT;
+import static dev.lockstep.sql.pipeline.inference.ValueType.BLOB;
+import static dev.lockstep.sql.pipeline.inference.ValueType.INTEGER;
+import static dev.lockstep.sql.pipeline.inference.ValueType.NULL;
+import static dev.lockstep.sql.pipeline.inference.ValueType.NUMERIC;
+import static dev.lockstep.sql.pipeline.inference.ValueType.REAL;
+import static dev.lockstep.sql.pipeline.inference.ValueType.TEXT;
 
-import dev.lockstep.sql.metadata.ValueType;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.pipeline.inference.ValueType;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.lockstep.calcite.types;
 
-import dev.lockstep.sql.metadata.Nullability;
-import dev.lockstep.sql.metadata.ParameterTypes;
-import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.pipeline.inference.Nullability;
+import dev.lockstep.sql.pipeline.inference.ParameterTypes;
+import dev.lockstep.sql.pipeline.inference.ValueType;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.text.Span;
 import java.util.HashSet;
 import java.util.Set;
 

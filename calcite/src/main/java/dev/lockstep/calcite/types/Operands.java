@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.types;
 
-import dev.lockstep.sql.metadata.Nullability;
-import dev.lockstep.sql.metadata.ParameterTypes;
-import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.pipeline.inference.Nullability;
+import dev.lockstep.sql.pipeline.inference.ParameterTypes;
+import dev.lockstep.sql.pipeline.inference.ValueType;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlNode;
 

@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.types;
 
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.metadata.UntypedException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.pipeline.inference.UntypedException;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;

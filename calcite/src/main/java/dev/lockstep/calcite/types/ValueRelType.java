@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.types;
 
-import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.pipeline.inference.ValueType;
 import org.apache.calcite.rel.type.RelDataTypeFamily;
 import org.apache.calcite.rel.type.RelDataTypeImpl;
 import org.apache.calcite.sql.type.SqlTypeFamily;

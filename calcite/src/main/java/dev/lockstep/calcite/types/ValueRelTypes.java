@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.types;
 
-import dev.lockstep.sql.metadata.Family;
-import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.pipeline.inference.Family;
+import dev.lockstep.sql.pipeline.inference.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;

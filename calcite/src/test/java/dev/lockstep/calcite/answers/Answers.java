@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.answers;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package dev.lockstep.calcite.answers;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.metadata.StatementTypes;
-import dev.lockstep.sql.rows.FlooredInsert;
-import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.facts.rows.FlooredInsert;
+import dev.lockstep.sql.facts.rows.StatementRanges;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.inference.StatementTypes;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.RequiredRights;
-import dev.lockstep.sql.statement.RowLock;
-import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementKind;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;

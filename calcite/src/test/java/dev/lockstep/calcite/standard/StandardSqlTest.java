@@ -3,10 +3,10 @@ package dev.lockstep.calcite.standard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.StatementKind;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

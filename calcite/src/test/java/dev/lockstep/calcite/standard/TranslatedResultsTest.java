@@ -2,9 +2,9 @@ package dev.lockstep.calcite.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package dev.lockstep.calcite.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.analysis.SchemaDescriber;
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.metadata.Nullability;
-import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
-import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.pipeline.SchemaDescriber;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.inference.Nullability;
+import dev.lockstep.sql.pipeline.inference.StatementTypes.ResultColumn;
+import dev.lockstep.sql.pipeline.inference.ValueType;
+import dev.lockstep.sql.pipeline.statement.DescribedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.statement.DescribedStatement;
-import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

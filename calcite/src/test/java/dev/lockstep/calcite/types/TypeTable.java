@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.types;
 
-import dev.lockstep.sql.metadata.Nullability;
-import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.pipeline.inference.Nullability;
+import dev.lockstep.sql.pipeline.inference.ValueType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 package dev.lockstep.calcite.written;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
-import dev.lockstep.sql.statement.Analysis;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;

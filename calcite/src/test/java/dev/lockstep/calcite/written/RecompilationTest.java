@@ -3,8 +3,8 @@ package dev.lockstep.calcite.written;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.statement.Analysis;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.lockstep.calcite.written;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;

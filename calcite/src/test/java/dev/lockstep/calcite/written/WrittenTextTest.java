@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.file.PlainFile;
 import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
-import dev.lockstep.sql.statement.Analysis;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

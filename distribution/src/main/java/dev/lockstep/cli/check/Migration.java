@@ -2,7 +2,7 @@ package dev.lockstep.cli.check;
 
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.SourceText;
-import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.check;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;

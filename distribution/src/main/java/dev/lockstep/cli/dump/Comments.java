@@ -2,8 +2,8 @@ package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
 import java.sql.SQLException;
 

@@ -2,7 +2,7 @@ package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.sql.catalog.GeneratedNames;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;

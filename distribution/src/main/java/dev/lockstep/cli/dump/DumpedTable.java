@@ -2,8 +2,8 @@ package dev.lockstep.cli.dump;
 
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

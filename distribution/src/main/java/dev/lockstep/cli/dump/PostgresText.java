@@ -2,10 +2,10 @@ package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.text.ClientTokens;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;

@@ -5,7 +5,7 @@ import dev.lockstep.cli.dump.format.CopyColumn;
 import dev.lockstep.cli.dump.format.DumpWriter;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.sqlite.SchemaObject;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;

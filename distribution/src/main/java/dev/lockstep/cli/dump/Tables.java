@@ -5,7 +5,7 @@ import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.syntax.Constraint;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Collection;

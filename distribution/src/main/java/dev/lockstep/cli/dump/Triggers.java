@@ -5,8 +5,8 @@ import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
 import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
 
 /** Writes the triggers of a database in the standard mode. */

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.dump.format.CopyColumn;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.HashSet;
 import java.util.Set;
 

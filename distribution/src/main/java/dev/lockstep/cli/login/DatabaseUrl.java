@@ -1,7 +1,7 @@
 package dev.lockstep.cli.login;
 
 import dev.lockstep.server.cli.common.DatabaseFlag;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.StatementBoundary;
-import dev.lockstep.sql.text.StatementSplitter;
-import dev.lockstep.sql.text.StreamedTokens;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.StatementBoundary;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
+import dev.lockstep.sql.syntax.text.StreamedTokens;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;

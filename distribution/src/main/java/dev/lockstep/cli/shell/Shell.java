@@ -4,7 +4,7 @@ import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.jdbc.RawConnection;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

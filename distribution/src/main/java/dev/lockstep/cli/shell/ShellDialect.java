@@ -1,6 +1,6 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.lockstep.cli.importer.ImportCommand;
 import dev.lockstep.server.cli.Main;
-import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.IOException;
 import java.io.PrintWriter;

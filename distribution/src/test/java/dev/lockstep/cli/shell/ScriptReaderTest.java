@@ -2,7 +2,7 @@ package dev.lockstep.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;

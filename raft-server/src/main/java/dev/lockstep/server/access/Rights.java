@@ -1,8 +1,8 @@
 package dev.lockstep.server.access;
 
 import dev.lockstep.sql.catalog.RoutineView;
-import dev.lockstep.sql.statement.Privilege;
-import dev.lockstep.sql.statement.RequiredRights;
+import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import java.util.Map;
 
 /**

@@ -1,8 +1,8 @@
 package dev.lockstep.server.access;
 
 import dev.lockstep.protocol.scram.ScramVerifier;
+import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.runtime.stored.AccessTable;
-import dev.lockstep.sql.statement.Privilege;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

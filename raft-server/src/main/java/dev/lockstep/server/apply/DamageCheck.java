@@ -7,7 +7,7 @@ import dev.lockstep.sql.file.ComputedIndexes;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;

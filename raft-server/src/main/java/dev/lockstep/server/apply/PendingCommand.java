@@ -18,7 +18,7 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.ArrayList;
 import java.util.List;

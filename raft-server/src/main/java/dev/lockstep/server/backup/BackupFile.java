@@ -1,9 +1,9 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.file.FileIntegrity;
 import dev.lockstep.sql.file.FileIntegrity.Origin;
 import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -24,7 +24,7 @@ import dev.lockstep.server.cli.start.StartCommand;
 import dev.lockstep.server.cli.start.WebCommand;
 import dev.lockstep.server.disk.NativeLibraries;
 import dev.lockstep.sql.runtime.connection.SqliteVersion;
-import dev.lockstep.sql.text.NearestNames;
+import dev.lockstep.sql.syntax.text.NearestNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

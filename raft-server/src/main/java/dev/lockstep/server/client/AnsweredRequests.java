@@ -10,7 +10,7 @@ import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.metrics.Measurements.RequestKind;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Request;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;

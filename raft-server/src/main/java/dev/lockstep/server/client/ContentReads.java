@@ -8,7 +8,7 @@ import dev.lockstep.protocol.StateResponse.StatePart;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.compare.ContentPart;
 import dev.lockstep.server.request.Failures;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;

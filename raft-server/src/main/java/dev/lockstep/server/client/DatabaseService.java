@@ -32,7 +32,7 @@ import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.SizeLimit;
 import dev.lockstep.server.write.Writes;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.Future;

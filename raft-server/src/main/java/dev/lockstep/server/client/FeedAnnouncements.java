@@ -4,9 +4,9 @@ import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ServerPush.FeedMoved;
 import dev.lockstep.server.apply.FeedProgress;
 import dev.lockstep.server.query.Permissions;
-import dev.lockstep.sql.statement.Privilege;
-import dev.lockstep.sql.statement.RequiredRights;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -18,7 +18,7 @@ import dev.lockstep.server.query.Caller;
 import dev.lockstep.server.query.Caller.Kind;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;

@@ -19,7 +19,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.UploadedState;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

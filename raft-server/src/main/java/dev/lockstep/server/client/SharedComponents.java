@@ -8,7 +8,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.Writes;
-import dev.lockstep.sql.system.SystemContent;
+import dev.lockstep.sql.runtime.system.SystemContent;
 import java.util.concurrent.Semaphore;
 
 /**

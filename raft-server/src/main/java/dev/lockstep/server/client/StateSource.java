@@ -10,7 +10,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.snapshot.StateCopy;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;

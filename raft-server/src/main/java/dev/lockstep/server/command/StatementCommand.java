@@ -7,7 +7,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
-import dev.lockstep.sql.rows.KeyDigests;
+import dev.lockstep.sql.facts.rows.KeyDigests;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;

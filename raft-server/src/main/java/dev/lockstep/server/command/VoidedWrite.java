@@ -3,7 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 
 /**
  * Stands in an archive for a client's write that no member could apply, so that a restore records

@@ -1,6 +1,6 @@
 package dev.lockstep.server.disk;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.IOException;
 
 /**

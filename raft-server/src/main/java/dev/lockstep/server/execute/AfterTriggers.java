@@ -2,7 +2,7 @@ package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.state.SessionValues;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.trigger.RowEvents;
 import java.sql.SQLException;

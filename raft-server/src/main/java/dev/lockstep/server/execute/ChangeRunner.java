@@ -3,8 +3,8 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.file.IndexedDates;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.ReplacedTables;
 import java.sql.SQLException;
 

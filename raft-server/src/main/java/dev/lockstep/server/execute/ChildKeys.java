@@ -1,7 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,11 +1,11 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.CascadingDrop;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,8 +2,8 @@ package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.Violation;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

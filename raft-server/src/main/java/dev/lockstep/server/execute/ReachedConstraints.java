@@ -1,10 +1,10 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.program.Program;
-import dev.lockstep.sql.program.TableNames;
+import dev.lockstep.sql.facts.bytecode.Program;
+import dev.lockstep.sql.facts.bytecode.TableNames;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

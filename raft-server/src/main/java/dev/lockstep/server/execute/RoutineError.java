@@ -1,9 +1,9 @@
 package dev.lockstep.server.execute;
 
 import com.google.common.base.Ascii;
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlFailure;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RaisedStates;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.Column;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.List;
 
 /** Receives the rows of a result that may be too large to keep in memory. */

@@ -1,10 +1,10 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.program.RowidRisk;
+import dev.lockstep.sql.facts.bytecode.RowidRisk;
 import dev.lockstep.sql.runtime.connection.GreatestRowid;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
 

@@ -2,7 +2,7 @@ package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.SQLException;
 
 /**

@@ -3,9 +3,9 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.disk.DiskFullException;
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.GreatestRowid;
+import dev.lockstep.sql.runtime.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.IOException;
 import org.sqlite.SQLiteErrorCode;
 

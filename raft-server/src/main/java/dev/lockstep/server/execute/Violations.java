@@ -1,11 +1,11 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.Violation;
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

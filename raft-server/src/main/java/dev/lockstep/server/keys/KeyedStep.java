@@ -2,8 +2,8 @@ package dev.lockstep.server.keys;
 
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.rows.KeyRange;
-import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.KeyedInsert;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;

@@ -2,7 +2,7 @@ package dev.lockstep.server.keys;
 
 import com.google.common.collect.Range;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

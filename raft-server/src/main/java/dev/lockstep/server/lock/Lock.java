@@ -1,6 +1,6 @@
 package dev.lockstep.server.lock;
 
-import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.KeyRange;
 
 /**
  * A lock on a set of rows, which {@code range} describes.

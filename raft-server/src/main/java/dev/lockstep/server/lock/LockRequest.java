@@ -1,6 +1,6 @@
 package dev.lockstep.server.lock;
 
-import dev.lockstep.sql.rows.RangeIndex;
+import dev.lockstep.sql.facts.rows.RangeIndex;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.lock;
 
 import dev.lockstep.server.lock.LockRequest.Conflict;
-import dev.lockstep.sql.rows.RangeIndex;
+import dev.lockstep.sql.facts.rows.RangeIndex;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;

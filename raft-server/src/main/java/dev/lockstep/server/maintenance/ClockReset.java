@@ -9,7 +9,7 @@ import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
 /** Sets the database's clock back at an operator's request. */

@@ -12,7 +12,7 @@ import dev.lockstep.server.proposal.Proposals;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.net;
 
 import dev.lockstep.server.request.MemoryBudget;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -10,7 +10,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.share.NodeShares;
 import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.share.Share;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;

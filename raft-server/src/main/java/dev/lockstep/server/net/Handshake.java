@@ -9,7 +9,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.client.ClientService.Greeting;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles a client's messages until it has logged in. Confined to the connection's event loop. */

@@ -2,7 +2,7 @@ package dev.lockstep.server.placement;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.placement.CopyReport.Flag;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry.State;
 import dev.lockstep.sql.syntax.DatabaseCommand;

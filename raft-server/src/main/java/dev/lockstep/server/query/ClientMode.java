@@ -7,10 +7,10 @@ import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -2,11 +2,11 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.ColumnInfo;
-import dev.lockstep.sql.statement.Explanation;
-import dev.lockstep.sql.statement.NodeValues;
-import dev.lockstep.sql.system.SystemTable;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.ColumnInfo;
+import dev.lockstep.sql.pipeline.statement.Explanation;
+import dev.lockstep.sql.pipeline.statement.NodeValues;
+import dev.lockstep.sql.runtime.system.SystemTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -12,7 +12,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.ReaderGaps;
-import dev.lockstep.sql.program.StatementCost.Loops;
+import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,9 +1,9 @@
 package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.scram.ScramVerifier;
-import dev.lockstep.sql.analysis.AccessStatements;
-import dev.lockstep.sql.statement.AccessChange;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.AccessStatements;
+import dev.lockstep.sql.pipeline.statement.AccessChange;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;

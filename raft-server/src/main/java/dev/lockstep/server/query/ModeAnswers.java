@@ -9,10 +9,10 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.ColumnInfo;
+import dev.lockstep.sql.pipeline.statement.OneTimeWarning;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.ColumnInfo;
-import dev.lockstep.sql.statement.OneTimeWarning;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.sql.statement.Analysis;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

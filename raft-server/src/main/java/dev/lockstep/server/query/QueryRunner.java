@@ -11,10 +11,10 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
-import dev.lockstep.sql.statement.ColumnInfo;
-import dev.lockstep.sql.system.SystemContent;
-import dev.lockstep.sql.system.SystemRead;
+import dev.lockstep.sql.runtime.system.SystemContent;
+import dev.lockstep.sql.runtime.system.SystemRead;
 import java.sql.SQLException;
 import java.util.List;
 

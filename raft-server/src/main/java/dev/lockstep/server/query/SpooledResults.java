@@ -10,7 +10,7 @@ import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.Workers;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

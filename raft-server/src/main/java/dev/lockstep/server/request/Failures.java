@@ -13,9 +13,9 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.catalog.ViolationMessages;
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 
 /** Creates the failures sent to clients, and converts command results to answers. */
 public final class Failures {

@@ -11,7 +11,7 @@ import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.share.Share;
 import dev.lockstep.server.transaction.TransactionRegistry;
-import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import java.security.SecureRandom;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 

@@ -1,14 +1,14 @@
 package dev.lockstep.server.sequence;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.rows.RowAccesses;
-import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.facts.rows.RowAccesses;
+import dev.lockstep.sql.facts.rows.StatementRanges;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.state;
 
 import com.google.common.base.Throwables;
-import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -2,8 +2,8 @@ package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.History;
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.rows.ChangeCapture;
-import dev.lockstep.sql.rows.KeyDigests;
+import dev.lockstep.sql.facts.rows.ChangeCapture;
+import dev.lockstep.sql.facts.rows.KeyDigests;
 import dev.lockstep.sql.runtime.connection.ReusableStatement;
 import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;

@@ -1,10 +1,10 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.server.thread.OnDemandThread;
-import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.file.SqliteCheckpoint;
 import dev.lockstep.sql.file.SqliteCheckpoint.Progress;
 import dev.lockstep.sql.runtime.connection.Connections;
+import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -25,7 +25,7 @@ import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.write.Outcomes;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 

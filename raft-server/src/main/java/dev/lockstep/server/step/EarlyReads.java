@@ -9,9 +9,9 @@ import dev.lockstep.server.query.Reads;
 import dev.lockstep.server.query.Statements;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementKind;
 
 /**
  * Runs the queries that precede the first write or lock of a transaction at READ COMMITTED. Such an

@@ -15,7 +15,7 @@ import dev.lockstep.server.query.SpooledResults;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -14,10 +14,10 @@ import dev.lockstep.server.transaction.RowChoice;
 import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.pipeline.statement.ColumnInfo;
+import dev.lockstep.sql.pipeline.statement.RowLock;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
-import dev.lockstep.sql.statement.ColumnInfo;
-import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,10 +26,10 @@ import java.util.stream.IntStream;
 
 /**
  * Runs a write that picks its rows with a FOR UPDATE subquery (a {@link
- * dev.lockstep.sql.statement.LockingWrite}). The subquery runs first and locks the rows, and then
- * the write changes them. If the write waits for a lock or is refused, the subquery is taken back:
- * the next leader would not repeat it, and {@code random()} depends on the number of earlier
- * statements.
+ * dev.lockstep.sql.pipeline.statement.LockingWrite}). The subquery runs first and locks the rows,
+ * and then the write changes them. If the write waits for a lock or is refused, the subquery is
+ * taken back: the next leader would not repeat it, and {@code random()} depends on the number of
+ * earlier statements.
  */
 final class LockingWriteSteps {
   private LockingWriteSteps() {}

@@ -6,8 +6,8 @@ import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.statement.NodeValues;
+import dev.lockstep.sql.pipeline.statement.NodeValues;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.policy.TransactionPolicy;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 

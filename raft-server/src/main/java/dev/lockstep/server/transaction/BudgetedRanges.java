@@ -1,6 +1,6 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.facts.rows.StatementRanges;
 import java.sql.SQLException;
 
 /**

@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
-import dev.lockstep.sql.program.StatementCost.Loops;
-import dev.lockstep.sql.rows.KeyRange;
-import dev.lockstep.sql.rows.RangeIndex;
+import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
+import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.RangeIndex;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

@@ -7,8 +7,8 @@ import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.transaction.StepOutcome.Recorded;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.util.ArrayList;
 import java.util.List;
 

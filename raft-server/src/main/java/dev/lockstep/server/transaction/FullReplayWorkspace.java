@@ -2,7 +2,7 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.TransactionAbortedException;
-import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;

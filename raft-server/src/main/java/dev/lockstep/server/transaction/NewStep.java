@@ -6,7 +6,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
-import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.facts.rows.StatementRanges;
 import java.util.Collections;
 import java.util.List;
 

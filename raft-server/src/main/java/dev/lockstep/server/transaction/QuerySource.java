@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.connection.Cancellation;
-import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.transaction.StepOutcome.NoRoom;
 import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

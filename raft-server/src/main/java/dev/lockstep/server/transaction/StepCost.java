@@ -1,7 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.execute.ValueLimit;
-import dev.lockstep.sql.program.StatementCost.Loops;
+import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 
 /**
  * The estimated cost of the statements in one request of a transaction.

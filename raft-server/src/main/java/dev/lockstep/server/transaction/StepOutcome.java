@@ -4,7 +4,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 
 /** What has become of a step. The transaction is still open in each case. */
 public sealed interface StepOutcome extends Workspace.Result {

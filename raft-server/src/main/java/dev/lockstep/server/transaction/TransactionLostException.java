@@ -1,7 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 
 /**
  * Signals that the transaction was rolled back. The connection remains usable, and the application

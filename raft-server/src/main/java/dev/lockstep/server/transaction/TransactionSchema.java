@@ -2,15 +2,15 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.Interrupted;
-import dev.lockstep.sql.analysis.SchemaDescriber;
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.SchemaDescriber;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.DescribedStatement;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.statement.Analysis;
-import dev.lockstep.sql.statement.DescribedStatement;
+import dev.lockstep.sql.runtime.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

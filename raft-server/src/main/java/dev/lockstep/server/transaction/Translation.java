@@ -2,8 +2,8 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;

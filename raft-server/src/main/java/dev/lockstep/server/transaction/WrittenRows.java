@@ -5,7 +5,7 @@ import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
-import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -8,7 +8,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.WrittenRows;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 
 /** Lets one connection's autocommit writes at READ COMMITTED wait for {@link WrittenRows}. */

@@ -10,7 +10,7 @@ import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -16,8 +16,8 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.DryRun;
 import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.program.StatementCost.Loops;
+import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 

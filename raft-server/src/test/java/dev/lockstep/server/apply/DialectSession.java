@@ -3,7 +3,7 @@ package dev.lockstep.server.apply;
 import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.SessionContext;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;

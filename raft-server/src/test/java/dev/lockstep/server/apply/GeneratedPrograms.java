@@ -1,13 +1,13 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.ProgramFacts;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.routine.RoutineProgram.Column;
 import dev.lockstep.sql.runtime.routine.RoutineProgram.Routine;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.ProgramFacts;
-import dev.lockstep.sql.statement.RequiredRights;
-import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementKind;
 import java.util.List;
 import java.util.stream.IntStream;
 

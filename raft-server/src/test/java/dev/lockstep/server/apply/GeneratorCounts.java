@@ -2,7 +2,7 @@ package dev.lockstep.server.apply;
 
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -8,7 +8,7 @@ import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.server.transaction.TransactionRegistry;
-import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

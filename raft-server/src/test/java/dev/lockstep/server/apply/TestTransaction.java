@@ -18,7 +18,7 @@ import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.StepOutcome.RowLocked;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionStart;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

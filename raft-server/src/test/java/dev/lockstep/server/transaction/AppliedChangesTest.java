@@ -3,8 +3,8 @@ package dev.lockstep.server.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestReplica;
-import dev.lockstep.sql.rows.KeyRange;
-import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.StatementRanges;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;

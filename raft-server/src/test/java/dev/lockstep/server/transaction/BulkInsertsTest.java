@@ -8,7 +8,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.keys.KeyedStep;
-import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.facts.rows.KeyedInsert;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

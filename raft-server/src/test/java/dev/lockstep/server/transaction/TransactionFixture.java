@@ -13,7 +13,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.keys.KeyedStep;
-import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.facts.rows.KeyedInsert;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;

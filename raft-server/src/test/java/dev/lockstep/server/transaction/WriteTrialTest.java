@@ -15,7 +15,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.LogFailure;
-import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.Analysis;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

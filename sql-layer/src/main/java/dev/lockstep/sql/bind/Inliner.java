@@ -2,14 +2,14 @@ package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundQuery;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.Application;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.Template;
-import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.type.function.Application;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;

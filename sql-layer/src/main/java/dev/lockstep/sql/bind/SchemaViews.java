@@ -1,9 +1,9 @@
 package dev.lockstep.sql.bind;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.SetFunction;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.type.function.SetFunction;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 

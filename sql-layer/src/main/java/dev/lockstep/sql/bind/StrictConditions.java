@@ -2,7 +2,7 @@ package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.catalog;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.SqlFailure;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.DatabaseName;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
@@ -13,8 +13,8 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

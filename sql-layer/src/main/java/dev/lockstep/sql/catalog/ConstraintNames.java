@@ -5,7 +5,7 @@ import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

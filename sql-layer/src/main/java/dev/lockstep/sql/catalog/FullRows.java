@@ -5,8 +5,8 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /**
  * Knows the columns for which every row stores a value. A row from before an ADD COLUMN is short:

@@ -2,7 +2,7 @@ package dev.lockstep.sql.catalog;
 
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

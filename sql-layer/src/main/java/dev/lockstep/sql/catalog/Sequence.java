@@ -1,7 +1,7 @@
 package dev.lockstep.sql.catalog;
 
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 
 /**
  * A sequence. Most are tables with one row. The sequence of a serial primary key is instead the

@@ -1,17 +1,17 @@
 package dev.lockstep.sql.catalog;
 
 import dev.lockstep.sql.catalog.TableModel.Clause;
-import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition.Column;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

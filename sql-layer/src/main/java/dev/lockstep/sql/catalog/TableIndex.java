@@ -1,6 +1,6 @@
 package dev.lockstep.sql.catalog;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

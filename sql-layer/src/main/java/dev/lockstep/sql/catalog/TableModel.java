@@ -1,8 +1,8 @@
 package dev.lockstep.sql.catalog;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Definition.Column;
@@ -11,9 +11,9 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

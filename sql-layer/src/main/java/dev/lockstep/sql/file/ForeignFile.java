@@ -1,10 +1,10 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.analysis.StatementCompiler;
-import dev.lockstep.sql.analysis.TextAnalysis;
 import dev.lockstep.sql.catalog.ClientDialect;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.StatementCompiler;
+import dev.lockstep.sql.pipeline.TextAnalysis;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

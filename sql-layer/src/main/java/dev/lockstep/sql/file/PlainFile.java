@@ -3,7 +3,7 @@ package dev.lockstep.sql.file;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -2,14 +2,14 @@ package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
 import dev.lockstep.sql.ddl.source.ExportedTexts;
-import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.SqlFailure;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

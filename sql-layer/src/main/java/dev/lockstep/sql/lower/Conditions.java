@@ -9,7 +9,7 @@ import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

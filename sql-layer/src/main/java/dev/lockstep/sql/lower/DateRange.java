@@ -1,14 +1,14 @@
 package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RowRules;
 import dev.lockstep.sql.lower.value.StoredColumn;
-import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import java.util.ArrayList;
 import java.util.BitSet;

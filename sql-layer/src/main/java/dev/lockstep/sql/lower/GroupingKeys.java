@@ -1,10 +1,10 @@
 package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Splice;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.syntax.ParameterSpelling;
-import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.text.Span;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.rewrite.Assumption;
+import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.StoredColumn;
-import dev.lockstep.sql.rewrite.Assumption;
-import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package dev.lockstep.sql.lower;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.Relation;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Operand;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

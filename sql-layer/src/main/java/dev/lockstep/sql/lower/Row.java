@@ -2,8 +2,8 @@ package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.Relation;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,18 +1,18 @@
 package dev.lockstep.sql.lower;
 
-import dev.lockstep.sql.analytical.AnalyticalForms;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.analytical.AnalyticalForms;
+import dev.lockstep.sql.lower.rewrite.Assumption;
+import dev.lockstep.sql.lower.rewrite.RewriteRule;
+import dev.lockstep.sql.lower.rewrite.Rewrites;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Parameters;
-import dev.lockstep.sql.rewrite.Assumption;
-import dev.lockstep.sql.rewrite.RewriteRule;
-import dev.lockstep.sql.rewrite.Rewrites;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParameterSpelling;

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

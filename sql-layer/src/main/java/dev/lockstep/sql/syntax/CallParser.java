@@ -1,9 +1,9 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Detail.Bound;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 

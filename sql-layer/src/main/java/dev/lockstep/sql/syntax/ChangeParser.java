@@ -1,7 +1,7 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
 import dev.lockstep.sql.syntax.QueryTree.IndexHint;
@@ -10,8 +10,8 @@ import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.StatementTree.Assignment;
 import dev.lockstep.sql.syntax.StatementTree.Target;
 import dev.lockstep.sql.syntax.StatementTree.Upsert;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

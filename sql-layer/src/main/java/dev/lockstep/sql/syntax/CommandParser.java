@@ -1,7 +1,7 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.SqlToken;
 
 /** Parses the statements that control a transaction, or SQLite itself. */
 final class CommandParser {

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Clause.Flag;
 import dev.lockstep.sql.syntax.Constraint.Rule;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

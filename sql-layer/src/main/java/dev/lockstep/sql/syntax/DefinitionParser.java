@@ -1,11 +1,11 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition.Head;
 import dev.lockstep.sql.syntax.Definition.ObjectKind;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.AggregateNames;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.AggregateNames;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.List;
 import java.util.function.Predicate;
 

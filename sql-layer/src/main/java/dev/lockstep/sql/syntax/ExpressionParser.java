@@ -13,12 +13,12 @@ import static dev.lockstep.sql.syntax.Precedence.ORDER;
 import static dev.lockstep.sql.syntax.Precedence.PREFIX;
 import static dev.lockstep.sql.syntax.Precedence.SUM;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Precedence.Operator;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.text.Span;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /** {@code [schema.]name}, without quotes. */
 public record ObjectName(Span span, String schema, String name) {

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.Iterator;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -3,8 +3,8 @@ package dev.lockstep.sql.syntax;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

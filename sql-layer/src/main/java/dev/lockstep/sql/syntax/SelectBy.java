@@ -1,8 +1,8 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.ClientTokens;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.StringJoiner;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;

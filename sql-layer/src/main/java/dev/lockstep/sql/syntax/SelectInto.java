@@ -1,7 +1,7 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.ClientTokens;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.regex.Pattern;
 
 /** Spells {@code SELECT … INTO name} as the CREATE TABLE … AS that it is. */

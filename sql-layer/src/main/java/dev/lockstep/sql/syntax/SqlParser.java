@@ -1,9 +1,9 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.StatementShape;
 
 /**
  * A text that SQLite is about to compile. Its tree is parsed at most once, and only on demand. Not

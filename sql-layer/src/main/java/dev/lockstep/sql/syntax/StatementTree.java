@@ -5,7 +5,7 @@ import dev.lockstep.sql.syntax.QueryTree.IndexHint;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Limit;
 import dev.lockstep.sql.syntax.QueryTree.Output;
-import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.text.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.text.AggregateNames;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.AggregateNames;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;

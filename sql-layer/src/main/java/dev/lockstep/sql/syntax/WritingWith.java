@@ -1,10 +1,10 @@
 package dev.lockstep.sql.syntax;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

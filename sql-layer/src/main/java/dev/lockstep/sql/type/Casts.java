@@ -1,10 +1,10 @@
 package dev.lockstep.sql.type;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType.Kind;
 
 /** The table of casts: which values can stand for which types, and how readily. */

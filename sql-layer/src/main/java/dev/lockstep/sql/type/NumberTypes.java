@@ -1,7 +1,7 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.runtime.value.Decimals;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
 import java.math.BigDecimal;

@@ -6,7 +6,7 @@ import dev.lockstep.sql.runtime.value.ColumnType.Variant;
 import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.IntervalType;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.BytesType;
 import dev.lockstep.sql.runtime.value.CitextType;
@@ -10,8 +10,8 @@ import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.JsonType;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;

@@ -2,7 +2,7 @@ package dev.lockstep.sql.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.lockstep.sql.syntax;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.standard.StandardTranslator;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
-import dev.lockstep.sql.standard.StandardTranslator;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;

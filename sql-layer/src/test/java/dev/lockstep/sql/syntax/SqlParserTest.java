@@ -3,7 +3,7 @@ package dev.lockstep.sql.syntax;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.concurrent.FutureTask;

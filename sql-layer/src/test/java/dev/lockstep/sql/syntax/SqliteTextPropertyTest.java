@@ -2,7 +2,7 @@ package dev.lockstep.sql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

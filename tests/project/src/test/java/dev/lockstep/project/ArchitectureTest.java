@@ -61,9 +61,9 @@ final class ArchitectureTest {
   @Test
   void packagesOfTheSqlLayerUseOnlyLowerOnes() {
     String[] floors = {
-      "text",
-      "rewrite",
-      "error",
+      "syntax.text",
+      "lower.rewrite",
+      "runtime.error",
       // What replicas execute.
       "runtime.routine",
       "runtime.value",
@@ -73,8 +73,8 @@ final class ArchitectureTest {
       "runtime.regex",
       "runtime.format",
       "runtime.function",
-      "program",
-      "system",
+      "facts.bytecode",
+      "runtime.system",
       "runtime.connection",
       "runtime.feed",
       "runtime.trigger",
@@ -82,44 +82,44 @@ final class ArchitectureTest {
       "syntax",
       "syntax.routine",
       "catalog",
-      "metadata",
-      "statement",
+      "pipeline.inference",
+      "pipeline.statement",
       // Binding and lowering.
       "type",
       "legacy",
       "bind.tree",
       "lower.value",
-      "function",
+      "type.function",
       "bind",
-      "describe",
-      "analytical",
+      "bind.describe",
+      "lower.analytical",
       "lower",
-      "standard",
+      "pipeline.standard",
       // Definitions, and the folding of routines into statements.
       "ddl.hint",
       "ddl.type",
       "routine.variable",
       "routine.fold",
       "ddl.plan",
-      "information",
+      "catalog.information",
       "ddl.mode",
       "ddl.split",
       "ddl.source",
       "ddl.dependency",
       "ddl.handler",
       "ddl.temporary",
-      "sqlitemode",
+      "pipeline.sqlitemode",
       // The checks and facts of the translated text.
-      "inlining",
-      "rules",
-      "rows",
+      "facts.inlining",
+      "facts.determinism",
+      "facts.rows",
       // Routines, whose statements each take all the stages.
       "routine.trigger",
       "routine.procedure",
       "routine.block",
       // What drives the stages.
-      "explain",
-      "analysis",
+      "pipeline.explain",
+      "pipeline",
       "file"
     };
     checkFloors(SQL, floors);
@@ -136,7 +136,7 @@ final class ArchitectureTest {
   @Test
   void binderWritesNoSql() {
     noClasses()
-        .that(resideInAnyPackage(SQL + "type", SQL + "bind..", SQL + "describe"))
+        .that(resideInAnyPackage(SQL + "type", SQL + "bind.."))
         .should()
         .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(EditedText.class))
         .check(CLASSES);
@@ -146,8 +146,7 @@ final class ArchitectureTest {
   void bindingAndLoweringParseNothing() {
     noClasses()
         .that(
-            resideInAnyPackage(
-                SQL + "type", SQL + "function", SQL + "bind..", SQL + "describe", SQL + "lower.."))
+            resideInAnyPackage(SQL + "type..", SQL + "bind..", SQL + "lower", SQL + "lower.value"))
         .should()
         .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(SqlParser.class))
         .because("nothing learns a name or a type from generated text")
@@ -180,12 +179,11 @@ final class ArchitectureTest {
             resideInAnyPackage(
                 SQL + "catalog..",
                 SQL + "type..",
-                SQL + "function..",
                 SQL + "bind..",
                 SQL + "lower..",
                 SQL + "ddl..",
                 SQL + "routine..",
-                SQL + "analysis.."))
+                SQL + "pipeline"))
         .because("a translation may change in any release, but the result of a log entry may not")
         .check(CLASSES);
   }

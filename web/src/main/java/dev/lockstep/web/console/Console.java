@@ -7,7 +7,7 @@ import dev.lockstep.server.cli.admin.ClusterReportText;
 import dev.lockstep.server.node.admin.ClusterComparison;
 import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.thread.DaemonThreads;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.web.demo.FailoverDemo;
 import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.ClusterAddress;

@@ -8,7 +8,7 @@ import dev.lockstep.server.history.ClusterHistory;
 import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.HttpException;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.lockstep.web.hrana;
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
 import dev.lockstep.protocol.CascadingDrop;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 
 /**

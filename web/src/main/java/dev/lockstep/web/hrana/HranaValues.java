@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.lockstep.jdbc.RawResult;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonObject;

@@ -1,6 +1,6 @@
 package dev.lockstep.web.hrana;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonContent;
 import dev.lockstep.web.server.JsonObject;

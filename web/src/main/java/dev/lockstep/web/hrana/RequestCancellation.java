@@ -1,7 +1,7 @@
 package dev.lockstep.web.hrana;
 
 import dev.lockstep.jdbc.RawConnection;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.Monitors;
 import java.sql.SQLException;

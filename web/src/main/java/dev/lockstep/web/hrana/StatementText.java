@@ -1,9 +1,9 @@
 package dev.lockstep.web.hrana;
 
-import dev.lockstep.sql.statement.WaitClause;
-import dev.lockstep.sql.text.ClientTokens;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.pipeline.statement.WaitClause;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
 import dev.lockstep.web.server.SessionOptions;

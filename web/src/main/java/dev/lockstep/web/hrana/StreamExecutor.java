@@ -2,7 +2,7 @@ package dev.lockstep.web.hrana;
 
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.RawResult;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;

@@ -1,7 +1,7 @@
 package dev.lockstep.web.server;
 
 import dev.lockstep.server.node.PeerLogin;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.net.InetSocketAddress;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package dev.lockstep.web.server;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

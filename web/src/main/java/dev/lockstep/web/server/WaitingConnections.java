@@ -1,6 +1,6 @@
 package dev.lockstep.web.server;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.dump.format;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /** Who runs a statement of a dump. */
 public enum Audience {

@@ -5,7 +5,7 @@ import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.dialect.BackslashEscapes;
 import dev.lockstep.sql.runtime.value.BytesType;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 

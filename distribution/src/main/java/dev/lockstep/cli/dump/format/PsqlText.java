@@ -1,8 +1,8 @@
 package dev.lockstep.cli.dump.format;
 
-import dev.lockstep.sql.text.ClientTokens;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

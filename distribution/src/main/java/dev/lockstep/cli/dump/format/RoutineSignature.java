@@ -1,7 +1,7 @@
 package dev.lockstep.cli.dump.format;
 
 import dev.lockstep.sql.syntax.routine.Routine;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.stream.Collectors;
 
 /** Names one routine among those of its name. */

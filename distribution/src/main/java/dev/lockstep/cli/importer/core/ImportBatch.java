@@ -1,6 +1,6 @@
 package dev.lockstep.cli.importer.core;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.Statement;

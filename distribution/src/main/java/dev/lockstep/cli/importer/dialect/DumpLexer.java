@@ -5,7 +5,7 @@ import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.SourceText;
 import dev.lockstep.cli.importer.dialect.DumpToken.Type;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Set;

@@ -4,7 +4,7 @@ import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.SourceText;
 import dev.lockstep.cli.importer.dialect.DumpToken.Type;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;

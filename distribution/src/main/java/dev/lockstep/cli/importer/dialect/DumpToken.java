@@ -1,7 +1,7 @@
 package dev.lockstep.cli.importer.dialect;
 
 import dev.lockstep.cli.importer.core.ImportSql;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /**
  * A token of the SQL in a PostgreSQL or MySQL dump.

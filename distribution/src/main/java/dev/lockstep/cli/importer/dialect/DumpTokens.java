@@ -1,7 +1,7 @@
 package dev.lockstep.cli.importer.dialect;
 
 import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 

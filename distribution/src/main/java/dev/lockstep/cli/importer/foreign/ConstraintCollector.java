@@ -10,7 +10,7 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.IndexKey;
 import dev.lockstep.sql.syntax.Unparsed;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -5,7 +5,7 @@ import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.foreign.DumpConstraint.Kind;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.foreign.DumpConstraint.Kind;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Clause;
 import dev.lockstep.sql.syntax.Constraint;

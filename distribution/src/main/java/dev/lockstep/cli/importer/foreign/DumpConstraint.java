@@ -4,7 +4,7 @@ import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.List;
 
 /**

@@ -4,7 +4,7 @@ import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.CustomType;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /**
  * The Lockstep type to which a column of a dump is translated.

@@ -3,7 +3,7 @@ package dev.lockstep.cli.importer.foreign;
 import dev.lockstep.cli.importer.core.DialectConnection;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpName;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

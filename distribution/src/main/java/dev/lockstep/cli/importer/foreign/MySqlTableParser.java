@@ -7,7 +7,7 @@ import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.cli.importer.foreign.DumpConstraint.Kind;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /** Reads MySQL's CREATE TABLE, ALTER TABLE and CREATE INDEX into the {@link DumpSchema}. */
 final class MySqlTableParser {

@@ -9,7 +9,7 @@ import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.text.Span;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.EnumType;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

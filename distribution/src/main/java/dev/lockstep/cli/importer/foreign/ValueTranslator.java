@@ -13,7 +13,7 @@ import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.cli.importer.foreign.DumpType.Notation;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.Charset;

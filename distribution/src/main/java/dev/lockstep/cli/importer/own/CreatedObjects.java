@@ -1,11 +1,11 @@
 package dev.lockstep.cli.importer.own;
 
 import dev.lockstep.cli.dump.format.RoutineSignature;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

@@ -8,7 +8,7 @@ import dev.lockstep.cli.importer.core.DialectConnection;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.TargetSettings;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

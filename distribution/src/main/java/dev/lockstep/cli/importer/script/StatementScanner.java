@@ -1,8 +1,8 @@
 package dev.lockstep.cli.importer.script;
 
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.List;
 
 /** Reads the tokens of one SQLite statement from left to right. */

@@ -9,9 +9,9 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.List;
 import java.util.Map;
 

@@ -3,10 +3,10 @@ package dev.lockstep.cli.importer.script;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.text.StatementBoundary;
-import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.StatementBoundary;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

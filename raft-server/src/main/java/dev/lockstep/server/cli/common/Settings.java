@@ -1,6 +1,6 @@
 package dev.lockstep.server.cli.common;
 
-import dev.lockstep.sql.text.NearestNames;
+import dev.lockstep.sql.syntax.text.NearestNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

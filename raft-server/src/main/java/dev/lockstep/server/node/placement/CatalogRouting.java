@@ -8,7 +8,7 @@ import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.node.runtime.HostedDatabase;
 import dev.lockstep.server.node.runtime.Routing;
 import dev.lockstep.server.request.Failures;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.util.List;

@@ -43,7 +43,7 @@ import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.transaction.TransactionRegistry;
-import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import java.io.IOException;
 import java.nio.file.Path;

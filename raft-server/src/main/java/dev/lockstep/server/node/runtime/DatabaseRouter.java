@@ -8,7 +8,7 @@ import dev.lockstep.server.net.DatabaseClients;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.concurrent.CompletableFuture;
 
 /** Finds the database that a Hello names among those of this node. Thread-safe. */

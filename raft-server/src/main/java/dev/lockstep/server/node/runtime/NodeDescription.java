@@ -15,7 +15,7 @@ import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.placement.MoveProgress;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.tls.NodeTls;
-import dev.lockstep.sql.analytical.QueryTranslation;
+import dev.lockstep.sql.lower.analytical.QueryTranslation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

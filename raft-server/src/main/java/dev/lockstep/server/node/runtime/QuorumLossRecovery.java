@@ -18,7 +18,7 @@ import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.SkippedEntries;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.io.IOException;
 import java.nio.file.Path;

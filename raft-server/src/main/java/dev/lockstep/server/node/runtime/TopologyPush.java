@@ -2,7 +2,7 @@ package dev.lockstep.server.node.runtime;
 
 import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.log.LogStatus;
-import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.bind.tree;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.Typed;
 import java.util.List;

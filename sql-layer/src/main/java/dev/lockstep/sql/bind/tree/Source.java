@@ -1,7 +1,7 @@
 package dev.lockstep.sql.bind.tree;
 
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

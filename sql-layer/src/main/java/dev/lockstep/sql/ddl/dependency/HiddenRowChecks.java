@@ -1,17 +1,17 @@
 package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.ddl.source.SqlTexts;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

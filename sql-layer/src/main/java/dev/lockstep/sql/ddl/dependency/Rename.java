@@ -3,13 +3,13 @@ package dev.lockstep.sql.ddl.dependency;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.catalog.ClientDialect;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

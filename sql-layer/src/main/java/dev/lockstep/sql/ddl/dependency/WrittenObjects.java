@@ -4,7 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.ddl.split.SchemaObjects;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.ddl.dependency.Workspace;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.SQLException;
 
 /** Adds the translation of a definition to a {@link Workspace}. */

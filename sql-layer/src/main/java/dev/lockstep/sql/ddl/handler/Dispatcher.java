@@ -6,7 +6,7 @@ import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.split.OwnColumns;
 import dev.lockstep.sql.ddl.split.Step;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;

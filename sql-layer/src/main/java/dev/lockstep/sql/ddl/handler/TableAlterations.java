@@ -15,11 +15,11 @@ import dev.lockstep.sql.ddl.split.Drops;
 import dev.lockstep.sql.ddl.split.KeyNames;
 import dev.lockstep.sql.ddl.split.SchemaObjects;
 import dev.lockstep.sql.ddl.split.Step;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.text.SourceText;
+import dev.lockstep.sql.syntax.text.SourceText;
 import java.sql.SQLException;
 import java.util.List;
 

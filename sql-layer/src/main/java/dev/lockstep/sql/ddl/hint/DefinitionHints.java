@@ -2,13 +2,13 @@ package dev.lockstep.sql.ddl.hint;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Hint;
 import dev.lockstep.sql.syntax.HintedStatement;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

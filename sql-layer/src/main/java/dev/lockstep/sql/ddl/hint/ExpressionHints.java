@@ -1,9 +1,9 @@
 package dev.lockstep.sql.ddl.hint;
 
 import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

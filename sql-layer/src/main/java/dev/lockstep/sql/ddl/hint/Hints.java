@@ -1,15 +1,15 @@
 package dev.lockstep.sql.ddl.hint;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.StatementBuilder;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.StatementBuilder;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.HintedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.Utility;
-import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementKind;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

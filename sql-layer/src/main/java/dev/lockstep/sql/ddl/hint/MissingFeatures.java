@@ -1,12 +1,12 @@
 package dev.lockstep.sql.ddl.hint;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

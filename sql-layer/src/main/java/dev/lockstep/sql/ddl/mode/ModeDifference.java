@@ -1,8 +1,8 @@
 package dev.lockstep.sql.ddl.mode;
 
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.StatementShape;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.EnumSet;
 import java.util.Set;
 

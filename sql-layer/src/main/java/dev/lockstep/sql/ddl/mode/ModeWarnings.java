@@ -1,8 +1,8 @@
 package dev.lockstep.sql.ddl.mode;
 
+import dev.lockstep.sql.pipeline.statement.OneTimeWarning;
 import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.statement.OneTimeWarning;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,13 +1,13 @@
 package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 
 /** Evaluates {@code IF EXISTS} and {@code IF NOT EXISTS} in ALTER against the current schema. */

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.TableModel;
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.text.Span;
 import java.sql.SQLException;
 
 /**

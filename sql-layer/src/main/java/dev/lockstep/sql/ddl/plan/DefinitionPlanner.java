@@ -2,14 +2,14 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.TableModel;
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.SourceText;
+import dev.lockstep.sql.syntax.text.SourceText;
 import java.sql.SQLException;
 import java.util.List;
 

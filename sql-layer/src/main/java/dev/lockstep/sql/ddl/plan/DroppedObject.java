@@ -1,11 +1,11 @@
 package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import java.sql.SQLException;
 
 /** Translates an expression over a table's columns into SQLite's dialect. */

@@ -4,7 +4,7 @@ import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.catalog.TableModel.Kind;
-import dev.lockstep.sql.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Expression.Form;
 

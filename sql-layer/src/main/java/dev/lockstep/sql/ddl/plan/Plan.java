@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.syntax.ObjectName;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /**
  * Checks the schema name of a translated statement's target. Translations drop that name, so {@code

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.Connection;
 import java.sql.DriverManager;

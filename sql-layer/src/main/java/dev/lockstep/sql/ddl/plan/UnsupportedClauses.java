@@ -1,8 +1,8 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.error.InvalidStatementException;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.UntranslatableException;
+import dev.lockstep.sql.runtime.error.InvalidStatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
@@ -10,8 +10,8 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.List;
 import java.util.Set;
 

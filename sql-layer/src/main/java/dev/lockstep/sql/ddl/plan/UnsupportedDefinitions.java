@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Clause;
 import dev.lockstep.sql.syntax.Constraint;

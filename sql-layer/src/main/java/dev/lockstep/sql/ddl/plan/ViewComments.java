@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,9 +7,9 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.SourceText;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.Words;
 
 /**
  * Respells types such as {@code TIMESTAMP(3) WITH TIME ZONE}, because SQLite allows no words after

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.ddl.source;
 
 import dev.lockstep.sql.ddl.type.DeclaredTypes;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
-import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.StatementTree;
 import java.sql.Connection;

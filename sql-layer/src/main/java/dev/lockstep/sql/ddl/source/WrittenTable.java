@@ -1,6 +1,6 @@
 package dev.lockstep.sql.ddl.source;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

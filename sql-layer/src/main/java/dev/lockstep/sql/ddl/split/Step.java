@@ -1,6 +1,6 @@
 package dev.lockstep.sql.ddl.split;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
@@ -10,9 +10,9 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 
 /**

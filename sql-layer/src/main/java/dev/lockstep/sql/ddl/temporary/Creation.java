@@ -1,11 +1,11 @@
 package dev.lockstep.sql.ddl.temporary;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
-import dev.lockstep.sql.text.Words.Range;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.syntax.text.Words.Range;
 import java.util.List;
 
 /**

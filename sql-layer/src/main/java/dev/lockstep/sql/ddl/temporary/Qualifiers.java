@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.temporary;
 
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

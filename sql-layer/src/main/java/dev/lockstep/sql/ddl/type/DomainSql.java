@@ -1,11 +1,11 @@
 package dev.lockstep.sql.ddl.type;
 
 import dev.lockstep.sql.catalog.Domain;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /**
  * Writes the SQL that enforces a domain. A column of a domain is stored with the base type, and

@@ -4,8 +4,8 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TypeName;
-import dev.lockstep.sql.text.NearestNames;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.NearestNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.lower.value;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;

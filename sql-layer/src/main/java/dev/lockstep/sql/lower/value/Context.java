@@ -1,10 +1,10 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.catalog.TableIndexes;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.rewrite.Assumption;
-import dev.lockstep.sql.rewrite.RewriteRule;
-import dev.lockstep.sql.rewrite.Rewrites;
+import dev.lockstep.sql.lower.rewrite.Assumption;
+import dev.lockstep.sql.lower.rewrite.RewriteRule;
+import dev.lockstep.sql.lower.rewrite.Rewrites;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;

@@ -2,14 +2,14 @@ package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.WholeRow;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.JsonTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;

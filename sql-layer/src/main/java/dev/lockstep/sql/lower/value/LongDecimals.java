@@ -3,7 +3,7 @@ package dev.lockstep.sql.lower.value;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.Site.Destination;
 import dev.lockstep.sql.type.SqlType;

@@ -5,9 +5,9 @@ import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.catalog.IndexTerms;
 import dev.lockstep.sql.catalog.TableIndex;
-import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.List;
 
 /**

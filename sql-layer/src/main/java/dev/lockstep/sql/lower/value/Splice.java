@@ -3,7 +3,7 @@ package dev.lockstep.sql.lower.value;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.text.Span;
+import dev.lockstep.sql.syntax.text.Span;
 import java.util.List;
 
 /** Writes a node as its author did, with the lowered SQL of its children in their places. */

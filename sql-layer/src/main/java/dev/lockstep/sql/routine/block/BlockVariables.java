@@ -2,13 +2,13 @@ package dev.lockstep.sql.routine.block;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.routine.variable.Variables;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.RoutineType;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.routine.block;
 
-import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlError;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import java.util.Optional;
 import java.util.regex.Pattern;

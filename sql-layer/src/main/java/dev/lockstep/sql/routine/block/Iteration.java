@@ -1,10 +1,10 @@
 package dev.lockstep.sql.routine.block;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.block.Script.Rows;
 import dev.lockstep.sql.routine.block.Script.Value;
 import dev.lockstep.sql.routine.variable.VariableType;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.PlStatement.Target;
 import java.sql.SQLException;

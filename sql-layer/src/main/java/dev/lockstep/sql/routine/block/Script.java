@@ -1,7 +1,7 @@
 package dev.lockstep.sql.routine.block;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.Routine;
 import java.sql.SQLException;
 import java.util.List;

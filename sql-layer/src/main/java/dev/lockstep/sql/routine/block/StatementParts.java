@@ -2,10 +2,10 @@ package dev.lockstep.sql.routine.block;
 
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.PlStatement.Target;
-import dev.lockstep.sql.text.ClientTokens;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

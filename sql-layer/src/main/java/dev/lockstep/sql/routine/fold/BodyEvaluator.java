@@ -1,14 +1,14 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.fold.Environment.Row;
 import dev.lockstep.sql.routine.fold.Environment.Slot;
 import dev.lockstep.sql.routine.variable.RecordChoice;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.routine.variable.VariableType;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.PlStatement;

@@ -1,14 +1,14 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Routines;
-import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.type.function.StoredCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

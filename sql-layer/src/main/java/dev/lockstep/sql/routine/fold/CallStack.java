@@ -1,8 +1,8 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;

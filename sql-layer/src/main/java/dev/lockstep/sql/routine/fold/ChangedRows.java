@@ -1,12 +1,12 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.function.FunctionTable;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.type.function.FunctionTable;
 import java.util.List;
 
 /** Tells from a write's syntax what it changes. */

@@ -1,11 +1,11 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.variable.ConstantConditions;
 import dev.lockstep.sql.runtime.compute.RaisedError;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.analytical.DefaultValues;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Routines;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.analytical.DefaultValues;
 import dev.lockstep.sql.runtime.compute.RaisedError;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.ForeignKeysFunction;
 import dev.lockstep.sql.syntax.Definition.Event;
 import dev.lockstep.sql.syntax.Dialect;
@@ -14,8 +14,8 @@ import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,16 +1,16 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.analytical.DefaultValues;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ReferringKey;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.lower.analytical.DefaultValues;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

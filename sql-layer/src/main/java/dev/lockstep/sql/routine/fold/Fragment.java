@@ -1,14 +1,14 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.function.FunctionTable;
-import dev.lockstep.sql.function.SqlFunction;
 import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.text.ClientTokens;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.function.FunctionTable;
+import dev.lockstep.sql.type.function.SqlFunction;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.EditedText;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.RaisedStates;
 import dev.lockstep.sql.syntax.routine.Conditions;
 import dev.lockstep.sql.syntax.routine.PlStatement;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.Iterator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.StoredCall;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.function.StoredCall;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

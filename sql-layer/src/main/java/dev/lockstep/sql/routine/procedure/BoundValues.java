@@ -1,16 +1,16 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.describe.Descriptions;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.metadata.StatementTypes;
-import dev.lockstep.sql.metadata.StatementTypes.Parameter;
-import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
-import dev.lockstep.sql.metadata.ValueType;
+import dev.lockstep.sql.bind.describe.Descriptions;
+import dev.lockstep.sql.pipeline.inference.StatementTypes;
+import dev.lockstep.sql.pipeline.inference.StatementTypes.Parameter;
+import dev.lockstep.sql.pipeline.inference.StatementTypes.ResultColumn;
+import dev.lockstep.sql.pipeline.inference.ValueType;
+import dev.lockstep.sql.pipeline.statement.ModeEffects;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
-import dev.lockstep.sql.statement.ModeEffects;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;

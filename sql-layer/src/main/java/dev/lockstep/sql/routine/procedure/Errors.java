@@ -1,17 +1,17 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.variable.VariableType;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.routine.Conditions;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.PlStatement.Level;
 import dev.lockstep.sql.syntax.routine.Routine;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.ColumnInfo;
 import java.util.ArrayList;
 import java.util.List;
 

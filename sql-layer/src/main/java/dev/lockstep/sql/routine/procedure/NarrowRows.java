@@ -2,12 +2,12 @@ package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.program.Program;
-import dev.lockstep.sql.program.StatementCost;
-import dev.lockstep.sql.program.TableNames;
+import dev.lockstep.sql.facts.bytecode.Program;
+import dev.lockstep.sql.facts.bytecode.StatementCost;
+import dev.lockstep.sql.facts.bytecode.TableNames;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;

@@ -2,12 +2,12 @@ package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.program.Instruction;
-import dev.lockstep.sql.program.TableNames;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.facts.bytecode.Instruction;
+import dev.lockstep.sql.facts.bytecode.TableNames;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,13 +1,13 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.StoredCall;
 import dev.lockstep.sql.routine.procedure.Assembler.Label;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.type.function.StoredCall;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,13 +1,13 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.procedure.Assembler.Label;
 import dev.lockstep.sql.routine.variable.Variables;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.syntax.routine.PlStatement;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.function.StoredCall;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.type.function.StoredCall;
 import java.sql.SQLException;
 import java.util.List;
 

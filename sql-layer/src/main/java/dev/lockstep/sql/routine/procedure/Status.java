@@ -1,12 +1,12 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.variable.VariableType;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.syntax.routine.Routine;
-import dev.lockstep.sql.text.ClientTokens;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;

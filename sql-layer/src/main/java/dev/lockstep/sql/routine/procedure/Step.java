@@ -1,6 +1,6 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.SQLException;
 
 /** Writes some instructions. */

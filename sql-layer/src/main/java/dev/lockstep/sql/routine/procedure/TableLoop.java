@@ -1,6 +1,6 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.program.Instruction;
+import dev.lockstep.sql.facts.bytecode.Instruction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

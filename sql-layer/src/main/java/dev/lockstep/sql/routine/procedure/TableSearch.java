@@ -1,13 +1,13 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.function.FunctionTable;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
-import dev.lockstep.sql.text.Span;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.type.function.FunctionTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

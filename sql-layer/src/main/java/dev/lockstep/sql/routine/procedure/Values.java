@@ -1,15 +1,15 @@
 package dev.lockstep.sql.routine.procedure;
 
-import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.routine.procedure.Assembler.Label;
 import dev.lockstep.sql.routine.variable.VariableType;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;

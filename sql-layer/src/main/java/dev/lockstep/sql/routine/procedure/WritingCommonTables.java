@@ -1,18 +1,18 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.metadata.StatementTypes.ResultColumn;
+import dev.lockstep.sql.pipeline.inference.StatementTypes.ResultColumn;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.compute.PackedRows;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.WritingWith;
 import dev.lockstep.sql.syntax.WritingWith.Piece;
 import dev.lockstep.sql.syntax.WritingWith.Table;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;

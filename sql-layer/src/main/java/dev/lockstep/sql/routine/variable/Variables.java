@@ -1,6 +1,6 @@
 package dev.lockstep.sql.routine.variable;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.util.Map;
 
 /** The variables that a statement of a routine can see. Names are passed in lower case. */

@@ -3,11 +3,11 @@ package dev.lockstep.sql.runtime.compute;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.integer;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.BytesType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.Utf8;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.compute;
 
-import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.runtime.compute;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.LetterCase;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 
 /** The functions that CITEXT needs where comparing its lower case is not enough. */
 public final class CitextFamily {

@@ -5,7 +5,7 @@ import static dev.lockstep.sql.runtime.compute.CalendarInterval.SECOND_MICROS;
 
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.Timestamps;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

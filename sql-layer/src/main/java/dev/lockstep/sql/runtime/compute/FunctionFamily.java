@@ -1,10 +1,10 @@
 package dev.lockstep.sql.runtime.compute;
 
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.compute.StandardFunctions.Body;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.text.AggregateNames;
+import dev.lockstep.sql.syntax.text.AggregateNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -10,14 +10,14 @@ import static dev.lockstep.sql.runtime.value.Interval.MONTH_DAYS;
 import static dev.lockstep.sql.runtime.value.Interval.SECOND_MICROS;
 import static dev.lockstep.sql.runtime.value.IntervalType.read;
 
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.compute.StandardFunctions.Body;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.Interval;
 import dev.lockstep.sql.runtime.value.IntervalText;
 import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.HexFormat;

@@ -3,7 +3,7 @@ package dev.lockstep.sql.runtime.compute;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.VARIADIC;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.ArrayText;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.compute;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 
 /** Converts LIKE patterns to patterns for SQLite's GLOB operator, which is case-sensitive. */

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.program.RowidProgram;
-import dev.lockstep.sql.program.RowidRisk;
-import dev.lockstep.sql.program.SimpleStatements;
+import dev.lockstep.sql.facts.bytecode.RowidProgram;
+import dev.lockstep.sql.facts.bytecode.RowidRisk;
+import dev.lockstep.sql.facts.bytecode.SimpleStatements;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

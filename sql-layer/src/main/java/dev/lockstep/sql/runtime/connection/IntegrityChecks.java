@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.connection;
 
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

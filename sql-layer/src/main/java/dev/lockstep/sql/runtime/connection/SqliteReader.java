@@ -1,14 +1,14 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
-import dev.lockstep.sql.system.SystemContent;
-import dev.lockstep.sql.system.SystemSchema;
-import dev.lockstep.sql.system.SystemTable;
+import dev.lockstep.sql.runtime.system.SystemContent;
+import dev.lockstep.sql.runtime.system.SystemSchema;
+import dev.lockstep.sql.runtime.system.SystemTable;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.DateFunction;

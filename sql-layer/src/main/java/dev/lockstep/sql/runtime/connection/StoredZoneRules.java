@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.connection;
 
 import dev.lockstep.sql.runtime.function.DateCalls;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.failure;
 
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlFailure;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlFailure;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.TypeCheck;

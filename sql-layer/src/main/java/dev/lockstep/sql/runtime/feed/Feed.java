@@ -1,11 +1,11 @@
 package dev.lockstep.sql.runtime.feed;
 
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.InternalTables;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.text.StatementShape;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.StatementShape;
+import dev.lockstep.sql.syntax.text.Words;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

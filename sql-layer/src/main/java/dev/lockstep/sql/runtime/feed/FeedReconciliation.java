@@ -1,9 +1,9 @@
 package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.runtime.feed.CapturedTable.Field;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

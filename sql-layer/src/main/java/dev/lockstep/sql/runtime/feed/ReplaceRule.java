@@ -1,13 +1,13 @@
 package dev.lockstep.sql.runtime.feed;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.facts.bytecode.Program;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlTokens;
-import dev.lockstep.sql.text.StatementKind;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -2,8 +2,8 @@ package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.runtime.function.FeedFunctions;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -6,7 +6,7 @@ import dev.lockstep.sql.runtime.compute.ParseCache;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.runtime.value.Timestamps;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.time.LocalDateTime;
 import java.time.temporal.IsoFields;
 import java.time.temporal.JulianFields;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.format;
 
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.ParseCache;
+import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.regex.CharacterClass;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;

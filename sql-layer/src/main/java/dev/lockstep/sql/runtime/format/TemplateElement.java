@@ -1,9 +1,9 @@
 package dev.lockstep.sql.runtime.format;
 
-import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
+import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -5,7 +5,7 @@ import static dev.lockstep.sql.runtime.compute.FunctionFamily.invalid;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
 
 import dev.lockstep.sql.runtime.value.InvalidValueException;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.compute.StandardFunctions;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
-import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.function;
 
 import dev.lockstep.sql.runtime.value.IntervalType;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.util.List;
 
 /**

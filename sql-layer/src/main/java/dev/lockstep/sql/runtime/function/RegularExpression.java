@@ -3,7 +3,7 @@ package dev.lockstep.sql.runtime.function;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.util.ArrayDeque;
 import java.util.Deque;

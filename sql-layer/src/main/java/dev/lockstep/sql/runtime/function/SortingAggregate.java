@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.compute.JavaAggregate;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.SQLException;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.Collection;
 import java.util.stream.IntStream;
 

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.regex;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.regex;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.regex.RegexNode.Anchor;
 import dev.lockstep.sql.runtime.regex.RegexNode.Capture;
 import dev.lockstep.sql.runtime.regex.RegexNode.Choice;

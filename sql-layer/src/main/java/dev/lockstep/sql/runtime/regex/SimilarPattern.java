@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.regex;
 
-import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.util.List;
 

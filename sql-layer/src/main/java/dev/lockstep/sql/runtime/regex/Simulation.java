@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.regex;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.regex.Automaton.Edge;
 import dev.lockstep.sql.runtime.regex.Automaton.Fragment;
 import dev.lockstep.sql.runtime.regex.Automaton.State;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.stored;
 
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.Words;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 
 /** Builds and recognizes the SQL that uses a table's AUTOINCREMENT counter as a sequence. */
 public final class CounterUpdate {

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.stored;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.runtime.stored;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

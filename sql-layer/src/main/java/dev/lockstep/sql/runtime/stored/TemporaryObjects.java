@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.stored;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

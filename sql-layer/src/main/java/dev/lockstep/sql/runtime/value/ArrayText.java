@@ -1,7 +1,7 @@
 package dev.lockstep.sql.runtime.value;
 
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;

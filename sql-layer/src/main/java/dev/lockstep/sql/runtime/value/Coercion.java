@@ -5,9 +5,9 @@ import static dev.lockstep.sql.runtime.value.InvalidValueException.INVALID_TEXT;
 import static dev.lockstep.sql.runtime.value.InvalidValueException.OUT_OF_RANGE;
 import static dev.lockstep.sql.runtime.value.InvalidValueException.TOO_LONG;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.value;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.value;
 
-import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;

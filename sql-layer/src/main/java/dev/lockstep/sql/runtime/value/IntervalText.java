@@ -6,7 +6,7 @@ import static dev.lockstep.sql.runtime.value.Interval.MINUTE_MICROS;
 import static dev.lockstep.sql.runtime.value.Interval.MONTH_DAYS;
 import static dev.lockstep.sql.runtime.value.Interval.SECOND_MICROS;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.syntax.routine;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;

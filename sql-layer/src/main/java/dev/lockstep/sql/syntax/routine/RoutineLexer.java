@@ -1,8 +1,8 @@
 package dev.lockstep.sql.syntax.routine;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

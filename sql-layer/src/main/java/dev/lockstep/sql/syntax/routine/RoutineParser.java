@@ -1,14 +1,14 @@
 package dev.lockstep.sql.syntax.routine;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.SqlState;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.Routine.Kind;
 import dev.lockstep.sql.syntax.routine.Routine.Language;
 import dev.lockstep.sql.syntax.routine.Routine.Parameter;
 import dev.lockstep.sql.syntax.routine.Routine.VariableConflict;
 import dev.lockstep.sql.syntax.routine.Routine.Volatility;
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

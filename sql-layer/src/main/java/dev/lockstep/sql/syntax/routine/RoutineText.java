@@ -1,6 +1,6 @@
 package dev.lockstep.sql.syntax.routine;
 
-import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.syntax.routine;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.PlStatement.Assert;
 import dev.lockstep.sql.syntax.routine.PlStatement.Assign;
 import dev.lockstep.sql.syntax.routine.PlStatement.Block;
@@ -16,8 +16,8 @@ import dev.lockstep.sql.syntax.routine.PlStatement.ReturnNext;
 import dev.lockstep.sql.syntax.routine.PlStatement.ReturnQuery;
 import dev.lockstep.sql.syntax.routine.PlStatement.Sql;
 import dev.lockstep.sql.syntax.routine.PlStatement.Target;
-import dev.lockstep.sql.text.SqlNames;
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.syntax.routine;
 
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition.Event;
 import java.util.Collections;
 import java.util.EnumSet;

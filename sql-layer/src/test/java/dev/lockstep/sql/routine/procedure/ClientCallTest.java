@@ -3,13 +3,13 @@ package dev.lockstep.sql.routine.procedure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.program.StatementCost;
+import dev.lockstep.sql.facts.bytecode.StatementCost;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.ColumnInfo;
+import dev.lockstep.sql.pipeline.statement.Explanation;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
-import dev.lockstep.sql.statement.AnalyzedStatement;
-import dev.lockstep.sql.statement.ColumnInfo;
-import dev.lockstep.sql.statement.Explanation;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;

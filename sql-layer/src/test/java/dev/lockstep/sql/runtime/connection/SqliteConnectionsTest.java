@@ -3,9 +3,9 @@ package dev.lockstep.sql.runtime.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.file.SqliteBackup;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.lang.reflect.Field;
 import java.nio.file.Path;

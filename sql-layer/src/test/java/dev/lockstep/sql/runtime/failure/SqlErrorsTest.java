@@ -3,10 +3,10 @@ package dev.lockstep.sql.runtime.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.lockstep.sql.error.SqlError;
-import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.SqlError;
+import dev.lockstep.sql.runtime.error.SqlFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -3,13 +3,13 @@ package dev.lockstep.sql.runtime.function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.DeterminismTables;
-import dev.lockstep.sql.analysis.StatementAnalyzer;
-import dev.lockstep.sql.error.Refusal;
-import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -3,8 +3,8 @@ package dev.lockstep.sql.syntax.routine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.error.StatementException;
-import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.server.transaction.TransactionRegistry;
-import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.function.LongSupplier;

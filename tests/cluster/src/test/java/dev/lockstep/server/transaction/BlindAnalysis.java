@@ -1,6 +1,6 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.sql.rows.EmptyRanges;
+import dev.lockstep.sql.facts.rows.EmptyRanges;
 
 /** Gives transactions an analysis that finds no key ranges. */
 public final class BlindAnalysis {

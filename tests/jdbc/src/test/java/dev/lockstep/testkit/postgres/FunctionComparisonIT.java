@@ -2,9 +2,9 @@ package dev.lockstep.testkit.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.function.FunctionTable;
-import dev.lockstep.sql.function.SqlFunction;
-import dev.lockstep.sql.function.SqlFunction.Volatility;
+import dev.lockstep.sql.type.function.FunctionTable;
+import dev.lockstep.sql.type.function.SqlFunction;
+import dev.lockstep.sql.type.function.SqlFunction.Volatility;
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.support.PostgresServer;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.lockstep.testkit.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import dev.lockstep.testkit.support.PostgresServer;
 import java.nio.file.Files;
 import java.nio.file.Path;

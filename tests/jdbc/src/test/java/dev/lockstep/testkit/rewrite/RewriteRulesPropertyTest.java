@@ -2,7 +2,7 @@ package dev.lockstep.testkit.rewrite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.rewrite.RewriteRule;
+import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.testkit.rewrite.Cases.Case;
 import dev.lockstep.testkit.rewrite.Database.Outcome;
 import java.nio.file.Path;

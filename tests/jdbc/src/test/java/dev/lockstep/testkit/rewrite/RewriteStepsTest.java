@@ -2,8 +2,8 @@ package dev.lockstep.testkit.rewrite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.rewrite.RewriteRule;
-import dev.lockstep.sql.rewrite.Rewrites;
+import dev.lockstep.sql.lower.rewrite.RewriteRule;
+import dev.lockstep.sql.lower.rewrite.Rewrites;
 import dev.lockstep.testkit.rewrite.Database.Outcome;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,2 +1,0 @@
-/** Hands the query forms that SQLite lacks, such as grouping sets, to a {@link QueryTranslator}. */
-package dev.lockstep.sql.analytical;

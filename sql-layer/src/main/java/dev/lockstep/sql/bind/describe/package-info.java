@@ -1,0 +1,2 @@
+/** Describes the result columns and parameters of a bound statement, for JDBC's metadata. */
+package dev.lockstep.sql.bind.describe;

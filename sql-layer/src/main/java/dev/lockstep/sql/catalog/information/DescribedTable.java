@@ -1,0 +1,207 @@
+package dev.lockstep.sql.catalog.information;
+
+import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A table or view. Its stored form says what exists, and its written text how that is spelled. */
+final class DescribedTable {
+  private static final String COMMENT = " COMMENT ";
+
+  private final StoredDefinition stored;
+  private final ParsedStatement written;
+
+  /** The names that the text has in double quotes, by their lower-case forms. */
+  private final Map<String, String> quoted = new HashMap<>();
+
+  private final String name;
+
+  /** Takes the written text, or null if there is none. */
+  DescribedTable(StoredDefinition stored, String text) throws StatementException {
+    this.stored = stored;
+    this.written = parse(text, stored);
+    Words words = Words.of(written.sql());
+    for (int i = 0; i < words.size(); i++) {
+      if (words.text(i, i + 1).startsWith("\"")) {
+        quoted.put(SqlNames.lower(words.unquoted(i)), words.unquoted(i));
+      }
+    }
+    if (text != null && written.tree() instanceof Definition.CreateTable table) {
+      // In role "Role", the quotes are the type's.
+      table.columns().stream()
+          .filter(column -> !text(column.span()).startsWith("\""))
+          .forEach(column -> quoted.remove(SqlNames.lower(column.name())));
+    }
+    this.name =
+        written.sql().contains(SqlNames.quoted(stored.name()))
+            ? stored.name()
+            : SqlNames.lower(stored.name());
+  }
+
+  static ParsedStatement parse(String text, StoredDefinition stored) throws StatementException {
+    try {
+      return text == null
+          ? ParsedStatement.of(stored.sql(), Dialect.SQLITE)
+          : ParsedStatement.of(text, Dialect.EXTENDED);
+    } catch (StatementException onlyInSqlitesDialect) {
+      return ParsedStatement.of(stored.sql(), Dialect.SQLITE);
+    }
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** Returns a name of this definition as PostgreSQL has it: in lower case, unless it is quoted. */
+  String folded(String identifier) {
+    return quoted.getOrDefault(SqlNames.lower(identifier), SqlNames.lower(identifier));
+  }
+
+  boolean isView() {
+    return written.tree() instanceof Definition.CreateView;
+  }
+
+  /** Returns the query of a view. */
+  String query() {
+    return text(((Definition.CreateView) written.tree()).query().span());
+  }
+
+  /** Returns the names in the FROM clauses of a view. */
+  Set<String> sources() {
+    Set<String> names = new TreeSet<>(SqlNames.ORDER);
+    Set<String> commonTables = new TreeSet<>(SqlNames.ORDER);
+    new TreeWalker<RuntimeException>() {
+      @Override
+      protected void commonTable(QueryTree.CommonTable table) {
+        commonTables.add(table.name());
+        super.commonTable(table);
+      }
+
+      @Override
+      protected void join(QueryTree.Join join) {
+        if (join.source() instanceof QueryTree.Named named) {
+          names.add(named.name());
+        }
+        super.join(join);
+      }
+    }.statement(written.tree());
+    names.removeAll(commonTables);
+    return names;
+  }
+
+  /** Returns the numbers of a table's columns, from 1. A name of no column gets 0. */
+  List<Integer> positions(List<String> names) {
+    List<String> all =
+        written.tree() instanceof Definition.CreateTable table
+            ? table.columns().stream().map(column -> SqlNames.lower(column.name())).toList()
+            : List.of();
+    return names.stream().map(wanted -> all.indexOf(SqlNames.lower(wanted)) + 1).toList();
+  }
+
+  /** Returns columns as a list in SQL. */
+  String spelled(List<String> columns) {
+    return columns.stream()
+        .map(this::folded)
+        .map(Sequence::spelled)
+        .collect(Collectors.joining(", "));
+  }
+
+  /**
+   * Returns the text of COMMENT ON, or null. The stored form has it in an SQL comment.
+   *
+   * @param column null for the table or view itself
+   */
+  String comment(String column) {
+    String sql = stored.sql();
+    if (!sql.contains(COMMENT) || !(isView() || written.tree() instanceof Definition.CreateTable)) {
+      return null;
+    }
+    String before;
+    if (isView()) {
+      before = column == null ? "/\\*" : "/\\* COLUMN " + Pattern.quote(SqlNames.quoted(column));
+    } else {
+      before = column == null ? "\\( /\\*" : "(?<!\\w)" + Pattern.quote(column) + "[\"`\\]]? /\\*";
+    }
+    Matcher found = Pattern.compile("(?is)" + before + COMMENT + "(.*?) \\*/").matcher(sql);
+    return found.find() ? found.group(1) : null;
+  }
+
+  String text(Span span) {
+    return span.in(written.sql());
+  }
+
+  /** Returns the written definition of a column. Views and virtual tables have none. */
+  Optional<Definition.Column> column(String wanted) {
+    return written.tree() instanceof Definition.CreateTable table
+        ? table.columns().stream()
+            .filter(column -> SqlNames.same(column.name(), wanted))
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /** Returns the constraints that stand in the table's definition. */
+  List<DescribedConstraint> constraints() {
+    if (!(written.tree() instanceof Definition.CreateTable)) {
+      return List.of();
+    }
+    ConstraintNames names = new ConstraintNames(TableModel.of(stored.sql()));
+    return names.constraints().stream()
+        .map(
+            each ->
+                new DescribedConstraint(
+                    this,
+                    GeneratedNames.clipped(foldedConstraint(names.of(each), names.columnsOf(each))),
+                    each.rule(),
+                    names.columnsOf(each)))
+        .toList();
+  }
+
+  /** A generated name has the case of the table and columns of which it is made. */
+  private String foldedConstraint(String constraint, List<String> columns) {
+    String result = folded(constraint);
+    if (!written.sql().contains(constraint)) {
+      String columnPart = columns.stream().map(this::folded).collect(Collectors.joining("_"));
+      for (String start : List.of(name + "_", name + "_" + columnPart)) {
+        if (result.regionMatches(true, 0, start, 0, start.length())) {
+          result = start + result.substring(start.length());
+        }
+      }
+    }
+    return result;
+  }
+
+  /** Returns the condition of a check, as it was written if that is known. */
+  String condition(String check) {
+    TableModel asWritten =
+        new TableModel(new SourceText(written.sql()), (Definition.CreateTable) written.tree());
+    for (TableModel table : List.of(asWritten, TableModel.of(stored.sql()))) {
+      TableModel.Clause clause = new ConstraintNames(table).find(check);
+      if (clause != null && clause.rule() instanceof Constraint.Check found) {
+        return table.text(found.condition().span());
+      }
+    }
+    return "";
+  }
+}

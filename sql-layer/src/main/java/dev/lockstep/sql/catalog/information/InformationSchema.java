@@ -1,0 +1,218 @@
+package dev.lockstep.sql.catalog.information;
+
+import dev.lockstep.sql.bind.SchemaViews;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.type.function.SetFunction;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Defines each view of {@code information_schema} and {@code pg_catalog} by a query that holds its
+ * rows. A translation is made for one version of the schema, so the rows are constants. Replicas
+ * need no knowledge of the views, and nothing is stored.
+ */
+public final class InformationSchema extends TreeWalker<RuntimeException> implements SchemaViews {
+  public static final String NAME = "information_schema";
+
+  private static final Pattern MENTION =
+      Pattern.compile("(?i)pg_|reg(class|type|namespace)|format_type|_description|" + NAME);
+  private static final Set<String> SEQUENCE_CALLS = Set.of("nextval", "currval", "setval");
+
+  private final Connection connection;
+  private final ClientDialect dialect;
+  private final boolean isStored;
+  private final Set<String> names = new TreeSet<>(SqlNames.ORDER);
+  private final Set<Expression> lookups = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Expression> vectors = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The results of the queries after EXISTS. A star among them needs no column. */
+  private final Set<Expression> unread = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final List<QueryTree.Named> views = new ArrayList<>();
+  private final Map<String, View<?>> built = new HashMap<>();
+  private boolean needsAllColumns;
+
+  /** Null until a view or a lookup needs it. */
+  private DescribedSchema described;
+
+  private InformationSchema(StatementTree tree, Connection connection, ClientDialect dialect) {
+    this.dialect = dialect;
+    this.connection = connection;
+    this.isStored = tree instanceof Definition && !(tree instanceof Definition.CreateTableAs);
+    statement(tree);
+  }
+
+  /** Returns the views for one statement, or null if it names none. */
+  public static InformationSchema of(
+      ParsedStatement statement, Connection connection, ClientDialect dialect) {
+    if (!MENTION.matcher(statement.sql()).find()) {
+      return null;
+    }
+    InformationSchema found = new InformationSchema(statement.tree(), connection, dialect);
+    return found.views.isEmpty() && found.lookups.isEmpty() ? null : found;
+  }
+
+  /** Whether a name in FROM means a view of either schema, unless the user has such a table. */
+  public static boolean describes(QueryTree.Named table) {
+    return SqlNames.same(NAME, table.schema())
+        || (CatalogViews.has(CatalogViews.NAME, table.name())
+            && (table.schema() == null || SqlNames.same(CatalogViews.NAME, table.schema())));
+  }
+
+  /** Whether the translation holds rows of the catalog. */
+  public boolean wasRead() {
+    return described != null;
+  }
+
+  @Override
+  public String queryOf(QueryTree.Named table) throws StatementException, SQLException {
+    // A user's table keeps its meaning, even if it is called pg_class.
+    if (!describes(table)
+        || (table.schema() == null && new Catalog(connection).isUsed(table.name()))) {
+      return null;
+    }
+    String owner = ownerOf(table);
+    if (isStored) {
+      throw Refusal.unsupported("a view or trigger cannot read " + owner + "; query it directly")
+          .at(table.span());
+    }
+    if (!CatalogViews.has(owner, table.name())) {
+      throw Refusal.unsupported(
+              NAME
+                  + "."
+                  + SqlNames.lower(table.name())
+                  + " is not supported; use sqlite_schema, or JDBC's metadata")
+          .at(table.span());
+    }
+    return view(table)
+        .inSchema(schema().catalog().schemaName())
+        .subquery(
+            column -> needsAllColumns || names.contains(column),
+            schema().catalog().databaseName().orElse(View.CATALOG));
+  }
+
+  private static String ownerOf(QueryTree.Named table) {
+    return table.schema() == null ? CatalogViews.NAME : SqlNames.lower(table.schema());
+  }
+
+  private View<?> view(QueryTree.Named table) throws StatementException, SQLException {
+    String name = SqlNames.lower(table.name());
+    if (!built.containsKey(name)) {
+      built.put(name, CatalogViews.named(ownerOf(table), name, schema()));
+    }
+    return built.get(name);
+  }
+
+  @Override
+  public String definitionOf(Expression node) throws StatementException, SQLException {
+    if (vectors.contains(node)) {
+      return views.isEmpty() ? null : Vectors.definitionOf(node);
+    } else if (!views.isEmpty() && SequenceViews.isGreatest(node)) {
+      return SequenceViews.GREATEST;
+    } else if (Oids.isNumberTest(node) && isOid(node.operand(0)) && !isOid(node.operand(1))) {
+      return Oids.numberTest(node);
+    } else if (!lookups.contains(node)) {
+      return null;
+    } else if (CatalogFunctions.isCall(node)) {
+      return CatalogFunctions.definitionOf(node, schema());
+    }
+    ObjectLookup lookup = ObjectLookup.of(node);
+    if (isOid(node.operand(0))) {
+      return lookup.nameOfOid(schema());
+    }
+    return lookup.needsOid() ? null : lookup.sql("?1", schema());
+  }
+
+  /** Whether a value is a column of OIDs in one of the statement's views. */
+  private boolean isOid(Expression value) throws StatementException, SQLException {
+    for (QueryTree.Named table : views) {
+      if (value.form() == Form.COLUMN
+          && CatalogViews.has(ownerOf(table), table.name())
+          && view(table).holdsOids(SqlNames.lower(value.name()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public SetFunction functionOf(QueryTree.Named call) {
+    return !views.isEmpty()
+            && SqlNames.same("generate_subscripts", call.name())
+            && call.arguments().stream().limit(1).anyMatch(Vectors::isVector)
+        ? Vectors.SUBSCRIPTS
+        : null;
+  }
+
+  private DescribedSchema schema() throws StatementException, SQLException {
+    if (described == null) {
+      described = new DescribedSchema(connection, dialect);
+    }
+    return described;
+  }
+
+  @Override
+  protected void join(QueryTree.Join join) {
+    if (join.source() instanceof QueryTree.Named named) {
+      if (describes(named)) {
+        views.add(named);
+      } else if (Vectors.ignoresSubscripts(named.name())) {
+        named.arguments().stream().filter(Vectors::isVector).forEach(vectors::add);
+      }
+    }
+    needsAllColumns |= join.natural() || !join.columns().isEmpty();
+    names.addAll(join.using());
+    super.join(join);
+  }
+
+  @Override
+  public void expression(Expression node) {
+    if (node.form() == Form.EXISTS && onlyCountsRows(node.query())) {
+      node.query().selects().get(0).outputs().forEach(each -> unread.add(each.expression()));
+    }
+    super.expression(node);
+    needsAllColumns |= node.form() == Form.STAR && !unread.contains(node);
+    if (Vectors.takesArrays(node)) {
+      node.operands().stream().filter(Vectors::isVector).forEach(vectors::add);
+    } else if (Vectors.isElement(node)) {
+      vectors.add(node);
+    } else if (node.form() == Form.COLUMN) {
+      names.add(node.name());
+    } else if (!isStored && (ObjectLookup.of(node) != null || CatalogFunctions.isCall(node))) {
+      lookups.add(node);
+    } else if (node.form() == Form.CALL && SEQUENCE_CALLS.contains(node.name())) {
+      // These functions read the name in nextval('s'::regclass) themselves.
+      node.operands().forEach(lookups::remove);
+    }
+  }
+
+  /** Whether a query has the same number of rows whatever its results are. */
+  private static boolean onlyCountsRows(QueryTree query) {
+    QueryTree.Select select = query.selects().get(0);
+    return query.selects().size() == 1
+        && query.orderBy().isEmpty()
+        && select.groupBy().isEmpty()
+        && select.distinctOn().isEmpty()
+        && !select.distinct();
+  }
+}

@@ -1,0 +1,4 @@
+/**
+ * The views of {@code information_schema}, whose rows become a part of the query that reads them.
+ */
+package dev.lockstep.sql.catalog.information;

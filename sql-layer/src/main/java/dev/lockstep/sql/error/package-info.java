@@ -1,2 +1,0 @@
-/** Errors of statements: their SQLSTATEs, and whether the statement or the node is at fault. */
-package dev.lockstep.sql.error;

@@ -1,4 +1,0 @@
-/**
- * The views of {@code information_schema}, whose rows become a part of the query that reads them.
- */
-package dev.lockstep.sql.information;

@@ -1,5 +1,0 @@
-/**
- * Refuses statements that would grow too large in SQLite's compiler. Begin with {@link
- * dev.lockstep.sql.inlining.InliningLimit}.
- */
-package dev.lockstep.sql.inlining;

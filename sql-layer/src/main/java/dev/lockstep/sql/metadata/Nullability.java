@@ -1,8 +1,0 @@
-package dev.lockstep.sql.metadata;
-
-/** Whether a value may be NULL. */
-public enum Nullability {
-  UNKNOWN,
-  NEVER,
-  POSSIBLE
-}

@@ -1,0 +1,376 @@
+package dev.lockstep.sql.pipeline;
+
+import dev.lockstep.sql.facts.bytecode.Program;
+import dev.lockstep.sql.facts.bytecode.VirtualTables;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.CallerView;
+import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.runtime.system.SystemRead;
+import dev.lockstep.sql.runtime.system.SystemSchema;
+import dev.lockstep.sql.runtime.system.SystemTable;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementShape;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Determines the privileges that a statement needs on the tables and views that it names directly.
+ * Tables reached through views, triggers or foreign keys need none, because those act with their
+ * creator's privileges, like views in PostgreSQL. To leave such tables out, the statement is
+ * compiled on an empty copy of the schema that has plain tables in place of views, and no triggers
+ * or foreign keys. Valid for one schema version; not thread-safe.
+ */
+final class AccessSchema implements AutoCloseable {
+  /** Tables that every user may read: the schema and the AUTOINCREMENT counters. */
+  private static final Set<String> FREE =
+      Set.of("sqlite_schema", WrittenTexts.TABLE, "sqlite_sequence");
+
+  /** Table-valued functions whose rows depend only on their arguments. */
+  private static final List<String> HARMLESS =
+      List.of("json_each", "json_tree", "jsonb_each", "jsonb_tree", "generate_series");
+
+  /**
+   * The PRAGMAs that require the CREATE privilege, because they reveal row data or, in the case of
+   * {@code optimize}, write.
+   */
+  private static final Set<String> TELLING =
+      Set.of("foreign_key_check", "integrity_check", "quick_check", "optimize");
+
+  /** A query for the path of the node's database file. */
+  private static final String FILE = "SELECT file FROM temp.pragma_database_list";
+
+  /** A query that needs the same privilege as PRAGMA foreign_key_check. */
+  private static final String ORPHANS = "SELECT 1 FROM temp.pragma_foreign_key_check";
+
+  private final Connection source;
+  private final SchemaCopy copy;
+  private final Map<Integer, String> namesByRoot = new HashMap<>();
+  private Map<String, String> namesByAddress;
+
+  private AccessSchema(Connection source, SchemaCopy copy) throws SQLException {
+    this.source = source;
+    this.copy = copy;
+    try (Statement statement = copy.connection().createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT rootpage, tbl_name FROM sqlite_schema WHERE rootpage > 0")) {
+      while (row.next()) {
+        namesByRoot.put(row.getInt(1), SqlNames.lower(row.getString(2)));
+      }
+    }
+    namesByRoot.put(1, "sqlite_schema");
+  }
+
+  /** Copies the schema of {@code source}, which must not change while the result is in use. */
+  static AccessSchema of(Connection source) throws SQLException {
+    SchemaCopy copy = SchemaCopy.ofTables(source, viewsAsTables(source));
+    try {
+      copy.execute("PRAGMA foreign_keys = OFF");
+      return new AccessSchema(source, copy);
+    } catch (SQLException | RuntimeException | Error e) {
+      try (copy) {
+        throw e;
+      }
+    }
+  }
+
+  private static List<String> viewsAsTables(Connection source) throws SQLException {
+    List<String> tables = new ArrayList<>();
+    try (Statement statement = source.createStatement();
+        ResultSet views =
+            statement.executeQuery("SELECT name FROM sqlite_schema WHERE type = 'view'")) {
+      while (views.next()) {
+        List<String> names = quotedColumns(source, views.getString(1));
+        if (!names.isEmpty()) {
+          tables.add(
+              "CREATE TABLE "
+                  + SqlNames.quoted(views.getString(1))
+                  + "("
+                  + String.join(", ", names)
+                  + ")");
+        }
+      }
+    }
+    return tables;
+  }
+
+  /** Returns a view's column names, or none if it is broken, as after its table was dropped. */
+  private static List<String> quotedColumns(Connection source, String view) throws SQLException {
+    List<String> names = new ArrayList<>();
+    // Each view needs its own statement, because sqlite-jdbc closes one that fails.
+    try (PreparedStatement columns =
+        source.prepareStatement("SELECT name FROM temp.pragma_table_xinfo(?)")) {
+      columns.setString(1, view);
+      try (ResultSet column = columns.executeQuery()) {
+        while (column.next()) {
+          names.add(SqlNames.quoted(column.getString(1)));
+        }
+      }
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+    }
+    return names;
+  }
+
+  RequiredRights required(AnalyzedStatement statement) throws SQLException {
+    if (statement.program() != null) {
+      return statement.program().<SQLException, SQLException>required(this::required);
+    }
+    if (statement.access() != null) {
+      return statement.access().isOnObjects() ? RequiredRights.CREATE : RequiredRights.SUPERUSER;
+    }
+    if (statement.systemRead() != null) {
+      return ofSystem(statement);
+    }
+    if (statement.explanation() != null) {
+      AnalyzedStatement explained = statement.explanation().statement();
+      return explained == null ? RequiredRights.NOTHING : required(explained);
+    }
+    return ofText(statement);
+  }
+
+  private RequiredRights ofText(AnalyzedStatement statement) throws SQLException {
+    CallerView view = statement.callerView();
+    return view == null
+        ? required(StatementShape.of(statement.sql()), statement.kind())
+        : view.with(required(StatementShape.of(view.sql()), statement.kind()));
+  }
+
+  private RequiredRights required(StatementShape shape, StatementKind kind) throws SQLException {
+    return switch (kind) {
+      case QUERY, DML -> ofProgram(shape);
+      case DDL, MAINTENANCE, PRAGMA_WRITE -> RequiredRights.CREATE;
+      case SAVEPOINT_CONTROL, TRANSACTION_CONTROL -> RequiredRights.NOTHING;
+      case PRAGMA_READ -> {
+        String name = SqlNames.lower(shape.text(shape.isSymbol(2, '.') ? 3 : 1));
+        yield TELLING.contains(name) ? RequiredRights.CREATE : RequiredRights.NOTHING;
+      }
+      case EXPLAIN -> {
+        int first = shape.word(1).equals("QUERY") ? 3 : 1;
+        if (first >= shape.tokens().size()) {
+          yield RequiredRights.SUPERUSER;
+        }
+        StatementShape explained =
+            StatementShape.of(shape.sql().substring(shape.tokens().get(first).start()));
+        yield explained.kind() == StatementKind.EXPLAIN
+            ? RequiredRights.SUPERUSER
+            : required(explained, explained.kind());
+      }
+      case ACCESS -> RequiredRights.SUPERUSER;
+    };
+  }
+
+  /**
+   * Returns the privileges needed by a query on Lockstep's system tables. Compiling the query
+   * requires attaching those tables. They are attached to a separate, temporary copy of the schema,
+   * so that table names in later statements cannot accidentally resolve to them.
+   */
+  private RequiredRights ofSystem(AnalyzedStatement statement) throws SQLException {
+    SystemRead read = statement.systemRead();
+    if (read.forAdministrators() || !read.tables().stream().allMatch(SystemTable::isPublic)) {
+      return RequiredRights.SUPERUSER;
+    }
+    try (AccessSchema schema = AccessSchema.of(source)) {
+      SystemSchema.attach(schema.copy.connection(), null);
+      return schema.ofText(statement);
+    }
+  }
+
+  private RequiredRights ofProgram(StatementShape shape) throws SQLException {
+    SequenceUpdate.Query number = SequenceUpdate.queryOf(shape.sql());
+    if (number != null && number.counter() != null) {
+      // Whoever may insert can advance the table's counter anyway.
+      return new RequiredRights(Map.of(number.sequence(), Privilege.INSERT.bit()), 0);
+    } else if (number != null) {
+      return new RequiredRights(Map.of(number.sequence(), Privilege.USAGE.bit()), 0);
+    }
+    Program program;
+    try {
+      program = Program.explain(copy.connection(), shape.sql());
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // The statement may fail to compile here because it names a table that its own, still open
+      // transaction has created. Require the CREATE privilege, which the user already needed to
+      // create that table.
+      return RequiredRights.CREATE;
+    }
+    if (program.usesTemp()) {
+      return RequiredRights.SUPERUSER;
+    }
+    Map<String, Integer> tables = new HashMap<>();
+    for (int root : program.readRoots()) {
+      add(tables, nameOf(root), Privilege.SELECT.bit());
+    }
+    int changes = changes(shape);
+    boolean alone = program.writtenRoots().size() == 1;
+    for (int root : program.writtenRoots()) {
+      String name = nameOf(root);
+      // Require no privilege on sqlite_sequence if it is only written as a side effect, as by every
+      // INSERT into an AUTOINCREMENT table.
+      if (alone || !name.equals("sqlite_sequence")) {
+        tables.merge(name, changes, (a, b) -> a | b);
+      }
+    }
+    // Only explicit nextval() calls count; a call in a column default needs no privilege.
+    Set<String> sequences = NextValueFunction.calledBy(shape);
+    if (sequences == null || revealsFilePath(copy.connection(), program)) {
+      return RequiredRights.SUPERUSER;
+    }
+    for (String sequence : sequences) {
+      tables.merge(sequence, Privilege.USAGE.bit(), (a, b) -> a | b);
+    }
+    int database = 0;
+    for (String address : program.virtualTables()) {
+      String name = nameOf(address);
+      if (name == null) {
+        if (!Program.explain(copy.connection(), ORPHANS).virtualTables().contains(address)) {
+          return RequiredRights.SUPERUSER;
+        }
+        database = Privilege.CREATE.bit();
+      } else if (!name.isEmpty()) {
+        add(tables, name, Privilege.SELECT.bit());
+      }
+    }
+    for (String address : program.writtenVirtualTables()) {
+      String name = nameOf(address);
+      if (name == null || name.isEmpty()) {
+        return RequiredRights.SUPERUSER;
+      }
+      tables.merge(name, changes, (a, b) -> a | b);
+    }
+    return new RequiredRights(tables, database);
+  }
+
+  private static void add(Map<String, Integer> tables, String name, int right) {
+    if (!FREE.contains(name)) {
+      tables.merge(name, right, (a, b) -> a | b);
+    }
+  }
+
+  /**
+   * Returns, as a bit set, the privileges that a write statement needs on the table that it
+   * changes. UPDATE and DELETE also need the SELECT privilege, because their outcome reveals
+   * information about the table's rows.
+   */
+  private static int changes(StatementShape shape) {
+    String verb = shape.word(shape.verb());
+    boolean replaces =
+        verb.equals("REPLACE")
+            || (shape.word(shape.verb() + 1).equals("OR")
+                && shape.word(shape.verb() + 2).equals("REPLACE"));
+    int rights = replaces ? Privilege.DELETE.bit() : 0;
+    switch (verb) {
+      case "UPDATE" -> rights |= Privilege.UPDATE.bit() | Privilege.SELECT.bit();
+      case "DELETE" -> rights |= Privilege.DELETE.bit() | Privilege.SELECT.bit();
+      default -> rights |= Privilege.INSERT.bit();
+    }
+    for (int i = shape.verb(); i < shape.tokens().size(); i++) {
+      if (shape.word(i).equals("RETURNING")) {
+        rights |= Privilege.SELECT.bit();
+      } else if (shape.word(i).equals("DO") && shape.word(i + 1).equals("UPDATE")) {
+        rights |= Privilege.UPDATE.bit() | Privilege.SELECT.bit();
+      }
+    }
+    return rights;
+  }
+
+  private String nameOf(int root) {
+    String name = namesByRoot.get(root);
+    if (name == null) {
+      throw new IllegalStateException("no table has root page " + root);
+    }
+    return name;
+  }
+
+  /**
+   * Returns the name of the virtual table that EXPLAIN shows at this memory address. Returns an
+   * empty string if every user may read the table, or null if the address is unknown.
+   */
+  private String nameOf(String address) throws SQLException {
+    if (namesByAddress == null) {
+      namesByAddress = findVirtualTables(copy.connection());
+    }
+    return namesByAddress.get(address);
+  }
+
+  /**
+   * Whether the compiled statement reads the path of the database file from {@code
+   * pragma_database_list}. Lockstep hides that path in the result of PRAGMA database_list.
+   */
+  static boolean revealsFilePath(Connection connection, Program program) throws SQLException {
+    return !program.virtualTables().isEmpty()
+        && !Collections.disjoint(
+            program.virtualColumns(), Program.explain(connection, FILE).virtualColumns());
+  }
+
+  /**
+   * Maps the memory addresses of virtual tables to lower-case names. Built-in tables that every
+   * user may read map to the empty string.
+   */
+  static Map<String, String> findVirtualTables(Connection connection) throws SQLException {
+    Map<String, String> found = new HashMap<>();
+    for (String name : HARMLESS) {
+      find(connection, VirtualTables.BUILT_IN + name, "", found);
+    }
+    for (String pragma : names(connection, "SELECT name FROM temp.pragma_pragma_list")) {
+      if (!TELLING.contains(pragma)) {
+        find(connection, VirtualTables.BUILT_IN + "pragma_" + pragma, "", found);
+      }
+    }
+    for (String name :
+        names(connection, "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0")) {
+      find(connection, "main." + SqlNames.quoted(name), SqlNames.lower(name), found);
+    }
+    return found;
+  }
+
+  private static void find(
+      Connection connection, String table, String name, Map<String, String> found)
+      throws SQLException {
+    try {
+      Program.explain(connection, "SELECT 1 FROM " + table)
+          .virtualTables()
+          .forEach(address -> found.put(address, name));
+    } catch (SQLException e) {
+      // Some PRAGMAs have no table-valued function, so a compile error is expected for them.
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+    }
+  }
+
+  private static List<String> names(Connection connection, String sql) throws SQLException {
+    List<String> names = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      while (row.next()) {
+        names.add(row.getString(1));
+      }
+    }
+    return names;
+  }
+
+  @Override
+  public void close() throws SQLException {
+    copy.close();
+  }
+}

@@ -1,0 +1,146 @@
+package dev.lockstep.sql.pipeline;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.pipeline.statement.InsertTarget;
+import dev.lockstep.sql.pipeline.statement.RowLock;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Finds the tables whose rows a query with {@code FOR UPDATE} locks. */
+final class LockedTables {
+  /**
+   * An item of the FROM clause.
+   *
+   * @param alias the table's name if it has no alias; empty for a subquery without one
+   * @param table null for a subquery, a common table or a function
+   */
+  private record Source(String alias, InsertTarget table) {
+    boolean isLockable() {
+      return table != null && !table.keyColumns().isEmpty();
+    }
+
+    boolean isTable(String name) {
+      return table != null && SqlNames.same(table.table(), name);
+    }
+
+    boolean hasColumn(String name) {
+      return table != null
+          && table.columns().stream().anyMatch(column -> SqlNames.same(column.label(), name));
+    }
+
+    boolean hasIntegerKey() {
+      return table.keyColumns().size() == 1
+          && table.keyColumns().get(0).declaredType().equals("INTEGER");
+    }
+
+    String key(String prefix) {
+      List<String> columns =
+          table.keyColumns().stream().map(column -> prefix + Words.name(column.label())).toList();
+      return hasIntegerKey()
+          ? columns.get(0)
+          : columns.stream()
+              .map(column -> "quote(" + column + ")")
+              .collect(Collectors.joining(" || ',' || ", "(", ")"));
+    }
+  }
+
+  private final QueryTree query;
+  private final Connection connection;
+  private final List<Source> sources = new ArrayList<>();
+
+  private LockedTables(QueryTree query, Connection connection) {
+    this.query = query;
+    this.connection = connection;
+  }
+
+  /**
+   * Returns the keys of the tables to lock.
+   *
+   * @param names the aliases, tables or columns after OF; empty for all tables
+   */
+  static List<RowLock.Key> keys(QueryTree query, List<String> names, Connection connection)
+      throws StatementException, SQLException {
+
+    LockedTables tables = new LockedTables(query, connection);
+    tables.add(query.selects().get(0).from());
+    List<Source> named = new ArrayList<>();
+    for (String name : names) {
+      named.addAll(tables.named(name));
+    }
+    List<RowLock.Key> keys = new ArrayList<>();
+    for (Source source : tables.where(Source::isLockable)) {
+      if (names.isEmpty() || named.contains(source)) {
+        keys.add(tables.keyOf(source));
+      }
+    }
+    return keys;
+  }
+
+  private RowLock.Key keyOf(Source source) throws SQLException {
+    String table = source.table().table();
+    String alias = Words.name(source.alias());
+    String expression = source.key(alias + ".");
+    String selected = expression;
+    if (!source.hasIntegerKey()
+        && !source.hasColumn("rowid")
+        && !new Catalog(connection).isWithoutRowid(table)) {
+      // Selecting the key itself could rule out a covering index. The query would then get another
+      // plan, and other rows for its LIMIT. Every index has the rowid.
+      selected =
+          "(SELECT %s FROM main.%s AS lockstep_keyed WHERE lockstep_keyed.rowid = %s.rowid)"
+              .formatted(source.key(""), Words.name(table), alias);
+      expression = "iif(%s.rowid IS NULL, NULL, %s)".formatted(alias, expression);
+    }
+    return new RowLock.Key(SqlNames.lower(table), expression, source.key(""), selected);
+  }
+
+  private void add(List<QueryTree.Join> joins) throws SQLException {
+    for (QueryTree.Join join : joins) {
+      if (join.source() instanceof QueryTree.Nested nested) {
+        add(nested.joins());
+        if (nested.joins().size() == 1 && join.alias() != null) {
+          sources.add(new Source(join.alias(), sources.remove(sources.size() - 1).table()));
+        }
+      } else if (join.source() instanceof QueryTree.Named named) {
+        boolean isCommon =
+            named.schema() == null
+                && query.with().stream()
+                    .anyMatch(common -> SqlNames.same(common.name(), named.name()));
+        sources.add(
+            new Source(
+                Objects.requireNonNullElse(join.alias(), named.name()),
+                isCommon ? null : InsertTarget.ofTable(connection, named.name())));
+      } else {
+        sources.add(new Source(Objects.requireNonNullElse(join.alias(), ""), null));
+      }
+    }
+  }
+
+  private List<Source> named(String name) throws StatementException {
+    List<Source> found = where(source -> SqlNames.same(source.alias(), name));
+    if (found.isEmpty()) {
+      found = where(source -> source.isTable(name));
+    }
+    if (found.isEmpty()) {
+      found = where(source -> source.hasColumn(name));
+    }
+    if (found.isEmpty()) {
+      throw Refusal.unsupported("FOR UPDATE OF " + name + ", which is not in the FROM clause");
+    }
+    return found;
+  }
+
+  private List<Source> where(Predicate<Source> condition) {
+    return sources.stream().filter(condition).toList();
+  }
+}

@@ -1,0 +1,73 @@
+package dev.lockstep.sql.pipeline;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+/**
+ * What the rename of a table, view or sequence means for its grants, which belong to its name.
+ * PostgreSQL's dialect copies them to the new name, and other clients get a warning.
+ *
+ * @param from the old name, in lower case
+ * @param to the new name, in lower case
+ */
+record RenamedGrants(String from, String to) {
+
+  /** Returns null for any other statement, and if nothing has the old name. */
+  static RenamedGrants of(String sql, ScriptSchema schema) throws StatementException, SQLException {
+    Words words = Words.of(sql.regionMatches(true, 0, "ALTER", 0, 5) ? sql : "");
+    int last = words.size() - 1;
+    boolean renames =
+        last >= 5
+            && words.isOneOf(1, "TABLE", "VIEW", "SEQUENCE")
+            && words.are(last - 2, "RENAME", "TO");
+    return renames
+            && schema.isStandard()
+            && new Catalog(schema.schema()).table(words.unquoted(last - 3)) != null
+        ? new RenamedGrants(
+            SqlNames.lower(words.unquoted(last - 3)), SqlNames.lower(words.unquoted(last)))
+        : null;
+  }
+
+  /** Adds the copy or the warning to the statements that carry out the rename. */
+  void addTo(List<AnalyzedStatement> rename, ClientDialect dialect, Connection connection)
+      throws SQLException {
+    if (dialect.isPostgresql()) {
+      rename.add(AnalyzedStatement.ofDefinition(copy()));
+    } else if (exist(connection)) {
+      String warning =
+          "the grants on %s stay with that name; grant them on %s again".formatted(from, to);
+      AnalyzedStatement first = rename.get(0);
+      rename.set(0, first.withMode(first.mode().withWarnings(List.of(warning)), first.columns()));
+    }
+  }
+
+  /** Replicas do not take this for a change of users, which would need an administrator. */
+  private String copy() {
+    return ("INSERT OR ABORT INTO %s (grantee, kind, object, rights) SELECT grantee, kind, %s,"
+            + " rights FROM %1$s WHERE kind = 'table' AND object = %s ON CONFLICT DO UPDATE SET"
+            + " rights = rights | excluded.rights")
+        .formatted(AccessTable.TABLE, Words.string(to), Words.string(from));
+  }
+
+  private boolean exist(Connection connection) throws SQLException {
+    String sql = "SELECT 1 FROM %s WHERE kind = 'table' AND object = %s AND rights";
+    String query = sql.formatted(AccessTable.TABLE, Words.string(from));
+    if (!new Catalog(connection).compiles(query)) {
+      return false;
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      return row.next();
+    }
+  }
+}

@@ -1,0 +1,338 @@
+package dev.lockstep.sql.pipeline;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.ddl.dependency.Workspace;
+import dev.lockstep.sql.ddl.dependency.WrittenSchema;
+import dev.lockstep.sql.facts.determinism.TextRules;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.routine.fold.FunctionFolding;
+import dev.lockstep.sql.routine.fold.TriggerFolding;
+import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlFailure;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementShape;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The schema that the next statement of a request will see. DDL is executed on a {@link
+ * SchemaCopy}, but only once somebody asks for its effect.
+ */
+final class ScriptSchema implements Workspace, AutoCloseable {
+  private final Connection connection;
+  private final StatementCompiler present;
+  private final Cancellation cancellation;
+  private final List<AnalyzedStatement> statements = new ArrayList<>();
+
+  /** The DDL that has not run on the copy yet. */
+  private final List<AnalyzedStatement> pending = new ArrayList<>();
+
+  /** Null until the effect of DDL is needed. */
+  private SchemaCopy copy;
+
+  /** The compiler for the copy, or else for the database. */
+  private StatementCompiler compiler;
+
+  /** The error that has left the copy half changed, or null. */
+  private StatementException failure;
+
+  /** How often statements were added, and how often before the last {@link #storeTexts}. */
+  private int additions;
+
+  private int additionsWithTexts;
+
+  /** The reads of the catalog that replaced compilers of the copy have counted. */
+  private int earlierCatalogReads;
+
+  ScriptSchema(Connection connection, StatementCompiler present, Cancellation cancellation) {
+    this.connection = connection;
+    this.present = present;
+    this.cancellation = cancellation;
+    this.compiler = present;
+  }
+
+  int additions() {
+    return additions;
+  }
+
+  /** Returns a number that changes whenever a translation takes rows from the catalog's views. */
+  int catalogReads() {
+    return present.mode().catalogReads()
+        + (copy == null ? 0 : earlierCatalogReads + compiler.mode().catalogReads());
+  }
+
+  /** Returns the compiler of programs for the present {@link #schema}. */
+  CallCompiler calls() throws StatementException, SQLException {
+    if (isStandard()) {
+      schema();
+    }
+    return new CallCompiler(compiler);
+  }
+
+  /** Fills the copy's table of written texts, if there is a copy. */
+  void storeTexts(WrittenSchema written) throws StatementException, SQLException {
+    Connection current = schema();
+    if (copy != null && additionsWithTexts != additions) {
+      additionsWithTexts = additions;
+      copy.execute("PRAGMA writable_schema = ON");
+      copy.execute(WrittenTexts.CREATE_TABLE);
+      copy.execute("PRAGMA writable_schema = OFF");
+      for (StoredDefinition object : SchemaPreview.objects(current)) {
+        String text = written.textOf(object);
+        if (text != null) {
+          copy.execute(WrittenTexts.store(object.sql(), text));
+        }
+      }
+    }
+  }
+
+  /** See {@link Catalog#schemaName}. */
+  String name() {
+    return compiler.mode().catalog().schemaName();
+  }
+
+  boolean isCopied() {
+    return copy != null;
+  }
+
+  boolean isStandard() {
+    return compiler.mode().isStandard();
+  }
+
+  /** Returns the folding of triggers for the present {@link #schema}. */
+  TriggerFolding triggerFolding() throws StatementException, SQLException {
+    schema();
+    return new TriggerFolding(compiler.mode().catalog(), new Expansion(compiler));
+  }
+
+  /** Returns the statements added since the last call. */
+  List<AnalyzedStatement> takeStatements() {
+    List<AnalyzedStatement> taken = List.copyOf(statements);
+    statements.clear();
+    return taken;
+  }
+
+  @Override
+  public void add(List<AnalyzedStatement> translation) {
+    additions++;
+    statements.addAll(translation);
+    if (translation.get(0).kind() == StatementKind.DDL) {
+      pending.addAll(translation);
+    }
+  }
+
+  @Override
+  public Connection schema() throws StatementException, SQLException {
+    catchUp();
+    if (copy == null) {
+      return connection;
+    }
+    copy.list();
+    return copy.connection();
+  }
+
+  @Override
+  public List<StoredDefinition> objects() throws StatementException, SQLException {
+    List<StoredDefinition> preview =
+        copy == null && !pending.isEmpty() ? SchemaPreview.objectsAfter(pending, connection) : null;
+    return preview != null ? preview : SchemaPreview.objects(schema());
+  }
+
+  @Override
+  public List<AnalyzedStatement> compile(String sql) throws StatementException, SQLException {
+    if (cancellation.isOver()) {
+      throw Refusal.cancelled();
+    }
+    catchUp();
+    return copy == null ? present.analyze(sql) : analyzeOnCopy(sql);
+  }
+
+  @Override
+  public List<AnalyzedStatement> compile(String definition, ClientDialect dialect)
+      throws StatementException, SQLException {
+    if (dialect == present.dialect()) {
+      return compile(definition);
+    }
+    try {
+      return new StatementCompiler(schema(), dialect).analyze(definition);
+    } catch (StatementException e) {
+      throw e.withoutProbe();
+    }
+  }
+
+  @Override
+  public AnalyzedStatement compileWithoutTriggers(String update)
+      throws StatementException, SQLException {
+    schema();
+    return compiler.compileOrRefuse(StatementShape.of(new Expansion(compiler).lower(update)));
+  }
+
+  @Override
+  public String compileAnew(String table, String createTable)
+      throws StatementException, SQLException {
+    try (SchemaCopy others = SchemaCopy.ofOtherTables(schema(), table)) {
+      return others.compiler(present.dialect()).analyze(createTable).get(0).sql();
+    }
+  }
+
+  @Override
+  public List<String> functionsIn(String definition) throws StatementException, SQLException {
+    schema();
+    return new FunctionFolding(compiler.mode().catalog(), new Expansion(compiler))
+        .calledBy(definition);
+  }
+
+  @Override
+  public ClientDialect dialect() {
+    return present.dialect();
+  }
+
+  /** Returns a compiler of its own for the present {@link #schema}, which has cached nothing. */
+  StatementCompiler newCompiler() throws StatementException, SQLException {
+    return new StatementCompiler(schema(), present.dialect());
+  }
+
+  /** Returns a table of the present {@link #schema} or null, often without building the schema. */
+  StoredDefinition table(String name) throws StatementException, SQLException {
+    return copy != null
+        ? new Catalog(schema()).definition(name)
+        : objects().stream()
+            .filter(each -> each.type().equals("table") && SqlNames.same(name, each.name()))
+            .findAny()
+            .orElse(null);
+  }
+
+  /** Returns a database that has only this table. The caller must close it. */
+  SchemaCopy copyOfOnly(StoredDefinition table) throws SQLException {
+    return SchemaCopy.ofOnly(connection, List.of(table.sql()));
+  }
+
+  /** Executes the added DDL on the copy. */
+  void catchUp() throws StatementException, SQLException {
+    if (failure == null && !pending.isEmpty()) {
+      try {
+        define(pending);
+      } catch (StatementException e) {
+        failure = e;
+      }
+      pending.clear();
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Executes DDL on the copy of the schema, and replaces the compiler if that outdates it. */
+  private void define(List<AnalyzedStatement> definition) throws StatementException, SQLException {
+    if (copy == null) {
+      copy = SchemaCopy.of(connection, cancellation);
+      compiler = copy.compiler(present.mode().warnings(), present.dialect());
+    }
+    boolean known = true;
+    for (AnalyzedStatement statement : definition) {
+      StatementShape shape = StatementShape.of(statement.sql());
+      if (statement.access() == null) {
+        execute(shape);
+        compiler.sqlite().noteExecuted(shape);
+      }
+      known &= compiler.sqlite().knows(shape);
+    }
+    if (!known) {
+      earlierCatalogReads += compiler.mode().catalogReads();
+      compiler = copy.compiler(compiler.mode().warnings(), present.dialect());
+    }
+  }
+
+  /**
+   * Analyses a statement against the copy of the schema.
+   *
+   * <p>An analysis error normally includes a "probe", an EXPLAIN statement that reproduces the
+   * error. Errors from this method have none, because the real schema differs from the copy.
+   */
+  private List<AnalyzedStatement> analyzeOnCopy(String piece)
+      throws StatementException, SQLException {
+    StatementShape shape = StatementShape.of(piece);
+    boolean ordinary =
+        switch (shape.kind()) {
+          case QUERY, DML -> true;
+          case DDL ->
+              TextRules.onlyAdds(shape)
+                  && !shape.word(1).equals("OR")
+                  && !AccessStatements.isMeantBy(shape);
+          default -> false;
+        };
+    // For speed, the schema copy removes rows from its sqlite_schema table. Put them back unless
+    // this is an ordinary statement that can do without them. The standard SQL mode always needs
+    // them, to read view definitions.
+    if (!ordinary || compiler.mode().isStandard()) {
+      copy.list();
+    }
+    try {
+      return compiler.analyze(piece);
+    } catch (StatementException e) {
+      if (copy.list()) {
+        return analyzeOnCopy(piece);
+      }
+      throw e.withoutProbe();
+    }
+  }
+
+  private void execute(StatementShape definition) throws StatementException, SQLException {
+    try {
+      if (TextRules.onlyAdds(definition)) {
+        copy.create(withoutRows(definition));
+      } else if (FeedStatement.isMeantBy(definition.sql())) {
+        copy.list();
+        FeedStatement.parse(definition.sql()).define(copy.connection(), /* marksCopies= */ true);
+      } else {
+        copy.list();
+        // Run DROP with foreign keys off. The client may have turned them off, and must then be
+        // able to drop a parent table.
+        copy.execute("PRAGMA foreign_keys = " + !definition.word(0).equals("DROP"));
+        copy.execute(definition.sql());
+        copy.execute("PRAGMA foreign_keys = ON");
+      }
+    } catch (SQLException e) {
+      SqlFailure classified = SqlErrors.classify(e);
+      if (classified.isStatementError()) {
+        throw new StatementException(classified.error());
+      }
+      throw e;
+    }
+  }
+
+  /** Keeps CREATE TABLE … AS from running its query, which could fail on the empty copy. */
+  private static String withoutRows(StatementShape create) {
+    if (!(SqlParser.tryParse(create.sql()) instanceof Definition.CreateTableAs table)) {
+      return create.sql();
+    }
+    QueryTree query = table.query();
+    // VALUES takes no LIMIT, and a subquery would name its columns differently.
+    if (query.selects().get(query.selects().size() - 1).isValues()) {
+      return create.sql();
+    }
+    return query.limits().isEmpty()
+        ? create.sql().substring(0, query.span().end()) + " LIMIT 0"
+        : create.sql().substring(0, query.limits().get(0).span().start()) + " 0";
+  }
+
+  @Override
+  public void close() throws SQLException {
+    if (copy != null) {
+      copy.close();
+    }
+  }
+}

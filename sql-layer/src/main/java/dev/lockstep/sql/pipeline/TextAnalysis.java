@@ -1,0 +1,355 @@
+package dev.lockstep.sql.pipeline;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.ddl.dependency.WrittenSchema;
+import dev.lockstep.sql.ddl.handler.Dispatcher;
+import dev.lockstep.sql.ddl.hint.Hints;
+import dev.lockstep.sql.ddl.hint.MissingFeatures;
+import dev.lockstep.sql.ddl.source.SchemaQuery;
+import dev.lockstep.sql.ddl.source.SqlTexts;
+import dev.lockstep.sql.ddl.temporary.TemporarySchema;
+import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.routine.block.Script;
+import dev.lockstep.sql.runtime.connection.Cancellation;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
+import dev.lockstep.sql.syntax.DefaultSchema;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Respelling;
+import dev.lockstep.sql.syntax.SelectBy;
+import dev.lockstep.sql.syntax.SelectInto;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.UnquotedNames;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.RoutineCommand;
+import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Analyses statements in order. Each DDL statement is executed on a copy of the schema, so that the
+ * later statements see its effects.
+ */
+public final class TextAnalysis implements AutoCloseable {
+  /** The maximum number of statements in one SQL string. */
+  static final int STATEMENTS_MAX = 10_000;
+
+  /** Recognises DDL without cutting every statement into tokens once more. */
+  private static final Pattern DEFINITION =
+      Pattern.compile("(?i)CREATE|ALTER|DROP|COMMENT|TRUNCATE");
+
+  /** The translation of one statement, and the updates of the written texts that follow it. */
+  record Piece(List<AnalyzedStatement> statements, List<String> textUpdates) {}
+
+  private final Connection connection;
+  private final StatementCompiler present;
+  private final Cancellation cancellation;
+
+  /** The statements so far that may have changed the schema. */
+  private final List<String> definitions = new ArrayList<>();
+
+  private ScriptSchema schema;
+  private WrittenSchema written;
+  private Dispatcher dispatcher;
+  private TemporarySchema temporary;
+
+  private TextAnalysis(
+      Connection connection, StatementCompiler present, Cancellation cancellation) {
+    this.connection = connection;
+    this.present = present;
+    this.cancellation = cancellation;
+    begin();
+  }
+
+  private void begin() {
+    schema = new ScriptSchema(connection, present, cancellation);
+    temporary = new TemporarySchema(connection, schema);
+    written = new WrittenSchema(connection, schema);
+    dispatcher = new Dispatcher(written, schema);
+  }
+
+  /** Analyses all statements of an SQL string. Cannot be cancelled. */
+  public static Analysis of(String text, Connection connection, StatementCompiler present)
+      throws StatementException, SQLException {
+    return of(text, connection, present, Cancellation.ENDLESS);
+  }
+
+  static Analysis of(
+      String text, Connection connection, StatementCompiler present, Cancellation cancellation)
+      throws StatementException, SQLException {
+    return ofBatch(List.of(text), connection, present, cancellation).get(0);
+  }
+
+  /** Returns an analysis for each SQL string of a batch. An error names its {@code entry()}. */
+  static List<Analysis> ofBatch(
+      List<String> texts,
+      Connection connection,
+      StatementCompiler present,
+      Cancellation cancellation)
+      throws StatementException, SQLException {
+    List<Analysis> analyses = new ArrayList<>(texts.size());
+    try (TextAnalysis analysis = new TextAnalysis(connection, present, cancellation)) {
+      for (String text : texts) {
+        boolean isLast = analyses.size() == texts.size() - 1;
+        String plain = SqlTokens.withoutVerticalTabs(ClientTokens.withStandardComments(text));
+        analyses.add(analysis.nextText(plain, isLast));
+      }
+    } catch (StatementException e) {
+      throw e.inEntry(analyses.size());
+    }
+    return analyses;
+  }
+
+  /** Analyses one definition, with all that it recompiles or drops. */
+  static List<AnalyzedStatement> ofDefinition(
+      String sql, Connection connection, StatementCompiler present)
+      throws StatementException, SQLException {
+    try (TextAnalysis analysis = new TextAnalysis(connection, present, Cancellation.ENDLESS)) {
+      return analysis.next(sql, true);
+    }
+  }
+
+  static boolean isDefinition(String sql) {
+    return DEFINITION.matcher(sql).lookingAt();
+  }
+
+  /** Analyses the DDL statements into which one statement was split. */
+  static List<AnalyzedStatement> ofParts(
+      List<String> parts, Connection connection, StatementCompiler present)
+      throws StatementException, SQLException {
+    try (ScriptSchema schema = new ScriptSchema(connection, present, Cancellation.ENDLESS)) {
+      for (String part : parts) {
+        schema.add(schema.compile(part));
+      }
+      schema.catchUp();
+      return schema.takeStatements();
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+  }
+
+  private Analysis nextText(String text, boolean isLast) throws StatementException, SQLException {
+    if (text.indexOf('\0') >= 0) {
+      // SQLite would silently cut off the statement at the NUL character.
+      throw Refusal.of(Refusal.SYNTAX, "the text holds a NUL character; bind it as a parameter");
+    }
+    List<String> pieces = StatementSplitter.split(text);
+    if (pieces.size() > STATEMENTS_MAX) {
+      throw Refusal.of(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          pieces.size() + " statements in one text, at most " + STATEMENTS_MAX);
+    }
+    List<AnalyzedStatement> statements = new ArrayList<>(pieces.size());
+    Map<String, Integer> tableDigests = new HashMap<>(0);
+    Map<Integer, List<String>> textUpdates = new HashMap<>(0);
+    int catalogReads = schema.catalogReads();
+    for (int i = 0; i < pieces.size(); i++) {
+      String piece = pieces.get(i);
+      try {
+        piece = normalized(piece);
+        boolean endsRequest = isLast && i == pieces.size() - 1;
+        Routine block = schema.isStandard() ? UnrolledBlock.blockIn(piece) : null;
+        List<Piece> translated =
+            block == null
+                ? List.of(piece(piece, endsRequest))
+                : UnrolledBlock.of(block, this, cancellation);
+        for (Piece each : translated) {
+          statements.addAll(each.statements());
+          if (!each.textUpdates().isEmpty()) {
+            textUpdates.put(statements.size() - 1, each.textUpdates());
+          }
+        }
+        List<AnalyzedStatement> analyzed = translated.get(0).statements();
+        // Replicas check digests before a request's first statement, so the copy does not count.
+        int digest = present.mode().tableDigest(piece, analyzed.get(0));
+        if (digest != 0) {
+          tableDigests.put(analyzed.get(0).sql(), digest);
+        }
+      } catch (StatementException e) {
+        throw e.tracedBack(piece, pieces.get(i)).located(text, i);
+      }
+    }
+    boolean readsCatalog = schema.catalogReads() != catalogReads;
+    return new Analysis(
+        statements,
+        Analysis.NO_VERSION,
+        present.mode().schemaDigest(statements, readsCatalog),
+        readsCatalog ? present.mode().catalogDigest() : 0,
+        tableDigests,
+        textUpdates);
+  }
+
+  /** Translates the next statement, which is {@link #normalized}. */
+  Piece piece(String sql, boolean isLast) throws StatementException, SQLException {
+    RenamedGrants grants = RenamedGrants.of(sql, schema);
+    List<AnalyzedStatement> statements = new ArrayList<>();
+    for (AnalyzedStatement each : temporary.translate(sql, plain -> next(plain, isLast))) {
+      statements.add(
+          each.kind() == StatementKind.DML
+              ? schema.calls().triggers().of(each, /* fires= */ !isDefinition(sql))
+              : each);
+    }
+    if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
+      definitions.add(sql);
+    }
+    if (grants != null) {
+      grants.addTo(statements, present.dialect(), connection);
+    }
+    return new Piece(statements, written.takeUpdates());
+  }
+
+  ScriptSchema schema() {
+    return schema;
+  }
+
+  /** Lets the views of the catalog find the written texts, although the copy has no rows. */
+  void showTextsOnCopy() throws StatementException, SQLException {
+    schema.storeTexts(written);
+  }
+
+  /** To undo later statements, the savepoint begins anew and repeats the earlier definitions. */
+  Script.Savepoint savepoint() {
+    List<String> earlier = List.copyOf(definitions);
+    int additions = schema.additions();
+    ScriptSchema original = schema;
+    return () -> {
+      if (!schema.equals(original) || schema.additions() != additions) {
+        schema.close();
+        begin();
+        definitions.clear();
+        for (String definition : earlier) {
+          piece(definition, false);
+        }
+      }
+    };
+  }
+
+  /** Removes the spellings that no later stage needs to know, such as dollar quotes. */
+  String normalized(String piece) throws StatementException, SQLException {
+    if (schema.isStandard()) {
+      String plain =
+          DefaultSchema.withoutPrefixes(
+              Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)), schema.name());
+      if (present.dialect().isPostgresql()) {
+        plain = UnquotedNames.folded(plain);
+      }
+      return DEFINITION.matcher(plain).lookingAt()
+          ? Respelling.ofDefinition(plain)
+          : SelectInto.asDefinition(plain);
+    } else if (piece.indexOf(';') >= 0 && StatementSplitter.splitAsSqlite(piece).size() > 1) {
+      // SQLite would ignore all that follows the semicolon.
+      throw Refusal.of(
+          Refusal.SYNTAX, "dollar quotes, arrays and escaped quotes need the standard mode");
+    }
+    return piece;
+  }
+
+  private List<AnalyzedStatement> next(String piece, boolean isLast)
+      throws StatementException, SQLException {
+    List<AnalyzedStatement> statements =
+        new TriggerRenewal(schema).around(piece, () -> nextWithHints(piece, isLast));
+    return schema.isStandard() && isDefinition(piece)
+        ? warned(statements, new TrialUse(schema).of(RoutineCommandParser.parse(piece)))
+        : statements;
+  }
+
+  private static List<AnalyzedStatement> warned(
+      List<AnalyzedStatement> statements, List<String> warnings) {
+    return warnings.isEmpty() ? statements : new Hints("", warnings).addedTo(statements);
+  }
+
+  private List<AnalyzedStatement> nextWithHints(String piece, boolean isLast)
+      throws StatementException, SQLException {
+    if (!schema.isStandard()) {
+      return nextOrRespelled(piece, null, isLast);
+    } else if (dispatcher.defineRoutine(piece)) {
+      RoutineCommand command = RoutineCommandParser.parse(piece);
+      List<String> warnings = new ArrayList<>();
+      if (command instanceof RoutineCommand.Create create) {
+        warnings.addAll(new CallCompiler(schema.newCompiler()).check(create.routine()));
+      }
+      warnings.addAll(schema.calls().triggers().check(command));
+      return warned(schema.takeStatements(), warnings);
+    }
+    Hints hints =
+        Hints.mayBeIn(piece)
+            ? Hints.of(piece, new Catalog(schema.schema(), present.dialect()))
+            : new Hints(piece, List.of());
+    String remainder = hints.remainder();
+    try {
+      return hints.addedTo(
+          remainder.isEmpty() ? List.of() : nextOrRespelled(remainder, hints.tree(), isLast));
+    } catch (StatementException e) {
+      throw MissingFeatures.explain(remainder, e).tracedBack(remainder, piece);
+    }
+  }
+
+  /** Translates a statement, whose tree is null unless it has been parsed already. */
+  private List<AnalyzedStatement> nextOrRespelled(String piece, StatementTree tree, boolean isLast)
+      throws StatementException, SQLException {
+    try {
+      return nextPiece(piece, tree, isLast);
+    } catch (StatementException failure) {
+      String respelled =
+          failure.error().sqlState().equals(Refusal.SYNTAX) ? respelled(piece) : piece;
+      if (respelled.equals(piece)) {
+        throw failure;
+      }
+      try {
+        return nextPiece(respelled, null, isLast);
+      } catch (StatementException e) {
+        throw e.tracedBack(respelled, piece);
+      }
+    }
+  }
+
+  private String respelled(String piece) {
+    String plain = SelectBy.spelledOut(piece);
+    return schema.isStandard() ? Respelling.of(plain) : plain;
+  }
+
+  private List<AnalyzedStatement> nextPiece(String piece, StatementTree tree, boolean isLast)
+      throws StatementException, SQLException {
+    boolean needsEffect = schema.isCopied() || !isLast;
+    List<String> warnings = List.of();
+    if (schema.isStandard() && isDefinition(piece)) {
+      StatementTree definition = tree == null ? SqlTexts.tryParse(piece, Dialect.EXTENDED) : tree;
+      dispatcher.define(piece, definition);
+      warnings = new TrialUse(schema).of(piece, definition);
+    } else {
+      add(schema.compile(piece));
+    }
+    if (needsEffect) {
+      schema.catchUp();
+    }
+    return warned(schema.takeStatements(), warnings);
+  }
+
+  private void add(List<AnalyzedStatement> analyzed) throws StatementException, SQLException {
+    AnalyzedStatement last = analyzed.get(analyzed.size() - 1);
+    if (schema.isStandard() && analyzed.size() == 1) {
+      schema.add(List.of(SchemaQuery.redirect(last, connection)));
+    } else if (DatabaseSettings.isSwitch(last.sql())) {
+      written.switchMode(analyzed);
+    } else {
+      schema.add(analyzed);
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    schema.close();
+  }
+}

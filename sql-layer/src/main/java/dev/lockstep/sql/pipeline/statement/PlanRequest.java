@@ -1,0 +1,39 @@
+package dev.lockstep.sql.pipeline.statement;
+
+import dev.lockstep.sql.catalog.ClientDialect;
+import java.util.List;
+
+/**
+ * What EXPLAIN must know of its statement to show a readable plan.
+ *
+ * @param runs whether the statement runs, as with ANALYZE
+ * @param verbose whether the plan shows the SQL that SQLite gets
+ * @param dialect that of the client, who would create the recommended indexes
+ * @param tables the tables that the statement itself names
+ */
+public record PlanRequest(
+    boolean runs, boolean verbose, ClientDialect dialect, List<TableRead> tables) {
+  /** What the analysed text has in front of the statement. */
+  public static final String PREFIX = "EXPLAIN QUERY PLAN ";
+
+  /** The label of the plan's only column. */
+  public static final String LABEL = "QUERY PLAN";
+
+  /**
+   * A table in one place of the statement.
+   *
+   * @param alias the name by which SQLite's plan calls it
+   * @param filters the conditions that read only this table
+   * @param indexes the keys of indexes that might serve the statement, best first
+   * @param isSortedAndLimited whether the statement wants the first rows in an order of this table
+   */
+  public record TableRead(
+      String table,
+      String alias,
+      List<Filter> filters,
+      List<String> indexes,
+      boolean isSortedAndLimited) {}
+
+  /** A condition as the user wrote it, with the columns that it reads outside subqueries. */
+  public record Filter(String text, List<String> columns) {}
+}

@@ -1,0 +1,2 @@
+/** Immutable results of the analysis of a statement. */
+package dev.lockstep.sql.pipeline.statement;

@@ -1,2 +1,0 @@
-/** Names the rewrite rules, which make a statement faster without changing its result. */
-package dev.lockstep.sql.rewrite;

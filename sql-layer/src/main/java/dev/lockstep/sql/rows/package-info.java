@@ -1,7 +1,0 @@
-/**
- * Determines which rows and columns a statement reads and changes, so that transactions on
- * different rows need not wait for each other. {@link dev.lockstep.sql.rows.StatementRanges}
- * predicts the rows from SQLite's bytecode, and {@link dev.lockstep.sql.rows.ChangeCapture} records
- * them during execution.
- */
-package dev.lockstep.sql.rows;

@@ -1,2 +1,0 @@
-/** Refuses statements that could give different results on different replicas. */
-package dev.lockstep.sql.rules;

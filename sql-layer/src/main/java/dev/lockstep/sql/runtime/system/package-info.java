@@ -1,0 +1,2 @@
+/** The system tables of the schema {@code lockstep}. */
+package dev.lockstep.sql.runtime.system;

@@ -1,2 +1,0 @@
-/** Translates the standard SQL that SQLite has rejected, for a database in SQLite's mode. */
-package dev.lockstep.sql.sqlitemode;

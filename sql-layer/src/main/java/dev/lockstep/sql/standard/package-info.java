@@ -1,2 +1,0 @@
-/** Takes a parsed statement of the standard mode through the binder, the lowering and Calcite. */
-package dev.lockstep.sql.standard;

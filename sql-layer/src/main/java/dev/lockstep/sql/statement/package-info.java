@@ -1,2 +1,0 @@
-/** Immutable results of the analysis of a statement. */
-package dev.lockstep.sql.statement;

@@ -1,0 +1,2 @@
+/** Tokenizes and splits SQL text, without asking SQLite. */
+package dev.lockstep.sql.syntax.text;

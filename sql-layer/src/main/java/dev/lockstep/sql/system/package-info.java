@@ -1,2 +1,0 @@
-/** The system tables of the schema {@code lockstep}. */
-package dev.lockstep.sql.system;

@@ -1,2 +1,0 @@
-/** Tokenizes and splits SQL text, without asking SQLite. */
-package dev.lockstep.sql.text;

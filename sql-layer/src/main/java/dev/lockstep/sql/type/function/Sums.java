@@ -1,0 +1,136 @@
+package dev.lockstep.sql.type.function;
+
+import dev.lockstep.sql.lower.rewrite.RewriteRule;
+import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.LongDecimals;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.RuntimeCheck;
+import dev.lockstep.sql.runtime.compute.ValueRange;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Types and lowers {@code sum} and {@code avg}. Decimals are added exactly. */
+final class Sums {
+  /** The most places of a {@link LongDecimals.PlainSum}, which then reaches 9 × 10^14. */
+  private static final int SMALL_SCALE_MAX = 4;
+
+  /** Bounds the SQL of nested sums, whose limbs multiply. */
+  private static final int TERM_CHARACTERS_MAX = 10_000;
+
+  private Sums() {}
+
+  /** As in PostgreSQL, the sum of BIGINTs is a decimal, and that of smaller integers a BIGINT. */
+  static SqlType typeOfSum(Application call) throws StatementException {
+    Arithmetic.refuseBooleans(call);
+    SqlType term = call.type(0);
+    SqlType sum =
+        switch (term.kind()) {
+          case REAL -> SqlType.REAL;
+          case DECIMAL -> term.withMagnitude(SqlType.UNBOUNDED);
+          case INTEGER ->
+              term.size() == Long.SIZE
+                  ? SqlType.decimal(
+                      0,
+                      LongDecimals.areKeptAt(call.site())
+                          ? SqlType.UNBOUNDED
+                          : SqlType.LONG_MAGNITUDE)
+                  : SqlType.BIGINT.withMagnitude(term.magnitude().max(SqlType.LONG_MAGNITUDE));
+          default -> SqlType.DYNAMIC;
+        };
+    return sum.dependingOn(call.arguments());
+  }
+
+  static Operand sum(Call call) throws StatementException {
+    Operand plain = plainSum(call);
+    if (!needsLimbs(call)) {
+      return plain;
+    }
+    Calculation term = Calculation.of(call.argument(0));
+    Calculation total =
+        Limbs.sum(
+            call,
+            call.argument(0).otherForms() instanceof Quotient.Rounded rounded
+                ? rounded.calculation()
+                : term);
+    if (term.type().scale() < 0) {
+      return plain.with(total);
+    } else if (term.units() == null || term.type().scale() > SMALL_SCALE_MAX) {
+      return Arithmetic.write(call, total);
+    }
+    Calculation inUnits = plain.calculation();
+    if (inUnits == null) {
+      return plain.with(total);
+    }
+    Calculation ofLimbs = inUnits.repeatable() ? Limbs.withUnits(total) : total;
+    return plain.with(new LongDecimals.PlainSum(inUnits, ofLimbs)).with(total);
+  }
+
+  private static boolean needsLimbs(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    Calculation calculation = Calculation.of(term);
+    return LongDecimals.areKeptAt(call.site())
+        && call.type().is(Kind.DECIMAL)
+        && (term.type().scale() >= 0 || (term.calculation() != null && !term.isQuotient()))
+        && !Limbs.fitsOne(calculation)
+        && !call.application().options().distinct()
+        && !call.keep().isVolatile()
+        && calculation.call().length() <= TERM_CHARACTERS_MAX;
+  }
+
+  private static Operand plainSum(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    if (term.is(Kind.REAL)) {
+      return RuntimeCheck.within(call.keep(), ValueRange.FINITE);
+    } else if (term.is(Kind.INTEGER) && call.type().isInteger()) {
+      // SQLite's sum() fails on overflow.
+      return call.keep().withType(typeOfSum(call.application()));
+    } else if (term.is(Kind.INTEGER) && !term.type().mayOverflow()) {
+      return call.keep().withType(SqlType.decimal(0, SqlType.LONG_MAGNITUDE));
+    }
+    Operand units = overUnits(call);
+    if (units == null) {
+      return call.renamed("lockstep_sum", List.of(term.withAllDigits())).marked();
+    }
+    // The form that repeats the sum needs no Java, so other programs can evaluate it too.
+    boolean repeatable =
+        units.isRepeatable()
+            && (call.site().isPortable() || call.context().applies(RewriteRule.INTEGER_ARITHMETIC));
+    return Arithmetic.write(call, Calculation.ofUnits(units.sql(), term.type(), repeatable));
+  }
+
+  static SqlType typeOfAverage(Application call) throws StatementException {
+    Arithmetic.refuseBooleans(call);
+    return call.type(0).is(Kind.REAL)
+        ? SqlType.REAL
+        : SqlType.NUMERIC.dependingOn(call.arguments());
+  }
+
+  static Operand average(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    if (term.is(Kind.REAL)) {
+      return RuntimeCheck.within(call.keep(), ValueRange.FINITE);
+    } else if (term.is(Kind.INTEGER)) {
+      return call.keep();
+    }
+    Operand units = overUnits(call);
+    if (units == null) {
+      return call.renamed(
+          "lockstep_avg", List.of(call.context().longDecimals().digits(term).withAllDigits()));
+    }
+    Calculation unit = Calculation.constant(BigDecimal.ONE.movePointLeft(term.type().scale()));
+    return Arithmetic.write(call, Calculation.of(units).apply("*", unit));
+  }
+
+  /** Returns the aggregate of its argument's units, such as cents, or null if there are none. */
+  private static @Nullable Operand overUnits(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    String units = term.type().scale() < 0 ? null : Calculation.of(term).units();
+    return units == null
+        ? null
+        : call.keep(List.of(term.with(units, SqlType.BIGINT))).withType(SqlType.NUMERIC);
+  }
+}
