@@ -107,8 +107,7 @@ public final class BankClient implements Clients.Client {
   private void readInParts(boolean readOnly) throws SQLException {
     connection.setReadOnly(readOnly);
     connection.setAutoCommit(false);
-    // At READ COMMITTED, only a single query sees one state.
-    long total = isSerializable() ? sum("id % 2 = 0") + sum("id % 2 = 1") : sum("1 = 1");
+    long total = total(false);
     connection.commit();
     bank.check(total, readOnly ? "read-only transaction" : "transaction");
   }
@@ -134,7 +133,7 @@ public final class BankClient implements Clients.Client {
     long amount = 1 + random.nextInt(BALANCE);
     connection.setAutoCommit(false);
     add(otherThan(from), amount);
-    long halfway = sum("1 = 1");
+    long halfway = total(true);
     try {
       add(from, -amount);
     } catch (SQLException e) {
@@ -169,6 +168,13 @@ public final class BankClient implements Clients.Client {
 
   private int otherThan(int account) {
     return 1 + (account + random.nextInt(bank.accounts - 1)) % bank.accounts;
+  }
+
+  /** Reads the total in two queries if the client is promised that both see the same state. */
+  private long total(boolean hasWritten) throws SQLException {
+    return profile.promise().certifiesQuery(hasWritten)
+        ? sum("id % 2 = 0") + sum("id % 2 = 1")
+        : sum("1 = 1");
   }
 
   private long sum(String which) throws SQLException {

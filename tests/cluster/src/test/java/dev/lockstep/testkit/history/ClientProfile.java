@@ -14,28 +14,32 @@ import java.util.Optional;
  */
 public enum ClientProfile {
   /** The URL of the manual. */
-  RECOMMENDED("dialect=postgresql15", Isolation.READ_COMMITTED, "America/Los_Angeles"),
+  RECOMMENDED("dialect=postgresql15", Promise.READ_COMMITTED, "America/Los_Angeles"),
   RECOMMENDED_SERIALIZABLE(
-      "dialect=postgresql15&isolation=serializable", Isolation.SERIALIZABLE, "Asia/Kathmandu"),
+      "dialect=postgresql15&isolation=serializable", Promise.SERIALIZABLE, "Asia/Kathmandu"),
   /** The URL of the manual of 0.4.0. */
-  RELEASED_DIALECT("dialect=postgresql", Isolation.READ_COMMITTED, "Europe/Berlin"),
-  NO_DIALECT("", Isolation.SERIALIZABLE, null),
-  NO_DIALECT_READ_COMMITTED("isolation=readCommitted", Isolation.READ_COMMITTED, null);
+  RELEASED_DIALECT("dialect=postgresql", Promise.SERIALIZABLE_FROM_FIRST_WRITE, "Europe/Berlin"),
+  NO_DIALECT("", Promise.SERIALIZABLE, null),
+  NO_DIALECT_READ_COMMITTED("isolation=readCommitted", Promise.SERIALIZABLE_FROM_FIRST_WRITE, null);
 
   private final String properties;
-  private final Isolation isolation;
+  private final Promise promise;
 
   /** The session's time zone; null without a dialect. */
   private final String zone;
 
-  ClientProfile(String properties, Isolation isolation, String zone) {
+  ClientProfile(String properties, Promise promise, String zone) {
     this.properties = properties;
-    this.isolation = isolation;
+    this.promise = promise;
     this.zone = zone;
   }
 
+  Promise promise() {
+    return promise;
+  }
+
   Isolation isolation() {
-    return isolation;
+    return promise.isolation();
   }
 
   Optional<ZoneId> zone() {

@@ -1,6 +1,6 @@
 package dev.lockstep.testkit.history;
 
-import static dev.lockstep.protocol.Isolation.SERIALIZABLE;
+import static dev.lockstep.testkit.history.Promise.SERIALIZABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.history.ListTransaction.Outcome;

@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.history;
 
-import dev.lockstep.protocol.Isolation;
 import dev.lockstep.testkit.history.DependencyGraph.Edge;
 import dev.lockstep.testkit.history.DependencyGraph.Reason;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
@@ -18,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Whether transactions that append to lists and read them kept their isolation levels. Because each
+ * Whether transactions that append to lists and read them got their {@link Promise}. Because each
  * read shows the whole list, it shows all writes before it and their order; so the dependencies of
  * Adya's graph are known, and a cycle in it is a proof.
  *
@@ -26,7 +25,8 @@ import java.util.stream.Collectors;
  * READ COMMITTED, each query is a node of its own, which comes before the transaction's next query
  * and its commit. That demands what PostgreSQL guarantees: a query sees one committed state, which
  * is no older than the transaction or its previous query, and the transaction's own appends. Lost
- * updates, write skew, and read skew between queries are allowed.
+ * updates, write skew, and read skew between queries are allowed. A transaction that is
+ * serializable from its first write has such nodes only for the queries before that write.
  *
  * <p>Source: Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies from Experimental
  * Observations (VLDB 2020), with the order of real time added. The history must end with a
@@ -128,9 +128,9 @@ public final class ListAppendChecker {
       }
       Micro.Read read = (Micro.Read) step;
       List<Integer> ownValues = own.getOrDefault(read.key(), List.of());
-      List<Integer> before = known.put(read.key(), read.values());
-      boolean repeatable = transaction.isolation() == Isolation.SERIALIZABLE;
-      if (repeatable && before != null && !before.equals(read.values())) {
+      boolean repeatable = transaction.promise().certifiesQuery(!own.isEmpty());
+      List<Integer> before = repeatable ? known.put(read.key(), read.values()) : null;
+      if (before != null && !before.equals(read.values())) {
         found("internal", transaction + " expected " + before + " of key " + read.key());
       } else if (!endsWith(read.values(), ownValues)) {
         found("internal", transaction + " does not see its own appends to key " + read.key());
@@ -215,9 +215,14 @@ public final class ListAppendChecker {
   private void connectReads(int reader) {
     ListTransaction transaction = history.get(reader);
     int node = reader;
+    boolean hasWritten = false;
     for (Micro step : transaction.steps()) {
-      if (step instanceof Micro.Read read) {
-        if (transaction.isolation() == Isolation.READ_COMMITTED && !read.sameQuery()) {
+      if (!(step instanceof Micro.Read read)) {
+        hasWritten = true;
+      } else if (transaction.promise().certifiesQuery(hasWritten)) {
+        connect(reader, reader, read);
+      } else {
+        if (!read.sameQuery()) {
           int previous = node;
           node = graph.addNode();
           owners.put(node, transaction);

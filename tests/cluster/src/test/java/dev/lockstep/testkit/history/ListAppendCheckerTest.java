@@ -2,7 +2,6 @@ package dev.lockstep.testkit.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.protocol.Isolation;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro.Append;
 import dev.lockstep.testkit.history.Micro.Read;
@@ -16,8 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ListAppendCheckerTest {
   private final List<ListTransaction> history = new ArrayList<>();
 
-  /** The level of the transactions that are added next. */
-  private Isolation isolation = Isolation.SERIALIZABLE;
+  /** The promise to the transactions that are added next. */
+  private Promise promise = Promise.SERIALIZABLE;
 
   /** All at the same time, so that only what they saw orders them. */
   private void together(Micro... steps) {
@@ -26,8 +25,7 @@ final class ListAppendCheckerTest {
 
   private void add(long invoked, long completed, Outcome outcome, Micro... steps) {
     history.add(
-        new ListTransaction(
-            history.size(), invoked, completed, isolation, outcome, List.of(steps)));
+        new ListTransaction(history.size(), invoked, completed, promise, outcome, List.of(steps)));
   }
 
   private static Append append(int key, int value) {
@@ -42,24 +40,33 @@ final class ListAppendCheckerTest {
     assertThat(ListAppendChecker.check(history)).extracting(Anomaly::name).contains(name);
   }
 
-  /** Checks the history, and then the same history at READ COMMITTED. */
-  private void assertFoundOnlyIfSerializable(String name) {
-    assertFound(name);
+  /** Checks that the history breaks {@code weakest} and all stricter promises, but no other. */
+  private void assertFoundDownTo(Promise weakest, String name) {
+    for (Promise each : Promise.values()) {
+      promiseToAll(each);
+      if (each.compareTo(weakest) <= 0) {
+        assertFound(name);
+      } else {
+        assertThat(ListAppendChecker.check(history)).as(each.name()).isEmpty();
+      }
+    }
+  }
+
+  private void promiseToAll(Promise promised) {
     history.replaceAll(
         each ->
             new ListTransaction(
                 each.number(),
                 each.invokedNanos(),
                 each.completedNanos(),
-                Isolation.READ_COMMITTED,
+                promised,
                 each.outcome(),
                 each.steps()));
-    assertThat(ListAppendChecker.check(history)).isEmpty();
   }
 
   @Test
   void queryAtReadCommittedSeesOneState() {
-    isolation = Isolation.READ_COMMITTED;
+    promise = Promise.READ_COMMITTED;
     together(append(1, 1), append(2, 1));
     together(read(1), new Read(2, List.of(1), true));
     together(read(1, 1), read(2, 1));
@@ -69,7 +76,7 @@ final class ListAppendCheckerTest {
 
   @Test
   void queryAtReadCommittedSeesNoOlderStateThanTheOneBefore() {
-    isolation = Isolation.READ_COMMITTED;
+    promise = Promise.READ_COMMITTED;
     together(append(1, 1), append(2, 1));
     together(read(1, 1), read(2));
     together(read(1, 1), read(2, 1));
@@ -80,7 +87,7 @@ final class ListAppendCheckerTest {
   @Test
   void serializableReaderIsProtectedFromWriterAtReadCommitted() {
     together(read(1), read(2, 1));
-    isolation = Isolation.READ_COMMITTED;
+    promise = Promise.READ_COMMITTED;
     together(append(1, 1), append(2, 1));
     together(read(1, 1), read(2, 1));
 
@@ -89,8 +96,8 @@ final class ListAppendCheckerTest {
 
   @ParameterizedTest
   @EnumSource
-  void serialHistoryHasNoAnomaly(Isolation level) {
-    isolation = level;
+  void serialHistoryHasNoAnomaly(Promise promised) {
+    promise = promised;
     add(0, 1, Outcome.COMMITTED, append(1, 1));
     add(2, 3, Outcome.COMMITTED, read(1, 1), append(1, 2), read(1, 1, 2), append(2, 1));
     add(4, 5, Outcome.ROLLED_BACK, append(1, 3));
@@ -110,8 +117,8 @@ final class ListAppendCheckerTest {
 
   @ParameterizedTest
   @EnumSource
-  void dirtyWriteIsG0(Isolation level) {
-    isolation = level;
+  void dirtyWriteIsG0(Promise promised) {
+    promise = promised;
     together(append(1, 1), append(2, 1));
     together(append(1, 2), append(2, 2));
     together(read(1, 1, 2), read(2, 2, 1));
@@ -121,8 +128,8 @@ final class ListAppendCheckerTest {
 
   @ParameterizedTest
   @EnumSource
-  void readOfARolledBackWriteIsG1a(Isolation level) {
-    isolation = level;
+  void readOfARolledBackWriteIsG1a(Promise promised) {
+    promise = promised;
     add(0, 1, Outcome.ROLLED_BACK, append(1, 1));
     together(read(1, 1));
 
@@ -131,8 +138,8 @@ final class ListAppendCheckerTest {
 
   @ParameterizedTest
   @EnumSource
-  void readOfAnIntermediateWriteIsG1b(Isolation level) {
-    isolation = level;
+  void readOfAnIntermediateWriteIsG1b(Promise promised) {
+    promise = promised;
     together(append(1, 1), append(1, 2));
     together(read(1, 1));
     together(read(1, 1, 2));
@@ -142,8 +149,8 @@ final class ListAppendCheckerTest {
 
   @ParameterizedTest
   @EnumSource
-  void circularInformationFlowIsG1c(Isolation level) {
-    isolation = level;
+  void circularInformationFlowIsG1c(Promise promised) {
+    promise = promised;
     together(append(1, 1), read(2, 1));
     together(append(2, 1), read(1, 1));
     together(read(1, 1), read(2, 1));
@@ -157,7 +164,7 @@ final class ListAppendCheckerTest {
     together(read(1), append(1, 2));
     together(read(1, 1, 2));
 
-    assertFoundOnlyIfSerializable("G-single");
+    assertFoundDownTo(Promise.SERIALIZABLE, "G-single");
   }
 
   @Test
@@ -166,7 +173,7 @@ final class ListAppendCheckerTest {
     together(read(1), read(2, 1));
     together(read(1, 1), read(2, 1));
 
-    assertFoundOnlyIfSerializable("G-single");
+    assertFoundDownTo(Promise.SERIALIZABLE, "G-single");
   }
 
   @Test
@@ -175,13 +182,13 @@ final class ListAppendCheckerTest {
     together(read(2), append(1, 1));
     together(read(1, 1), read(2, 1));
 
-    assertFoundOnlyIfSerializable("G2");
+    assertFoundDownTo(Promise.SERIALIZABLE, "G2");
   }
 
   @ParameterizedTest
   @EnumSource
-  void staleReadIsNotInRealTimeOrder(Isolation level) {
-    isolation = level;
+  void staleReadIsNotInRealTimeOrder(Promise promised) {
+    promise = promised;
     add(0, 1, Outcome.COMMITTED, append(1, 1));
     add(2, 3, Outcome.COMMITTED, read(1));
     add(4, 5, Outcome.COMMITTED, read(1, 1));
@@ -191,8 +198,8 @@ final class ListAppendCheckerTest {
 
   @ParameterizedTest
   @EnumSource
-  void acknowledgedAppendThatNobodySeesIsLost(Isolation level) {
-    isolation = level;
+  void acknowledgedAppendThatNobodySeesIsLost(Promise promised) {
+    promise = promised;
     add(0, 1, Outcome.COMMITTED, append(1, 1));
     add(2, 3, Outcome.COMMITTED, read(1));
 
@@ -201,12 +208,50 @@ final class ListAppendCheckerTest {
 
   @ParameterizedTest
   @EnumSource
-  void appendDoneTwiceIsADuplicate(Isolation level) {
-    isolation = level;
+  void appendDoneTwiceIsADuplicate(Promise promised) {
+    promise = promised;
     add(0, 1, Outcome.COMMITTED, append(1, 1));
     add(2, 3, Outcome.COMMITTED, read(1, 1, 1));
 
     assertFound("duplicate");
+  }
+
+  /** Hermitage's schedule for G1c, which PostgreSQL commits at READ COMMITTED. */
+  @Test
+  void writeSkewAfterTheFirstWriteIsG2() {
+    together(append(1, 1), read(2));
+    together(append(2, 1), read(1));
+    together(read(1, 1), read(2, 1));
+
+    assertFoundDownTo(Promise.SERIALIZABLE_FROM_FIRST_WRITE, "G2");
+  }
+
+  @Test
+  void unrepeatableReadAfterTheFirstWriteIsInternal() {
+    together(append(1, 1));
+    together(append(2, 1), read(1), read(1, 1));
+    together(read(1, 1), read(2, 1));
+
+    assertFoundDownTo(Promise.SERIALIZABLE_FROM_FIRST_WRITE, "internal");
+  }
+
+  @Test
+  void queryAfterTheFirstWriteMaySeeMoreThanOneBeforeIt() {
+    together(append(1, 1));
+    together(read(1), append(2, 1), read(1, 1));
+    together(read(1, 1), read(2, 1));
+
+    assertFoundDownTo(Promise.SERIALIZABLE, "internal");
+  }
+
+  /** On PostgreSQL, the row's lock keeps the other append out until the commit. */
+  @Test
+  void appendThatPassesOneWhichWasReadIsIncompatible() {
+    together(append(1, 1), read(1, 1));
+    together(append(1, 2));
+    together(read(1, 2, 1));
+
+    assertFoundDownTo(Promise.READ_COMMITTED, "incompatible order");
   }
 
   @Test
@@ -225,13 +270,13 @@ final class ListAppendCheckerTest {
     together(read(1), read(1, 1));
     together(read(1, 1));
 
-    assertFoundOnlyIfSerializable("internal");
+    assertFoundDownTo(Promise.SERIALIZABLE, "internal");
   }
 
   @ParameterizedTest
   @EnumSource
-  void invisibleOwnAppendIsInternal(Isolation level) {
-    isolation = level;
+  void invisibleOwnAppendIsInternal(Promise promised) {
+    promise = promised;
     together(append(1, 1), read(1));
     together(read(1, 1));
 

@@ -178,7 +178,7 @@ public final class ListClient implements Clients.Client {
             lists.lastTransaction.incrementAndGet(),
             invoked,
             System.nanoTime(),
-            profile.isolation(),
+            profile.promise(),
             outcome,
             steps));
   }

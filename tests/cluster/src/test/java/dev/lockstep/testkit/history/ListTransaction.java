@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.history;
 
-import dev.lockstep.protocol.Isolation;
 import java.util.List;
 
 /**
@@ -15,7 +14,7 @@ public record ListTransaction(
     int number,
     long invokedNanos,
     long completedNanos,
-    Isolation isolation,
+    Promise promise,
     Outcome outcome,
     List<Micro> steps) {
   public enum Outcome {
@@ -32,6 +31,6 @@ public record ListTransaction(
 
   @Override
   public String toString() {
-    return "T" + number + " " + isolation + " " + outcome + " " + steps;
+    return "T" + number + " " + promise + " " + outcome + " " + steps;
   }
 }

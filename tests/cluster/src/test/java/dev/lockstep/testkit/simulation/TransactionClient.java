@@ -31,6 +31,7 @@ import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.testkit.history.ListTransaction;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro;
+import dev.lockstep.testkit.history.Promise;
 import dev.lockstep.testkit.simulation.ListStatements.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -630,7 +631,7 @@ final class TransactionClient {
               number * KEYS_FIRST_VALUE + ++transactions,
               invoked,
               group.simulation.nowMicros(),
-              isolation,
+              isReadCommitted() ? Promise.SERIALIZABLE_FROM_FIRST_WRITE : Promise.SERIALIZABLE,
               outcome,
               seen));
       next();

@@ -237,7 +237,7 @@ final class TransactionSimulationPropertyTest {
     for (ListTransaction transaction : history) {
       if (transaction.outcome() == ListTransaction.Outcome.COMMITTED) {
         committed++;
-        readCommitted += transaction.isolation() == Isolation.READ_COMMITTED ? 1 : 0;
+        readCommitted += transaction.promise().isolation() == Isolation.READ_COMMITTED ? 1 : 0;
       } else {
         rolledBack++;
       }

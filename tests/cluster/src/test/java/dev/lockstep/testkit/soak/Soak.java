@@ -161,7 +161,7 @@ public final class Soak {
                 "Checked",
                 "list transactions, %s, %s"
                     .formatted(
-                        transaction.isolation().sqlName(),
+                        transaction.promise().isolation().sqlName(),
                         SoakReport.words(transaction.outcome()))));
     report.progress(
         "round %d: %s; %d list transactions; %s"
