@@ -41,3 +41,12 @@ max_wal_size = 4GB
 $1
 SETTINGS
 }
+
+# Starts a primary at port 7531, which commits when one of its two standbys has synced.
+start_postgres_with_standbys() {
+  prepare_postgres "synchronous_standby_names = 'ANY 1 (*)'"
+  for n in 1 2 3; do
+    [ $n -eq 1 ] || pg pg_basebackup -h 127.0.0.1 -p 7531 -U bench -D "p$n" -c fast --write-recovery-conf
+    pg pg_ctl -D "p$n" -o "-p 753$n" -l "p$n.log" -w start
+  done
+}

@@ -9,11 +9,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . examples/build.sh
 build benchmarks
 
-prepare_postgres "synchronous_standby_names = 'ANY 1 (*)'"
-for n in 1 2 3; do
-  [ $n -eq 1 ] || pg pg_basebackup -h 127.0.0.1 -p 7531 -U bench -D "p$n" -c fast --write-recovery-conf
-  pg pg_ctl -D "p$n" -o "-p 753$n" -l "p$n.log" -w start
-done
+start_postgres_with_standbys
 
 "$java" -cp "benchmarks/target/classes:${BENCHMARK_LIB:-benchmarks/target/lib}/*" dev.lockstep.benchmarks.PostgresBenchmark \
   --postgres-url 'jdbc:postgresql://127.0.0.1:7531/postgres?user=bench' --data "$data/lockstep" "$@"

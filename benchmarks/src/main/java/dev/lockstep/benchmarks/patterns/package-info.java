@@ -1,0 +1,2 @@
+/** What applications without a retry loop do, and how often a database fails them. */
+package dev.lockstep.benchmarks.patterns;
