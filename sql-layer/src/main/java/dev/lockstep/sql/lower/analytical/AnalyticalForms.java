@@ -9,6 +9,7 @@ import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the forms that SQLite lacks and that no simple edit replaces, so that they need the {@link
@@ -27,20 +28,20 @@ public final class AnalyticalForms {
     return first(true, search -> search.expression(expression)) != null;
   }
 
-  static String firstIn(StatementTree statement) {
+  static @Nullable String firstIn(StatementTree statement) {
     return first(false, search -> search.statement(statement));
   }
 
-  public static String firstIn(QueryTree query) {
+  public static @Nullable String firstIn(QueryTree query) {
     return first(false, search -> search.query(query));
   }
 
-  public static String firstIn(Join join) {
+  public static @Nullable String firstIn(Join join) {
     return first(false, search -> search.join(join));
   }
 
   /** Looks at the expression's own operator only. */
-  public static String of(Expression node) {
+  public static @Nullable String of(Expression node) {
     for (Expression operand : node.operands()) {
       if (operand.form() == Form.QUANTIFIED) {
         return node.form() == Form.SIMPLE_CASE
@@ -52,7 +53,7 @@ public final class AnalyticalForms {
     return isSymmetric || node.form() == Form.GROUPING ? node.name() : null;
   }
 
-  private static String first(boolean knowsArrays, Consumer<Search> start) {
+  private static @Nullable String first(boolean knowsArrays, Consumer<Search> start) {
     Search search = new Search(knowsArrays);
     start.accept(search);
     return search.found;
@@ -60,13 +61,13 @@ public final class AnalyticalForms {
 
   private static final class Search extends TreeWalker<RuntimeException> {
     private final boolean knowsArrays;
-    private String found;
+    private @Nullable String found;
 
     Search(boolean knowsArrays) {
       this.knowsArrays = knowsArrays;
     }
 
-    private void note(boolean isPresent, String form) {
+    private void note(boolean isPresent, @Nullable String form) {
       if (isPresent && found == null) {
         found = form;
       }

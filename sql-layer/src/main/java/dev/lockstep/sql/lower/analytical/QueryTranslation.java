@@ -14,7 +14,9 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +32,7 @@ public final class QueryTranslation {
   private static final int TOKENS_MAX = 65_536;
 
   /** The query translator, or null if the class path has none. */
-  private static final QueryTranslator QUERIES =
+  private static final @Nullable QueryTranslator QUERIES =
       ServiceLoader.load(QueryTranslator.class, QueryTranslation.class.getClassLoader())
           .findFirst()
           .orElse(null);
@@ -101,7 +103,7 @@ public final class QueryTranslation {
    *
    * @return SQL in SQLite's dialect, or null if the statement is not standard SQL either
    */
-  public static String translateRejected(String sql, Catalog schema)
+  public static @Nullable String translateRejected(String sql, Catalog schema)
       throws UntranslatableException, SQLException {
     try {
       ParsedStatement statement = ParsedStatement.of(sql, Dialect.EXTENDED_SQLITE);
@@ -171,7 +173,7 @@ public final class QueryTranslation {
 
   private static String byTranslator(ParsedStatement statement, Scope scope, Catalog schema)
       throws UntranslatableException, StatementException, SQLException {
-    String translated = QUERIES.translate(statement, scope, schema);
+    String translated = Objects.requireNonNull(QUERIES).translate(statement, scope, schema);
     return UpsertSource.in(statement).isEmpty()
         ? translated
         : UpsertSource.terminate(statement.withText(translated, Dialect.EXTENDED_SQLITE));

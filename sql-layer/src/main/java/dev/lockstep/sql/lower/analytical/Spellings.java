@@ -19,6 +19,8 @@ import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Respells what SQLite can do but writes otherwise: the synonyms that the parser has noted, queries
@@ -31,7 +33,7 @@ final class Spellings extends TreeWalker<UntranslatableException> {
   private final String sql;
   private final EditedText text;
   private final ClientDialect dialect;
-  private Target target;
+  private @Nullable Target target;
   private long copiedCharacters;
 
   /** Whether the walk is inside an expression, where no label of a subquery can be seen. */
@@ -60,9 +62,10 @@ final class Spellings extends TreeWalker<UntranslatableException> {
   @Override
   protected void assignment(Assignment assignment) throws UntranslatableException {
     String table = assignment.qualifier();
+    Target changed = Objects.requireNonNull(target);
     if (table != null
-        && !SqlNames.same(table, target.alias())
-        && !SqlNames.same(table, target.table())) {
+        && !SqlNames.same(table, changed.alias())
+        && !SqlNames.same(table, changed.table())) {
       throw new InvalidStatementException(
           SqlState.UNDEFINED_COLUMN.code(),
           "no such column: " + table + "." + assignment.columns().get(0));
