@@ -36,6 +36,16 @@ public final class LockEscalation {
   /** The number of granted requests that locked ranges of a table. */
   private int requests;
 
+  private boolean locksTables = true;
+
+  /**
+   * Says whether an owner that has made many requests locks an escalated table whole. If not, it
+   * takes no further range locks there, so that a long job leaves the table to others.
+   */
+  public void setLocksTables(boolean locksTables) {
+    this.locksTables = locksTables;
+  }
+
   /** Returns the locks to request in place of the wanted ones. */
   public List<Lock> widen(List<Lock> wanted) {
     if (escalatedTables.isEmpty()) {
@@ -43,7 +53,14 @@ public final class LockEscalation {
     }
     List<Lock> locks = new ArrayList<>();
     byGroup(wanted)
-        .forEach((group, some) -> locks.addAll(isEscalated(group) ? hullsWith(group, some) : some));
+        .forEach(
+            (group, some) -> {
+              if (!isEscalated(group)) {
+                locks.addAll(some);
+              } else if (locksTables || requests < REQUESTS_MAX) {
+                locks.addAll(hullsWith(group, some));
+              }
+            });
     return locks;
   }
 

@@ -22,7 +22,7 @@ public enum Rule {
   ADMISSION,
   /** After a missed dependency, a profile's writers replay all their steps for a while. */
   FULL_REPLAY,
-  /** A transaction whose replays cost much keeps the writer. */
+  /** A costly replay is postponed if it can be, and its work is kept on the writer for a while. */
   COSTLY_WORK,
   /** A reader with slow queries stays on its snapshot instead of running them again. */
   SLOW_READERS,

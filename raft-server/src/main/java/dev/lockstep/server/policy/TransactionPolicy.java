@@ -23,9 +23,12 @@ public final class TransactionPolicy {
   public static final long SHORT_MILLIS = 50;
 
   private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(SHORT_MILLIS);
-  private static final int SHORT_STEPS_MAX = 128;
-  private static final int SHORT_OPERATIONS_MAX = 50_000;
-  private static final int SHORT_ROWS_MAX = 1_024;
+
+  /** The cost of a replay that nobody notices, in SQLite's operations. */
+  private static final int CHEAP_OPERATIONS_MAX = 50_000;
+
+  /** What running any step costs beside its own operations. */
+  private static final int STEP_OPERATIONS = 400;
 
   /** How many writers replay all their steps after a profile's first missed dependency. */
   static final int FULL_REPLAYS_MIN = 1_000;
@@ -282,23 +285,18 @@ public final class TransactionPolicy {
     return rules.fires(Rule.FULL_REPLAY, profile.fullReplaysLeft > 0);
   }
 
-  /**
-   * Whether a transaction has become too large or slow for repeated replays.
-   *
-   * @param replayOperations the SQLite operations of its largest replay
-   * @param changedRows the rows of its largest write
-   */
-  public boolean isCostly(int steps, long processorNanos, long replayOperations, long changedRows) {
-    return rules.fires(
-        Rule.COSTLY_WORK,
-        !isCheap(steps, replayOperations)
-            || processorNanos > SHORT_NANOS
-            || changedRows > SHORT_ROWS_MAX);
+  /** Estimates the cost of replaying some steps, in SQLite's operations. */
+  public static long costOf(int steps, long operations) {
+    return (long) steps * STEP_OPERATIONS + operations;
   }
 
-  /** Whether a replay of this size costs little. */
-  public static boolean isCheap(int steps, long operations) {
-    return steps < SHORT_STEPS_MAX && operations <= SHORT_OPERATIONS_MAX;
+  public static boolean isCheap(long cost) {
+    return cost <= CHEAP_OPERATIONS_MAX;
+  }
+
+  /** Whether a replay of this cost should not be repeated after each write of others. */
+  public boolean isCostly(long cost) {
+    return rules.fires(Rule.COSTLY_WORK, !isCheap(cost));
   }
 
   /**

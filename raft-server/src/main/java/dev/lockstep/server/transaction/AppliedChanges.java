@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RestartFeeds;
@@ -9,6 +10,7 @@ import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RangeIndex;
+import dev.lockstep.sql.file.TableStatistics;
 import dev.lockstep.sql.runtime.feed.Feed;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -27,6 +29,8 @@ final class AppliedChanges {
   private static final int ENTRIES_MAX = 4_096;
   private static final int BYTES_MAX = 16 << 20;
   private static final List<KeyRange> EVERYTHING = List.of(KeyRange.EVERYTHING);
+  private static final List<KeyRange> STATISTICS =
+      List.of(KeyRange.wholeTable("sqlite_stat1"), KeyRange.wholeTable("sqlite_stat4"));
 
   /**
    * The key ranges that a transaction read and changed when it ran on the leader, before its commit
@@ -86,6 +90,8 @@ final class AppliedChanges {
       Entry entry = new Entry(index, writes, captured);
       if (command instanceof TrimFeed trim) {
         entry.changes = List.of(KeyRange.wholeTable(Feed.storageOf(trim.feed())));
+      } else if (Iterables.all(writes, AppliedChanges::onlyStoresStatistics)) {
+        entry.changes = STATISTICS;
       }
       entries.add(entry);
       lastIndex = index;
@@ -94,6 +100,11 @@ final class AppliedChanges {
           entryBytes
               + (captured == null ? 0 : bytesOf(captured.reads()) + bytesOf(captured.changes())));
     }
+  }
+
+  private static boolean onlyStoresStatistics(StatementCommand write) {
+    return write.kind() == StatementCommand.Kind.DEFINITION
+        && TableStatistics.onlyStoresStatistics(write.call().sql());
   }
 
   /** Counts more memory for an entry, and evicts the oldest entries beyond the limits. */

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits how long a transaction or a long autocommit write may block other writes. Time counts
- * against the budget only while another write is waiting. Thread-safe.
+ * Limits how long a transaction or a long autocommit write may block other writes at a stretch.
+ * Time counts against the budget only while another write is waiting. Thread-safe.
  */
 public final class BlockingBudget {
   /**
@@ -54,9 +54,15 @@ public final class BlockingBudget {
     budgetMillis = Math.max(budgetMillis, Math.min(millis, LONGEST_MILLIS));
   }
 
-  /** Adds a millisecond for each simple insert to replay. They have kept nobody waiting so far. */
-  void allowReplayOfInserts(int inserts) {
-    allow(budgetMillis + inserts);
+  /** Adds a millisecond for each step to replay, so that their number ends no transaction. */
+  void allowReplayOf(int steps) {
+    allow(budgetMillis + steps);
+  }
+
+  /** Begins a new stretch, after the waiting writes were let through. */
+  void renew() {
+    spentNanos.set(0);
+    interruptions = 0;
   }
 
   /**

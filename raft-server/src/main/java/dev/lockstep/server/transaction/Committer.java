@@ -15,6 +15,7 @@ import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
+import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 import java.util.List;
@@ -87,7 +88,7 @@ final class Committer {
 
   /**
    * The key ranges that the transaction read and wrote, recorded when its commit starts. Null
-   * before that. They are never recorded for a long transaction, or one with bulk inserts.
+   * before that. They are never recorded for a long transaction.
    */
   private volatile AppliedChanges.Captured captured;
 
@@ -148,7 +149,11 @@ final class Committer {
   void commit(SessionId by, long sequence, Proposer proposer)
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     locks.lockCommit(steps.changes());
-    session.becomeLongIfCostly();
+    if (context.policy.isCostly(steps.cost())
+        || steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
+      session.becomeLong(LongReason.COSTLY);
+    }
+    session.postponement.forbid();
     needsHold = !leaderSteps.isEmpty() || (needsExactState && context.holds != null);
     if (needsHold) {
       validateUnderHold();
@@ -169,9 +174,8 @@ final class Committer {
             start.foreignKeys(),
             script,
             steps.schema.triggerDigest());
-    if (!session.isLong() && !steps.hasBulkInserts()) {
-      captured =
-          new AppliedChanges.Captured(steps.dependencies(), steps.changes(), steps.validAt());
+    if (!session.isLong()) {
+      captured = new AppliedChanges.Captured(steps.reads(), steps.changes(), steps.validAt());
     }
 
     boolean worthKeeping = session.isLong() || steps.operations() >= IN_PLACE_OPERATIONS_MIN;
@@ -187,13 +191,15 @@ final class Committer {
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     // Replicas cannot cancel a commit once it is in the log. If the statements are slow, or newer
     // data or a new schema may have made them slow, run them here first, where they can be
-    // interrupted. Bulk inserts are quick on any data, so certification alone judges them.
-    if (session.isLong()
-        || steps.schema.isOutdated()
-        || steps.conflictsBesideBulkInserts(
-            context.changesAfter(steps.validAt(), steps.processorNanos()))) {
+    // interrupted.
+    if (session.isLong() || steps.schema.isOutdated() || isAffected()) {
       validate();
     }
+  }
+
+  private boolean isAffected() throws SQLException {
+    List<KeyRange> changes = context.changesAfter(steps.validAt(), steps.processorNanos());
+    return !steps.dependencies().readersOf(changes).isEmpty();
   }
 
   /**

@@ -1,16 +1,12 @@
 package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
-import com.google.common.primitives.ImmutableIntArray;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
-import dev.lockstep.sql.facts.rows.RangeIndex;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * An executed step (one request) of an open transaction, with its read and write sets. Confined to
@@ -27,6 +23,12 @@ final class ExecutedStep {
    */
   QuerySource source;
 
+  /** The number of steps before this one. */
+  int position;
+
+  /** The position of the ROLLBACK TO that has undone this step, if any. */
+  int undoneAt = Integer.MAX_VALUE;
+
   /**
    * The number of statements that the transaction ran before this request. A replay needs the
    * number to reproduce the values of {@code random()}.
@@ -42,11 +44,11 @@ final class ExecutedStep {
   /** Whether this request consists only of queries that can run on a read-only connection. */
   final boolean isPlainQuery;
 
-  /** Whether this request was answered by {@link EmptySavepoints}, and so has seen no data. */
+  /** Whether this is a savepoint statement before the first write, which has seen no data. */
   boolean isEmptySavepoint;
 
   /** The tables in which SQLite may assign rowids to rows that this request inserts. */
-  private final Set<String> appendedTables;
+  final Set<String> appendedTables;
 
   List<KeyRange> reads;
   List<KeyRange> changes = List.of();
@@ -58,17 +60,17 @@ final class ExecutedStep {
    */
   List<KeyRange> tableEnds = List.of();
 
-  /** The positions of the transaction's earlier requests on which this request's result depends. */
-  ImmutableIntArray needs = ImmutableIntArray.of();
+  /** Whether this request's result depends on an earlier write of its transaction. */
+  boolean needsOwnWrites;
+
+  /** The tables from which this request has read new rows whose keys SQLite has chosen. */
+  List<KeyRange> numberedTables = List.of();
 
   /** The text that the client sent, for reports of conflicts; null if it is unknown. */
   String clientSql;
 
   /** Whether this request has locked rows with FOR UPDATE. */
   boolean locksRows;
-
-  /** Whether this is an INSERT that {@link BulkInserts} could take, wherever it stands. */
-  boolean isSimpleInsert;
 
   /**
    * The log index of the snapshot on which this request last ran, or -1 if it ran on the write
@@ -115,34 +117,35 @@ final class ExecutedStep {
     }
   }
 
-  void addNeeds(BitSet more) {
-    if (!more.isEmpty()) {
-      needs = ImmutableIntArray.copyOf(IntStream.concat(needs.stream(), more.stream()).distinct());
-    }
-  }
-
   boolean writes() {
     return !isPlainQuery && Iterables.any(step.statements(), StepRanges::writes);
   }
 
   /**
-   * Whether a later statement that reads the given key ranges may see this request's changes.
-   *
-   * <p>A new row whose rowid SQLite generated is assumed to match any rowid in those ranges. The
-   * reason is that the INSERT may run again before the commit, and then generates a lower rowid if
-   * the table's last rows have been deleted meanwhile.
+   * Returns the key ranges in which another transaction's write could change this request's result.
+   * These are mainly the ranges that it read. If it may have seen a rowid that SQLite has chosen,
+   * the whole table is included, because another insert would make SQLite choose a different one.
    */
-  boolean isSeenBy(RangeIndex<KeyRange> laterReads) {
-    for (KeyRange change : changes) {
-      boolean appended = change.table() != null && appendedTables.contains(change.table());
-      if (laterReads.mayOverlap(appended ? change.withAnyRowid() : change)) {
-        return true;
-      }
+  List<KeyRange> dependencies() {
+    boolean showsOwnRowids = !tableEnds.isEmpty() && ranges.exposesRowids();
+    if (numberedTables.isEmpty() && !showsOwnRowids) {
+      return reads;
     }
-    return false;
+    List<KeyRange> all = new ArrayList<>(numberedTables);
+    if (showsOwnRowids) {
+      tableEnds.forEach(end -> all.add(end.withAnyRowid()));
+    }
+    all.addAll(reads);
+    return all;
   }
 
-  boolean changesTable(Set<String> tables) {
-    return !tables.isEmpty() && Iterables.any(changes, change -> tables.contains(change.table()));
+  /** Returns what this request has changed, and all that it could change on other data. */
+  List<KeyRange> possibleChanges() {
+    if (!writes()) {
+      return List.of();
+    }
+    return ranges == null
+        ? List.of(KeyRange.EVERYTHING)
+        : WriterWorkspace.concat(ranges.coarseChanges(), changes);
   }
 }

@@ -5,14 +5,13 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.sql.facts.rows.KeyRange;
-import dev.lockstep.sql.facts.rows.RangeIndex;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,24 +24,15 @@ import java.util.function.LongPredicate;
  * flags.
  */
 final class ExecutedSteps {
-
-  /** More conflicting changes than this count as a change of everything. */
-  private static final int CONFLICTS_MAX = 1_024;
-
   final TransactionLimits limits;
   final SchemaDependencies schema;
   private final ScriptSize size;
-  private BulkInserts bulk = new BulkInserts();
+  private StepDependencies dependencies;
 
   private volatile List<ExecutedStep> steps = new ArrayList<>();
   private volatile int count;
   private int emptySavepoints;
   private boolean onlySelects = true;
-  private int simpleInserts;
-  private long simpleInsertNanos;
-
-  /** The positions of the steps that may have {@link ExecutedStep#tableEnds}. */
-  private final BitSet withTableEnds = new BitSet(0);
 
   /** The client's text of the request in progress, or null. */
   private String clientSql;
@@ -53,7 +43,6 @@ final class ExecutedSteps {
   private volatile boolean wrote;
   private volatile boolean onlyPlainReads = true;
   private volatile boolean definesSchema;
-  private final Set<String> appendedTables = new HashSet<>(0);
   private int nextStatement;
   private long validAt;
   private long processorNanos;
@@ -69,6 +58,7 @@ final class ExecutedSteps {
     this.schema = schema;
     this.limits = limits;
     this.size = new ScriptSize(limits, reserveMemory);
+    this.dependencies = new StepDependencies(steps);
   }
 
   /**
@@ -81,8 +71,7 @@ final class ExecutedSteps {
 
   /** Names the text that the client has sent for the next step. */
   void expect(String sql) {
-    clientSql =
-        count < BulkInserts.FIRST_POSITION ? sql : clientTexts.computeIfAbsent(sql, first -> sql);
+    clientSql = clientTexts.computeIfAbsent(sql, first -> sql);
   }
 
   /** Describes the request in progress as the cause of a conflict. */
@@ -103,15 +92,6 @@ final class ExecutedSteps {
     return Conflict.of(step.clientSql, step.reads, remedy);
   }
 
-  /** Whether a step that is about to be added becomes one of the {@link BulkInserts}. */
-  boolean isBulk(ExecutedStep next) {
-    return next.isSimpleInsert && count >= BulkInserts.FIRST_POSITION;
-  }
-
-  boolean hasBulkInserts() {
-    return !bulk.isEmpty();
-  }
-
   /**
    * Appends an executed request to the transaction and updates the totals.
    *
@@ -120,16 +100,10 @@ final class ExecutedSteps {
    * @param cpuNanos the CPU time that the request took
    */
   void add(ExecutedStep taken, int stepBytes, int statementsRun, long cpuNanos) {
-    if (isBulk(taken)) {
-      bulk.add(count, taken);
-    }
-    if (taken.isSimpleInsert) {
-      simpleInserts++;
-      simpleInsertNanos += cpuNanos;
-    }
+    taken.position = count;
     taken.clientSql = clientSql;
     steps.add(taken);
-    noteRanges(count);
+    dependencies.note(taken);
     schema.record(taken);
     count = steps.size();
     size.add(steps, stepBytes);
@@ -142,15 +116,11 @@ final class ExecutedSteps {
     emptySavepoints += taken.isEmptySavepoint ? 1 : 0;
     if (taken.writes()) {
       wrote = true;
-      appendedTables.addAll(taken.ranges.appendedTables());
     }
   }
 
-  /** Call after the key ranges of the step at this position were found. */
-  void noteRanges(int position) {
-    if (!steps.get(position).tableEnds.isEmpty()) {
-      withTableEnds.set(position);
-    }
+  StepDependencies dependencies() {
+    return dependencies;
   }
 
   /**
@@ -179,6 +149,7 @@ final class ExecutedSteps {
     if (!former.meansSameAs(there)) {
       step.ranges = null;
       step.reads = List.of(KeyRange.EVERYTHING);
+      dependencies.note(step);
     }
     return true;
   }
@@ -188,183 +159,38 @@ final class ExecutedSteps {
     ExecutedStep query = steps.remove(steps.size() - 1);
     count = steps.size();
     size.removeLast();
+    dependencies.noteRemoval();
     nextStatement = query.firstStatement;
     operations -= query.operations;
     onlyPlainReads |= dataSteps() == 0;
   }
 
-  /**
-   * Finds the transaction's earlier requests on which a new statement depends, and returns their
-   * positions. The statement depends on each write to the key ranges in {@code reads}, and on
-   * everything that those writes depend on.
-   *
-   * @param before only requests before this position are considered
-   * @param wholeTables tables in which every earlier write counts as a dependency
-   */
-  BitSet neededBy(List<KeyRange> reads, int before, Set<String> wholeTables) {
-    BitSet needs = new BitSet(0);
-    if (!wrote) {
-      return needs;
-    }
-    // A statement with unknown reads depends on every earlier write, even a write of zero rows: the
-    // statement might call changes(), which returns the last write's row count.
-    boolean all = reads.contains(KeyRange.EVERYTHING);
-    RangeIndex<KeyRange> index = RangeIndex.of(reads);
-    for (int i = bulk.nextOther(0); i < before; i = bulk.nextOther(i + 1)) {
-      ExecutedStep earlier = steps.get(i);
-      if (earlier.isPlainQuery) {
-        continue;
-      }
-      if (all ? earlier.writes() : earlier.isSeenBy(index) || earlier.changesTable(wholeTables)) {
-        addWithItsNeeds(needs, i);
-      }
-    }
-    addBulkInserts(needs, reads, before, wholeTables);
-    addForChosenRowids(needs, before);
-    return needs;
+  /** Returns the earlier writes that a new step with these reads needs directly. */
+  BitSet neededBy(List<KeyRange> reads, Set<String> wholeTables) {
+    return dependencies.neededBy(reads, count, wholeTables);
   }
 
-  private void addWithItsNeeds(BitSet needs, int position) {
-    needs.set(position);
-    steps.get(position).needs.forEach(needs::set);
-  }
-
-  private void addBulkInserts(BitSet needs, List<KeyRange> reads, int before, Set<String> tables) {
-    if (!bulk.isEmpty()) {
-      bulk.seenBy(reads, tables).stream()
-          .filter(i -> i < before)
-          .forEach(i -> addWithItsNeeds(needs, i));
-    }
-  }
-
-  /**
-   * Extends {@code needs}, the requests to replay, so that SQLite assigns the same rowids as
-   * before. The next rowid depends on all earlier writes to a table. So if one write to a table
-   * with assigned rowids is replayed, all of them must be.
-   */
-  private void addForChosenRowids(BitSet needs, int before) {
-    Set<String> tables = new HashSet<>(0);
-    while (!needs.isEmpty() && !appendedTables.isEmpty()) {
-      int known = tables.size();
-      needs.stream()
-          .forEach(i -> steps.get(i).changes.forEach(change -> tables.add(change.table())));
-      tables.retainAll(appendedTables);
-      if (tables.size() == known) {
-        return;
-      }
-      for (int i = bulk.nextOther(0); i < before; i = bulk.nextOther(i + 1)) {
-        if (steps.get(i).changesTable(tables)) {
-          addWithItsNeeds(needs, i);
-        }
-      }
-      addBulkInserts(needs, List.of(), before, tables);
-    }
-  }
-
-  /**
-   * Returns the ranges in which others must not insert, because a request's result depends on rows
-   * whose rowids SQLite has chosen. That is a table's whole end if the rowids can show in the
-   * result, and otherwise only its part within {@code reads}.
-   *
-   * @param needs the positions of the requests that the reader needs, or null for all
-   */
-  List<KeyRange> tableEnds(BitSet needs, StepRanges reader, List<KeyRange> reads) {
-    List<KeyRange> ends = new ArrayList<>(0);
-    for (int i = withTableEnds.nextSetBit(0); i >= 0; i = withTableEnds.nextSetBit(i + 1)) {
-      if (needs != null && !needs.get(i)) {
-        continue;
-      }
-      ExecutedStep insert = steps.get(i);
-      for (KeyRange end : insert.tableEnds) {
-        List<KeyRange> within = reads.stream().filter(end::overlaps).toList();
-        boolean shows =
-            needs == null
-                || reader.seesRowidsOf(end.table())
-                || insert.ranges.seesRowidsOf(end.table());
-        if ((shows && !within.isEmpty()) || (needs != null && mayCopyRowids(needs, i, end))) {
-          ends.add(end);
-        } else {
-          within.forEach(read -> ends.add(end.withKeysOf(read)));
-        }
-      }
-    }
-    return ends;
-  }
-
-  /** Whether a needed write may have stored the rowids of the insert at this position elsewhere. */
-  private boolean mayCopyRowids(BitSet needs, int insert, KeyRange end) {
-    return needs.stream()
-        .filter(i -> i > insert)
-        .mapToObj(steps::get)
-        .anyMatch(
-            write ->
-                write.ranges.seesRowidsOf(end.table())
-                    && Iterables.any(write.reads, end::overlaps));
-  }
-
-  /**
-   * Whether the transaction may have inserted a row into this table and let SQLite assign the
-   * rowid.
-   */
+  /** See {@link StepDependencies#hasAppendedTo}. */
   boolean hasAppendedTo(String table) {
-    return appendedTables.contains(table);
+    return dependencies.hasAppendedTo(table);
   }
 
-  /**
-   * Returns the key ranges in which another transaction's write could change this request's result.
-   * These are mainly the ranges that the request read. If it may have seen the rowid that SQLite
-   * assigned to a new row, all rowids of that table are included, because a concurrent insert would
-   * make SQLite assign a different rowid.
-   */
-  List<KeyRange> dependenciesOf(ExecutedStep step) {
-    if (appendedTables.isEmpty() || (step.needs.isEmpty() && step.tableEnds.isEmpty())) {
-      return step.reads;
-    }
-    List<KeyRange> ends = new ArrayList<>(0);
-    step.needs.forEach(i -> ends.addAll(steps.get(i).tableEnds));
-    if (!step.tableEnds.isEmpty() && step.ranges.exposesRowids()) {
-      ends.addAll(step.tableEnds);
-    }
-    ends.replaceAll(KeyRange::withAnyRowid);
-    ends.addAll(step.reads);
-    return ends;
-  }
-
-  /**
-   * Returns those changes that could alter a result that the transaction has already returned, or
-   * {@link KeyRange#EVERYTHING} if there are many.
-   */
-  List<KeyRange> conflictsAmong(List<KeyRange> changes) {
-    return changes.isEmpty() ? changes : overlapping(changes, dependencies());
-  }
-
-  /** Whether the changes could alter the result of a step that is none of the bulk inserts. */
-  boolean conflictsBesideBulkInserts(List<KeyRange> changes) {
-    if (changes.isEmpty()) {
-      return false;
-    }
-    List<KeyRange> reads = new ArrayList<>();
-    for (int i = bulk.nextOther(0); i < count; i = bulk.nextOther(i + 1)) {
-      ExecutedStep step = steps.get(i);
-      if (bulk.isEmpty() || !step.isSimpleInsert) {
-        reads.addAll(dependenciesOf(step));
-      }
-    }
-    return !reads.isEmpty() && !overlapping(changes, reads).isEmpty();
-  }
-
-  private static List<KeyRange> overlapping(List<KeyRange> changes, List<KeyRange> reads) {
-    RangeIndex<KeyRange> index = RangeIndex.of(reads);
-    List<KeyRange> conflicts =
-        changes.stream().filter(index::mayOverlap).limit(CONFLICTS_MAX + 1).toList();
-    return conflicts.size() > CONFLICTS_MAX ? List.of(KeyRange.EVERYTHING) : conflicts;
-  }
-
-  /** Returns the {@linkplain #dependenciesOf dependencies} of all requests. */
-  List<KeyRange> dependencies() {
+  /** Returns the {@linkplain ExecutedStep#dependencies dependencies} of all requests. */
+  List<KeyRange> reads() {
     List<KeyRange> all = new ArrayList<>();
-    steps.forEach(step -> all.addAll(dependenciesOf(step)));
+    steps.forEach(step -> all.addAll(step.dependencies()));
     return all;
+  }
+
+  /** Estimates the cost of running some steps again, in SQLite's operations. */
+  long costOf(BitSet some) {
+    long sum = some.stream().mapToLong(i -> steps.get(i).operations).sum();
+    return TransactionPolicy.costOf(some.cardinality(), sum);
+  }
+
+  /** Like {@link #costOf}, for all steps. */
+  long cost() {
+    return TransactionPolicy.costOf(count, operations);
   }
 
   /**
@@ -427,20 +253,6 @@ final class ExecutedSteps {
     return processorNanos;
   }
 
-  /** Returns the number of steps that count towards becoming long: all but simple inserts. */
-  int costlySteps() {
-    return count - simpleInserts;
-  }
-
-  int simpleInserts() {
-    return simpleInserts;
-  }
-
-  /** Returns the CPU time of the {@link #costlySteps}. */
-  long costlyNanos() {
-    return processorNanos - simpleInsertNanos;
-  }
-
   /**
    * Returns the number of SQLite bytecode operations that the transaction's statements took on the
    * write connection.
@@ -478,7 +290,7 @@ final class ExecutedSteps {
   /** Discards the recorded requests to free their memory. */
   void drop() {
     steps = new ArrayList<>();
-    bulk = new BulkInserts();
+    dependencies = new StepDependencies(steps);
     clientTexts = new HashMap<>(0);
     size.drop();
   }
@@ -491,7 +303,9 @@ final class ExecutedSteps {
     return count;
   }
 
-  /** Returns the number of requests that may have seen data: all but {@link EmptySavepoints}. */
+  /**
+   * Returns the number of requests that may have seen data: all but savepoints before any write.
+   */
   int dataSteps() {
     return count - emptySavepoints;
   }
@@ -499,10 +313,6 @@ final class ExecutedSteps {
   /** Whether all statements were SELECTs that compiled. Anything else often precedes a write. */
   boolean onlySelects() {
     return onlySelects;
-  }
-
-  boolean hasEmptySavepoints() {
-    return emptySavepoints > 0;
   }
 
   int bytes() {
@@ -516,7 +326,7 @@ final class ExecutedSteps {
 
   /**
    * Whether the transaction has run only non-locking queries, which can run on a read-only
-   * snapshot, and {@link EmptySavepoints}.
+   * snapshot, and savepoint statements.
    */
   boolean onlyPlainReads() {
     return onlyPlainReads;
@@ -524,26 +334,5 @@ final class ExecutedSteps {
 
   boolean definesSchema() {
     return definesSchema;
-  }
-
-  /**
-   * Returns the greatest primary key that the leader has generated for this transaction's inserts
-   * into the table.
-   *
-   * @return the key; 0 if the transaction has not written to the table; -1 if any of its writes to
-   *     the table was not an insert with leader-generated keys
-   */
-  long greatestDrawnKey(String table) {
-    long greatest = bulk.greatestKey(table);
-    for (int i = bulk.nextOther(0); i < count; i = bulk.nextOther(i + 1)) {
-      ExecutedStep step = steps.get(i);
-      if (step.changesTable(Set.of(table))) {
-        if (!table.equals(step.keyedTable)) {
-          return -1;
-        }
-        greatest = Math.max(greatest, step.lastKey);
-      }
-    }
-    return greatest;
   }
 }

@@ -31,7 +31,9 @@ final class FullReplayWorkspace extends WriterWorkspace {
     StepRanges ranges = step.ranges();
     List<KeyRange> reads = ranges.reads();
     List<KeyRange> observed =
-        ranges.returnsRows() ? steps.tableEnds(/* needs= */ null, ranges, reads) : List.of();
+        ranges.returnsRows()
+            ? steps.dependencies().tableEnds(/* directNeeds= */ null, ranges, reads)
+            : List.of();
     BitSet needs = prepare(ranges, reads);
     return ranges.isCall()
         ? runCall(step, needs, observed)

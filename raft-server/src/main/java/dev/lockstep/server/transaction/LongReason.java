@@ -2,7 +2,7 @@ package dev.lockstep.server.transaction;
 
 /** Why a transaction has become long, and so runs its further steps after all earlier ones. */
 enum LongReason {
-  /** Key ranges cannot describe a step's effects, as with DDL, savepoints and virtual tables. */
+  /** Key ranges cannot describe a step's effects, as with DDL and virtual tables. */
   HIDDEN_EFFECTS,
   /** It updates the row of a sequence, which its SQL does not show. */
   SEQUENCE_ROW,
@@ -11,9 +11,8 @@ enum LongReason {
   SCHEMA_CHANGED,
   /** The key ranges of a similar transaction have proved wrong. */
   MISSED_DEPENDENCY,
+  /** Its commit takes so long that the leader runs it first, where it can be interrupted. */
   COSTLY,
-  /** A step has kept others waiting for the writer. */
-  INTERRUPTED,
   RETRY_PRIORITY,
   /** Its commit must be validated on the very state that its entry will find. */
   EXACT_STATE,

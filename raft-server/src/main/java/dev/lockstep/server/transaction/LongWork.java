@@ -13,15 +13,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets a long transaction finish although other writes compete for the single write connection.
- * Each such write rolls back the transaction's uncommitted work, which must then be replayed.
- * Protection escalates in three stages:
+ * Lets slow work finish although other writes compete for the single write connection. Each such
+ * write rolls back the transaction's uncommitted work, which must then be replayed. Protection
+ * escalates in three stages:
  *
  * <ol>
  *   <li>Waiting threads may interrupt the transaction three times, and it is retried each time.
  *   <li>After a replay, the transaction reserves the write connection between its requests, for as
  *       long as the replay took.
- *   <li>The transaction keeps other writes out of the log until it commits or its client pauses.
+ *   <li>The transaction keeps other writes out of the log until it commits, its client pauses, or
+ *       it {@linkplain #endPriority lets them through}.
  * </ol>
  *
  * A <em>migration</em> begins at the last stage, and may pause for longer. A {@link BlockingBudget}
@@ -39,9 +40,6 @@ final class LongWork implements WriterLock.Interruptible {
 
   /** How long any idle migration keeps a hold that nobody waits for. A new one costs a replay. */
   private static final long UNCONTENDED_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  /** How long quick work may keep others waiting. Only a pause of the JVM makes it that slow. */
-  private static final long QUICK_WORK_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   private final TransactionContext context;
   private final SessionId session;
@@ -64,7 +62,6 @@ final class LongWork implements WriterLock.Interruptible {
 
   private volatile WriterLease reservation;
   private volatile boolean mayHang;
-  private volatile boolean isQuick;
 
   private boolean isAutocommit;
 
@@ -123,9 +120,19 @@ final class LongWork implements WriterLock.Interruptible {
 
   /** Records that the transaction is long. Migration tools run under a named lock. */
   void noteLong() {
-    if (!isAutocommit && context.replica.sessions().lockHolders().contains(session)) {
+    if (hasNamedLock()) {
       becomeMigration();
     }
+  }
+
+  private boolean hasNamedLock() {
+    return !isAutocommit && context.replica.sessions().lockHolders().contains(session);
+  }
+
+  /** Lets the waiting writes through. Slow work must then earn its priority anew. */
+  void endPriority() {
+    release();
+    budget.renew();
   }
 
   private void becomeMigration() {
@@ -139,11 +146,6 @@ final class LongWork implements WriterLock.Interruptible {
     isAutocommit = true;
   }
 
-  /** Says whether the next work is known to be quick, so that no interruption would help others. */
-  void setQuick(boolean quick) {
-    isQuick = quick;
-  }
-
   void noteMayHang() {
     mayHang = true;
   }
@@ -155,7 +157,7 @@ final class LongWork implements WriterLock.Interruptible {
 
   @Override
   public boolean isOver(long allNanos, long nanos) {
-    return isQuick ? allNanos >= QUICK_WORK_NANOS_MAX : budget.isOver(allNanos, nanos);
+    return budget.isOver(allNanos, nanos);
   }
 
   @Override
@@ -226,6 +228,10 @@ final class LongWork implements WriterLock.Interruptible {
   void interrupted() throws TransactionLostException {
     context.counters.count(Event.INTERRUPTION);
     budget.interrupted();
+    if (hasNamedLock()) {
+      // The statement may be part of a migration.
+      budget.allow(BlockingBudget.LONGEST_MILLIS);
+    }
     if (budget.isStarved() && budget.isUsedUp()) {
       throw state.lose(budget.exceeded());
     }

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Runs a short transaction's step on the write connection, after only those earlier steps that it
- * needs. A write runs first, and then locks exactly the rows that it has changed. If a lock is
- * taken, the write is undone and runs again later.
+ * Runs a step on the write connection, after only those earlier steps that it needs. A write runs
+ * first, and then locks exactly the rows that it has changed. If a lock is taken, the write is
+ * undone and runs again later.
  */
 final class PartialReplayWorkspace extends WriterWorkspace {
   PartialReplayWorkspace(
@@ -39,7 +39,7 @@ final class PartialReplayWorkspace extends WriterWorkspace {
     List<KeyRange> reads = ranges.reads();
     BitSet needs = prepare(ranges, reads);
     List<KeyRange> observed =
-        ranges.returnsRows() ? steps.tableEnds(needs, ranges, reads) : List.of();
+        ranges.returnsRows() ? steps.dependencies().tableEnds(needs, ranges, reads) : List.of();
     if (ranges.isCall()) {
       return runCall(step, needs, observed);
     }
@@ -53,21 +53,19 @@ final class PartialReplayWorkspace extends WriterWorkspace {
   @Override
   BitSet prepare(StepRanges ranges, List<KeyRange> reads)
       throws SQLException, Interrupted, TransactionLostException {
-    Set<String> appended = ranges.appendedTables();
-    Set<String> wholeTables = appended.isEmpty() || !ranges.dependsOnRowids() ? Set.of() : appended;
-    BitSet needs = steps.neededBy(reads, steps.count(), wholeTables);
+    BitSet needs = steps.neededBy(reads, steps.dependencies().wholeTablesOf(ranges));
     session.replay(needs);
     return needs;
   }
 
   @Override
   long prepareKeys(String table) throws SQLException, Interrupted, TransactionLostException {
-    long greatest = steps.greatestDrawnKey(table);
+    long greatest = steps.dependencies().greatestDrawnKey(table);
     if (greatest >= 0) {
       return greatest;
     }
     // Not all keys were drawn, so the greatest must be read from the table itself.
-    session.replay(steps.neededBy(List.of(), steps.count(), Set.of(table)));
+    session.replay(steps.neededBy(List.of(), Set.of(table)));
     return 0;
   }
 
@@ -108,10 +106,7 @@ final class PartialReplayWorkspace extends WriterWorkspace {
         return run.outcome();
       }
       if (succeeded) {
-        ChangeCapture.Effects effects = capture.finish(!inPlace);
-        taken.renew(effects);
-        session.noteChangedRows(effects.rowCount());
-        taken.isSimpleInsert = session.runsSimpleInsert() && BulkInserts.hasOnlyAddedRow(taken);
+        taken.renew(capture.finish(!inPlace));
       }
       boolean returnsRowids = ranges.returnsRows() && ranges.exposesRowids();
       lock(taken, returnsRowids ? concat(observed, taken.tableEnds) : observed);
@@ -126,10 +121,7 @@ final class PartialReplayWorkspace extends WriterWorkspace {
       throws SQLException, LockWaitException {
     locks.noteIntent(taken.changes);
     try {
-      // So many locks would escalate to the table, and keep other inserts out of it.
-      if (!steps.isBulk(taken) || !observed.isEmpty()) {
-        locks.lockWrite(taken.ranges, taken.reads, taken.changes, observed);
-      }
+      locks.lockWrite(taken.ranges, taken.reads, taken.changes, observed);
     } catch (LockWaitException e) {
       context.writer.rollback();
       throw e;

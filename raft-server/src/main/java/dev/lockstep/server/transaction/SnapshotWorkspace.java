@@ -23,6 +23,7 @@ import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.SQLException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,7 +104,7 @@ final class SnapshotWorkspace implements Workspace {
   @Override
   public Result run(NewStep step) throws TransactionLostException, LockWaitException, Interrupted {
     List<KeyRange> reads = step.ranges().reads();
-    if (!steps.neededBy(reads, steps.count(), Set.of()).isEmpty()) {
+    if (!steps.neededBy(reads, Set.of()).isEmpty()) {
       return new NeedsWriter();
     }
     return work(
@@ -182,11 +183,6 @@ final class SnapshotWorkspace implements Workspace {
                 && (!onlySelects(step)
                     || lacksRoom()
                     || !context.policy.readsWithoutLocks(locks.profile())));
-    if (locking && steps.hasEmptySavepoints()) {
-      // The first write will make the transaction long. If it asked for the write connection only
-      // then, it could deadlock with a holder that waits for these rows.
-      locks.lockWriter(true);
-    }
     int shape = locking ? SqlShape.of(step.sql()) : 0;
     boolean resolves = locking && (step.ranges().needsLookups() || step.ranges().isCall());
     if (locking && !resolves) {
@@ -264,16 +260,16 @@ final class SnapshotWorkspace implements Workspace {
     List<KeyRange> changes =
         steps.dataSteps() == 0
             ? List.of()
-            : steps.conflictsAmong(
-                context.applied.between(
-                    steps.validAt(),
-                    candidate.index(),
-                    new BudgetedRanges(context, steps.processorNanos())));
+            : context.applied.between(
+                steps.validAt(),
+                candidate.index(),
+                new BudgetedRanges(context, steps.processorNanos()));
+    BitSet affected = steps.dependencies().readersOf(changes);
     for (ExecutedStep step : steps.list()) {
-      if (!mayDiffer(step, changes)) {
+      if (!affected.get(step.position) && !hasOtherSchema(step)) {
         continue;
       }
-      if (!step.isPlainQuery || !step.needs.isEmpty()) {
+      if (!step.isPlainQuery || step.needsOwnWrites) {
         return false;
       }
       if (!givesSameResult(step, candidate)) {
@@ -285,6 +281,7 @@ final class SnapshotWorkspace implements Workspace {
       }
       if (step.ranges != null && (step.ranges.needsLookups() || step.ranges.isCall())) {
         step.reads = step.ranges.reads(candidate.connection());
+        steps.dependencies().note(step);
       }
     }
     steps.setValidAt(candidate.index());
@@ -292,14 +289,11 @@ final class SnapshotWorkspace implements Workspace {
     return true;
   }
 
-  /** Whether the candidate may show a step other rows, or give it another translation. */
-  private boolean mayDiffer(ExecutedStep step, List<KeyRange> changes) {
-    boolean hasOtherSchema =
-        step.source != null
-            && !step.isEmptySavepoint
-            && step.source.isOutdated(candidate.schemaVersion());
-    return hasOtherSchema
-        || (!changes.isEmpty() && RangeIndex.anyMayOverlap(steps.dependenciesOf(step), changes));
+  /** Whether the candidate may give a step another translation. */
+  private boolean hasOtherSchema(ExecutedStep step) {
+    return step.source != null
+        && !step.isEmptySavepoint
+        && step.source.isOutdated(candidate.schemaVersion());
   }
 
   private boolean givesSameResult(ExecutedStep step, SnapshotReader reader) throws SQLException {

@@ -53,7 +53,7 @@ public final class StepRouter {
   private final WriterWorkspace fullReplay;
   private final RetryPriority priority;
   private final Committer committer;
-  private final EmptySavepoints savepoints;
+  private final Savepoints savepoints;
 
   /**
    * Supplies the destination for result rows that do not fit in one response; null unless results
@@ -89,7 +89,7 @@ public final class StepRouter {
     this.fullReplay = new FullReplayWorkspace(context, steps, locks, session, numbers);
     this.priority = new RetryPriority(context.policy, state, locks, snapshot, longWork);
     this.committer = committer;
-    this.savepoints = new EmptySavepoints(steps);
+    this.savepoints = new Savepoints(steps, session);
   }
 
   SequenceReservations numbers() {
@@ -138,6 +138,7 @@ public final class StepRouter {
     routineLocks = Map.of();
     steps.schema.forgetPlanned();
     cost = StepCost.NONE;
+    session.endRequest();
   }
 
   /**
@@ -205,14 +206,15 @@ public final class StepRouter {
         step -> {
           StepRanges withoutKeys = rangesOf(insert.withoutKeys());
           WriterStep work = (workspace, same) -> workspace.runKeyed(same, insert, withoutKeys);
-          boolean isSimple = BulkInserts.isSimple(step);
-          session.setRunsSimpleInsert(isSimple);
+          Postponement postponement = session.postponement;
+          boolean isBlind = Postponement.isBlind(step);
+          postponement.setBlindInsert(isBlind);
           try {
             StepOutcome outcome = withRoutineLocks(step, work);
-            boolean wasDiscarded = isSimple && !session.runsSimpleInsert();
+            boolean wasDiscarded = isBlind && !postponement.isBlindInsert();
             return wasDiscarded ? withRoutineLocks(step, work) : outcome;
           } finally {
-            session.setRunsSimpleInsert(false);
+            postponement.setBlindInsert(false);
           }
         });
   }
@@ -340,18 +342,15 @@ public final class StepRouter {
    * Makes the transaction long if partial replays no longer do, and returns whether they still do.
    */
   private boolean staysShort() {
-    session.becomeLongIfCostly();
     if (priority.claim()) {
       session.becomeLong(LongReason.RETRY_PRIORITY);
     } else if (numbers.takesAnyAsRow()) {
       session.becomeLong(LongReason.SEQUENCE_ROW);
-    } else if (steps.hasEmptySavepoints()) {
-      session.becomeLong(LongReason.HIDDEN_EFFECTS);
     } else if (!session.enforcesForeignKeys()) {
       session.becomeLong(LongReason.FOREIGN_KEYS_OFF);
     } else if (!session.isLong() && context.policy.needsFullReplay(locks.profile())) {
       session.becomeLong(LongReason.MISSED_DEPENDENCY);
-    } else if (steps.wrote() && steps.schema.isOutdated() && !session.defersValidation()) {
+    } else if (steps.wrote() && session.hasOutdatedRanges()) {
       session.becomeLong(LongReason.SCHEMA_CHANGED);
     }
     return !session.isLong();
@@ -377,8 +376,7 @@ public final class StepRouter {
             } else if (current == null) {
               throw session.conflictOfRequest(step.ranges().reads());
             }
-            // Choose only now: an interruption or the validation may have made the transaction
-            // long.
+            // Choose only now: the validation may have made the transaction long.
             return work.runIn(session.isLong() ? fullReplay : partialReplay, current);
           });
     } catch (TransactionLostException e) {
@@ -431,7 +429,7 @@ public final class StepRouter {
             session.restart();
           } else {
             session.validate();
-            session.replay(steps.neededBy(List.of(KeyRange.EVERYTHING), steps.count(), Set.of()));
+            session.replay(steps.neededBy(List.of(KeyRange.EVERYTHING), Set.of()));
           }
           return work.run();
         });

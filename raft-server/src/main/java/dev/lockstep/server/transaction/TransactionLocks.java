@@ -308,6 +308,15 @@ final class TransactionLocks {
     awaitsWriter = false;
   }
 
+  void unlockWriter() {
+    manager.release(owner, mode -> mode == LockMode.WRITER);
+  }
+
+  /** See {@link LockEscalation#setLocksTables}. */
+  void setLocksTables(boolean locksTables) {
+    escalation.setLocksTables(locksTables);
+  }
+
   /**
    * Takes commit locks on the changed ranges, which must wait for other transactions' read locks on
    * those ranges.

@@ -14,7 +14,6 @@ import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
-import dev.lockstep.sql.facts.rows.RangeIndex;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -23,7 +22,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Manages a transaction's use of the write connection. The apply thread and other transactions
@@ -32,7 +30,8 @@ import java.util.Set;
  * work depends.
  *
  * <p>A <i>long</i> transaction replays all its steps, and keeps the connection as long as {@link
- * LongWork} allows. Confined to the thread that runs the transaction.
+ * LongWork} allows. Any other has that priority only for slow work, and afterwards for as long as
+ * it would take to do that work again. Confined to the thread that runs the transaction.
  */
 final class WriterSession {
   /**
@@ -75,18 +74,21 @@ final class WriterSession {
   private ScriptContext script;
   private boolean isLong;
 
-  /** Whether the step in progress is a {@linkplain BulkInserts#isSimple simple insert}. */
-  private boolean runsSimpleInsert;
+  /** Whether others have interrupted slow work, which therefore keeps them waiting for now. */
+  private boolean hasPriority;
 
-  /** The steps of the largest replay so far. */
-  private int replayStepsMax;
+  private long priorityUntilNanos;
 
-  /** The SQLite operations of the largest replay so far. */
-  private long replayOperationsMax;
+  /** The cost of the replays since somebody else last used the write connection. */
+  private long replayCost;
 
-  /** The rows of the largest write so far. */
-  private long changedRowsMax;
+  /**
+   * Whether each replay takes in all writes, until somebody else uses the write connection. A step
+   * that needs a write which was left out must begin anew, and that can cost more than it saves.
+   */
+  private boolean keepsAllWrites;
 
+  final Postponement postponement;
   final RunProgress progress = new RunProgress(System::nanoTime);
 
   WriterSession(
@@ -103,6 +105,8 @@ final class WriterSession {
     this.steps = steps;
     this.locks = locks;
     this.longWork = longWork;
+    this.priorityUntilNanos = state.beganNanos();
+    this.postponement = new Postponement(start.isolation());
   }
 
   boolean isLong() {
@@ -113,58 +117,45 @@ final class WriterSession {
   void becomeLong(LongReason reason) {
     if (!isLong) {
       isLong = true;
-      longWork.setQuick(false);
       longWork.noteLong();
-      longWork.budget().allowReplayOfInserts(steps.simpleInserts());
+      longWork.budget().allowReplayOf(steps.count());
       context.counters.countLong(reason);
     }
   }
 
   /** Whether rerunning all of the transaction's statements would cost little. */
   boolean isCheap() {
-    return TransactionPolicy.isCheap(steps.count(), steps.operations()) && !longWork.holdsLog();
+    return TransactionPolicy.isCheap(steps.cost()) && !longWork.holdsLog();
   }
 
-  /** Marks the transaction as long if it has become too large or slow for repeated replays. */
-  void becomeLongIfCostly() {
-    if (!isLong
-        && context.policy.isCostly(
-            Math.max(steps.costlySteps(), replayStepsMax),
-            steps.costlyNanos(),
-            replayOperationsMax,
-            changedRowsMax)) {
-      becomeLong(LongReason.COSTLY);
+  /** Whether DDL has outdated the key ranges on which the step in progress must rely. */
+  boolean hasOutdatedRanges() {
+    return steps.schema.isOutdated() && !postponement.isBlindInsert();
+  }
+
+  /** Lets waiting writes through, unless slow work is recent. Never blocks. */
+  void endRequest() {
+    if (isLong || state.isOver()) {
+      return;
+    }
+    if (!hasPriority) {
+      longWork.budget().renew();
+    } else if (context.nanoTime.getAsLong() - priorityUntilNanos >= 0) {
+      hasPriority = false;
+      longWork.endPriority();
+      locks.unlockWriter();
     }
   }
 
-  void setRunsSimpleInsert(boolean runs) {
-    runsSimpleInsert = runs;
-  }
-
-  /**
-   * Whether the step in progress is a simple insert that leaves the validation to a later step or
-   * the commit, because it could make the transaction long. New statistics count as DDL.
-   */
-  boolean defersValidation() {
-    return runsSimpleInsert && !isLong && (steps.hasBulkInserts() || steps.schema.isOutdated());
-  }
-
-  /**
-   * Whether a result must be discarded, because it is an error that may stem from a state which the
-   * earlier steps have not seen. The step then ceases to be a simple insert.
-   */
-  boolean discardsUnvalidated(CommandResult result) {
-    boolean discards = result instanceof CommandResult.Failed && defersValidation();
-    runsSimpleInsert &= !discards;
-    return discards;
-  }
-
-  boolean runsSimpleInsert() {
-    return runsSimpleInsert;
-  }
-
-  void noteChangedRows(long rows) {
-    changedRowsMax = Math.max(changedRowsMax, rows);
+  /** Discards the open SQLite transaction if it holds changes from after a savepoint. */
+  void undoAfter(int savepoint) {
+    if (keepsAllWrites) {
+      // The ROLLBACK TO itself will run before the next step does.
+      return;
+    }
+    for (int i = ran.nextSetBit(savepoint); i >= 0; i = ran.nextSetBit(i + 1)) {
+      invalid |= !steps.list().get(i).changes.isEmpty();
+    }
   }
 
   boolean enforcesForeignKeys() {
@@ -229,9 +220,10 @@ final class WriterSession {
    */
   <T> T run(List<StatementCommand> statements, Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
-    locks.lockWriter(isLong);
+    locks.setLocksTables(isLong || !postponement.isAllowed());
+    locks.lockWriter(isLong || hasPriority);
     longWork.begin(statements);
-    longWork.setQuick(runsSimpleInsert && !isLong);
+    long began = System.nanoTime();
     try {
       boolean triedHold = false;
       while (true) {
@@ -247,13 +239,16 @@ final class WriterSession {
             throw e;
           }
           longWork.interrupted();
-          becomeLong(LongReason.INTERRUPTED);
+          hasPriority = true;
           locks.lockWriter(true);
           triedHold = false;
         }
       }
     } finally {
       longWork.end(progress.workNanos());
+      if (System.nanoTime() - began > BlockingBudget.SHORT_NANOS) {
+        priorityUntilNanos = context.nanoTime.getAsLong() + progress.workNanos();
+      }
     }
   }
 
@@ -273,7 +268,7 @@ final class WriterSession {
   private <T> T runLocked(Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
     try {
-      if (steps.count() > 0 && !isLong && !defersValidation()) {
+      if (steps.count() > 0 && !isLong && !postponement.continues()) {
         // Called only to fill a cache. Validating the transaction will need to know which rows
         // recent writes changed. Finding that out can block, so do it before locking the write
         // connection.
@@ -365,21 +360,23 @@ final class WriterSession {
     progress.restart();
     script = context.newScript(start);
     steps.schema.guard(script);
+    steps.dependencies().setStandardMode(access.schema().isStandard());
   }
 
   /**
    * Checks that each earlier request of the transaction still gives the same result on the latest
-   * committed state, unless that is {@linkplain #defersValidation deferred}.
+   * committed state, unless that is {@linkplain Postponement postponed}.
    *
    * @throws TransactionLostException with 40001 if a result differs
    */
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
-    boolean defers = defersValidation();
-    if (steps.schema.isOutdated() && !defers) {
-      // After a schema change, the key ranges that tell which statements depend on each other may
-      // be wrong. Classify the transaction as long, so that all its statements are replayed.
+    if (hasOutdatedRanges()) {
       becomeLong(LongReason.SCHEMA_CHANGED);
+    }
+    if (!access.isOpenFor(this)) {
+      replayCost = 0;
+      keepsAllWrites = false;
     }
     if (!isOpen()) {
       restart();
@@ -387,65 +384,49 @@ final class WriterSession {
     if (steps.schema.hasModeChanged()) {
       throw conflictOfRequest(List.of());
     }
-    if (defers) {
+    if (isLong) {
+      postponement.forbid();
+      BitSet all = new BitSet(steps.count());
+      all.set(0, steps.count());
+      runMissing(all, false);
+    } else if (!renewOrPostpone(latest)) {
       return;
     }
-    if (!isLong && steps.count() > 0 && steps.validAt() < latest) {
-      renew(
-          steps.conflictsAmong(
-              context.applied.between(steps.validAt(), latest, context::knownRangesOf)));
-    }
-    if (isLong && !holdsAllSteps()) {
-      long began = System.nanoTime();
-      if (replay(allSteps()) && !isCheap()) {
-        longWork.replayed(System.nanoTime() - began);
-      }
-    }
+    postponement.end();
     steps.setValidAt(latest);
     steps.schema.noteValidated();
+  }
+
+  /** Reruns the steps that others' commits affect. Returns false if that is postponed. */
+  private boolean renewOrPostpone(long latest)
+      throws SQLException, Interrupted, TransactionLostException {
+    if (postponement.continues() || steps.schema.isOutdated()) {
+      postponement.begin();
+      return false;
+    }
+    if (steps.count() == 0 || steps.validAt() >= latest) {
+      return true;
+    }
+    List<KeyRange> changes =
+        context.applied.between(steps.validAt(), latest, context::knownRangesOf);
+    BitSet stale = steps.dependencies().toRenew(changes);
+    if (stale.isEmpty()) {
+      return true;
+    }
+    if (postponement.isAllowed() && context.policy.isCostly(steps.costOf(stale))) {
+      postponement.begin();
+      return false;
+    }
+    if (!ran.isEmpty()) {
+      restart();
+    }
+    runMissing(stale, true);
+    return true;
   }
 
   /** Like {@link SchemaDependencies#translated}, for the write connection. */
   NewStep translated(NewStep step) throws SQLException {
     return steps.schema.translated(step, writer().connection(), access.schema().version());
-  }
-
-  private BitSet allSteps() {
-    BitSet all = new BitSet(steps.count());
-    all.set(0, steps.count());
-    return all;
-  }
-
-  /**
-   * Revalidates the transaction after other commits changed the given ranges. All of the
-   * transaction's writes are rerun. A query is rerun if it read a changed range or depends on one
-   * of those writes. Key ranges and dependencies are recomputed, because a write may now affect
-   * different rows.
-   */
-  private void renew(List<KeyRange> changes)
-      throws SQLException, Interrupted, TransactionLostException {
-    if (changes.isEmpty()) {
-      return;
-    }
-    if (!ran.isEmpty()) {
-      restart();
-    }
-    if (steps.hasBulkInserts()) {
-      // There are too many to run them again after each such change.
-      becomeLong(LongReason.COSTLY);
-      return;
-    }
-    context.counters.count(Event.REPLAY);
-    for (int i = 0; i < steps.count(); i++) {
-      ExecutedStep step = steps.list().get(i);
-      boolean hit = RangeIndex.anyMayOverlap(step.reads, changes);
-      if (step.isPlainQuery && !hit && steps.neededBy(step.reads, i, Set.of()).isEmpty()) {
-        continue;
-      }
-      renew(i, step);
-      steps.noteRanges(i);
-      step.addNeeds(steps.neededBy(step.reads, i, Set.of()));
-    }
   }
 
   /** Reruns a step, and finds its key ranges anew. */
@@ -480,31 +461,60 @@ final class WriterSession {
   }
 
   /**
-   * Reruns the transaction's requests at the given positions, unless their effects are already in
-   * the open SQLite transaction. Call after {@link #validate}, which opens that SQLite transaction.
-   *
-   * @return whether any request had to run
+   * Reruns some writes and all that they need, unless their effects are already in the open SQLite
+   * transaction. Call after {@link #validate}, which opens that SQLite transaction.
    */
-  boolean replay(BitSet needed) throws SQLException, Interrupted, TransactionLostException {
+  void replay(BitSet writes) throws SQLException, Interrupted, TransactionLostException {
+    StepDependencies dependencies = steps.dependencies();
+    keepsAllWrites |= replayCost > 2 * steps.cost() && context.policy.isCostly(replayCost);
+    if (keepsAllWrites) {
+      runMissing(dependencies.effectiveSteps(), false);
+    } else if (!writes.isEmpty()) {
+      BitSet needed = dependencies.withTheirNeeds(writes, ran);
+      boolean isInOrder = ran.isEmpty() || followsOnRan(needed);
+      runMissing(isInOrder ? needed : dependencies.withTheirNeeds(writes, new BitSet(0)), false);
+    }
+  }
+
+  /** Whether those of the steps that are not in place can run after the ones that are. */
+  private boolean followsOnRan(BitSet some) {
+    BitSet gaps = some.get(0, ran.length());
+    gaps.andNot(ran);
+    return gaps.isEmpty();
+  }
+
+  /**
+   * Runs those of the steps that are not in place, in their order.
+   *
+   * @param renews whether to find their key ranges anew, because they may now touch other rows
+   */
+  private void runMissing(BitSet needed, boolean renews)
+      throws SQLException, Interrupted, TransactionLostException {
+    if (!followsOnRan(needed)) {
+      restart();
+    }
     BitSet missing = (BitSet) needed.clone();
     missing.andNot(ran);
     if (missing.isEmpty()) {
-      return false;
-    }
-    if (missing.nextSetBit(0) < ran.length()) {
-      restart();
-      missing = needed;
+      return;
     }
     context.counters.count(Event.REPLAY);
-    long operations = 0;
+    StepDependencies dependencies = steps.dependencies();
+    long began = System.nanoTime();
     for (int i = missing.nextSetBit(0); i >= 0; i = missing.nextSetBit(i + 1)) {
       ExecutedStep step = steps.list().get(i);
-      runAgain(i, step);
-      operations += step.operations;
+      if (renews) {
+        renew(i, step);
+        dependencies.renew(step);
+      } else {
+        runAgain(i, step);
+      }
     }
-    replayStepsMax = Math.max(replayStepsMax, missing.cardinality());
-    replayOperationsMax = Math.max(replayOperationsMax, operations);
-    return true;
+    long cost = steps.costOf(missing);
+    replayCost += cost;
+    if (context.policy.isCostly(cost)) {
+      longWork.replayed(System.nanoTime() - began);
+    }
   }
 
   private CommandResult runAgain(int number, ExecutedStep step)

@@ -67,8 +67,8 @@ abstract class WriterWorkspace implements Workspace {
           LockWaitException;
 
   /**
-   * Makes the earlier writes visible that a step needs, and returns the positions to record as its
-   * dependencies.
+   * Makes the earlier writes visible that a step needs, and returns the positions of those that it
+   * needs directly.
    */
   abstract BitSet prepare(StepRanges ranges, List<KeyRange> reads)
       throws SQLException, Interrupted, TransactionLostException;
@@ -182,7 +182,6 @@ abstract class WriterWorkspace implements Workspace {
     ExecutedStep taken = run.taken;
     ChangeCapture.Effects effects = capture.effectsOf(run.result());
     taken.renew(effects);
-    session.noteChangedRows(effects.rowCount());
     if (taken.changes.isEmpty()) {
       locks.lockReads(SqlShape.of(step.sql()), taken.reads);
       locks.lockWrite(ranges, ranges.writes() ? taken.reads : List.of(), List.of(), observed);
@@ -293,7 +292,7 @@ abstract class WriterWorkspace implements Workspace {
       boolean refused = script.takeRefusal();
       boolean isVoid = numbers.lacked(runner) || refused;
       if (isVoid || !step.large().turnsOutLarge(statements, result)) {
-        if (isVoid || !step.counts(result, steps.limits) || session.discardsUnvalidated(result)) {
+        if (isVoid || !step.counts(result, steps.limits) || session.postponement.discards(result)) {
           return new Run(result, null, 0, 0);
         }
         Step digested = new Step(statements, runner.digestOf(result));
@@ -311,7 +310,7 @@ abstract class WriterWorkspace implements Workspace {
   }
 
   StepOutcome add(Run run, BitSet needs, NewStep step, boolean inPlace) {
-    run.taken.addNeeds(needs);
+    steps.dependencies().noteNeeds(run.taken, needs);
     steps.add(run.taken, step.bytes(), run.statementsRun, run.cpuNanos);
     if (inPlace) {
       session.ranLastStep();

@@ -63,7 +63,7 @@ final class ChangedRowsTest extends TransactionFixture {
 
   @Test
   void repeatedChangesOfARowCountOnce() throws Exception {
-    TestTransaction writer = begin(alice, "SAVEPOINT a");
+    TestTransaction writer = beginLong(alice);
     for (int i = 0; i < 101; i++) {
       batch(writer, "UPDATE job SET v = v + 1 WHERE id = ?", everyOtherJob().limit(100));
     }

@@ -43,10 +43,10 @@ final class CommitTest extends TransactionFixture {
     assertThat(((Failed) result).sqlState()).isEqualTo("40001");
   }
 
-  /** A savepoint makes it long, so that the leader commits it in place if it can. */
+  /** The leader commits a long transaction in place if it can. */
   private TestTransaction longTransaction(SessionId session, String sql)
       throws TransactionLostException {
-    return begin(session, "SAVEPOINT a", sql);
+    return beginLong(session, sql);
   }
 
   private void proposeAutocommit(String sql) {
@@ -236,7 +236,7 @@ final class CommitTest extends TransactionFixture {
 
   @Test
   void savepointsOfOneTransactionAreUnknownToTheNext() throws Exception {
-    TestTransaction first = cluster.begin(alice);
+    TestTransaction first = beginLong(alice);
     first.step("UPDATE account SET balance = 1 WHERE id = 1");
     first.step("SAVEPOINT a");
     first.step("UPDATE account SET balance = 2 WHERE id = 1");

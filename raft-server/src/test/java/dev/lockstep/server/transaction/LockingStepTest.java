@@ -74,7 +74,7 @@ final class LockingStepTest extends TransactionFixture {
     given(
         "CREATE TABLE task(id INTEGER PRIMARY KEY, job INT)",
         "INSERT INTO task VALUES (7, 1), (8, 2)");
-    TestTransaction writer = begin(alice, "SAVEPOINT a", write);
+    TestTransaction writer = beginLong(alice, write);
     cluster.pass(10_000);
 
     assertThat(isTaken(1)).isTrue();

@@ -69,7 +69,7 @@ final class NoTraceOfAStepTest {
     cluster.execute(alice, cluster.analyze("CREATE SEQUENCE s").sql());
     cluster.execute(alice, "INSERT INTO s SELECT 1, 1 WHERE NOT EXISTS (SELECT 1 FROM s)");
     TestTransaction transaction = cluster.begin(alice);
-    transaction.step("SAVEPOINT a");
+    transaction.step(TransactionFixture.MAKES_LONG);
     transaction.step("INSERT INTO child VALUES (1)");
     assertThat(transaction.ask("SELECT nextval('s')")).isInstanceOf(CommandResult.Executed.class);
 
@@ -85,7 +85,7 @@ final class NoTraceOfAStepTest {
     unchecked.step("INSERT INTO orphan VALUES (1)");
     unchecked.rollback();
     TestTransaction transaction = cluster.begin(alice);
-    transaction.step("SAVEPOINT a");
+    transaction.step(TransactionFixture.MAKES_LONG);
     assertThat(transaction.step("INSERT INTO orphan VALUES (1)")).isInstanceOf(Failed.class);
     transaction.step("INSERT INTO parent VALUES (random()) RETURNING id");
 

@@ -86,16 +86,13 @@ final class OnlyReadingTest extends TransactionFixture {
   }
 
   @Test
-  void queryAfterASavepointQueuesForTheWriterBeforeItLocksRows() throws Exception {
+  void savepointKeepsNobodyFromTheWriter() throws Exception {
     given("CREATE TABLE note(a)");
     TestTransaction first = begin(alice, "SAVEPOINT a", "INSERT INTO note VALUES (1)");
-    TestTransaction second = begin(bob, "SAVEPOINT a").send(READ);
-    assertThat(second.waits()).isTrue();
+    commit(begin(bob, "SAVEPOINT a", READ, INCREMENT));
 
-    first.step(INCREMENT);
+    assertThat(rowsOf(first.step(READ))).containsExactly("1");
     commit(first);
-
-    assertThat(rowsOf(second.answer())).containsExactly("1");
   }
 
   @Test

@@ -90,7 +90,16 @@ final class PartialReplayTest extends TransactionFixture {
         List.of(
             "UPDATE item SET v = 1 WHERE id = 1",
             "DELETE FROM item WHERE id = 9",
-            "SELECT changes()"));
+            "SELECT changes()"),
+        List.of(
+            "UPDATE item SET v = 1 WHERE id = 1",
+            "SAVEPOINT b",
+            "UPDATE item SET v = v + 2",
+            "ROLLBACK TO b",
+            "SELECT changes()",
+            "SELECT v FROM item WHERE id = 1",
+            "ROLLBACK TO a",
+            "SELECT v FROM item WHERE id = 1"));
   }
 
   @ParameterizedTest
@@ -104,7 +113,7 @@ final class PartialReplayTest extends TransactionFixture {
   void randomScriptsShowWhatAFullReplayShows() throws Exception {
     Random random = new Random(1);
     for (int round = 0; round < 300; round++) {
-      assertLikeFullReplay(Stream.generate(() -> anyStatement(random)).limit(8).toList());
+      assertLikeFullReplay(Stream.generate(() -> anyStatement(random)).limit(9).toList());
       given("DELETE FROM item WHERE id > 8", "DELETE FROM audit WHERE rowid > 1");
     }
     cluster.assertEqual();
@@ -141,6 +150,10 @@ final class PartialReplayTest extends TransactionFixture {
   private static String anyStatement(Random random) {
     List<String> forms =
         List.of(
+            "SAVEPOINT a",
+            "SAVEPOINT a",
+            "ROLLBACK TO a",
+            "ROLLBACK TO a",
             "INSERT INTO item(name, v) VALUES ('@', 0)",
             "INSERT INTO item(name, v) VALUES ('@', 0) RETURNING id, r",
             "INSERT INTO item(id, name, v) VALUES (#, '@', 0)",
@@ -169,7 +182,8 @@ final class PartialReplayTest extends TransactionFixture {
 
   /** Both begin with one statement that shows nothing, so that they draw the same numbers. */
   private void assertLikeFullReplay(List<String> script) throws Exception {
-    TestTransaction full = begin(alice, "SAVEPOINT a");
+    TestTransaction full = beginLong(alice);
+    full.step("SAVEPOINT a");
     for (String sql : script) {
       full.step(sql);
     }
@@ -177,13 +191,16 @@ final class PartialReplayTest extends TransactionFixture {
 
     TestTransaction partial = cluster.begin(full.start);
     partial.step("SELECT 1");
+    partial.step("SAVEPOINT a");
     for (int i = 1; i <= script.size(); i++) {
-      // Another transaction undoes what this one has left on the writer.
-      beginOptimistic(bob, "DELETE FROM total WHERE k = 'none'").rollback();
+      if (Math.floorMod(script.hashCode() + i, 4) > 0) {
+        // Another transaction undoes what this one has left on the writer.
+        beginOptimistic(bob, "DELETE FROM total WHERE k = 'none'").rollback();
+      }
       partial.step(script.get(i - 1));
-      assertThat(partial.script.get(i).seen())
+      assertThat(partial.script.get(i + 1).seen())
           .as("step %d of %s", i, script)
-          .isEqualTo(full.script.get(i).seen());
+          .isEqualTo(full.script.get(i + 1).seen());
     }
     if (partial.commit()) {
       cluster.deliverAll();

@@ -38,11 +38,7 @@ final class RefusedLockingStepTest extends TransactionFixture {
   void replicasAgreeAfterAQueryIsTakenBack() throws Exception {
     given("CREATE TABLE job(id INTEGER PRIMARY KEY, token)", "INSERT INTO job VALUES (1, 0)");
     TestTransaction transaction =
-        begin(
-            alice,
-            "SAVEPOINT a",
-            "INSERT INTO job VALUES (2, random())",
-            "SELECT id FROM job FOR UPDATE");
+        beginLong(alice, "INSERT INTO job VALUES (2, random())", "SELECT id FROM job FOR UPDATE");
 
     transaction.provisional.statements().forgetLastQuery();
     transaction.step("UPDATE job SET token = random() WHERE id = 1");

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A leader, a follower and six clients. The clock stands still unless a test lets time pass. */
 abstract class TransactionFixture {
+  static final String MAKES_LONG = "RELEASE unknown";
+
   @TempDir Path directory;
   LeaderAndFollower cluster;
   final List<SessionId> sessions = new ArrayList<>();
@@ -61,6 +63,15 @@ abstract class TransactionFixture {
   /** A transaction whose first steps succeed without waiting. */
   final TestTransaction begin(SessionId session, String... steps) throws TransactionLostException {
     return take(cluster.begin(session), steps);
+  }
+
+  /** Like {@link #begin}, for a transaction that a failed savepoint statement has made long. */
+  final TestTransaction beginLong(SessionId session, String... steps)
+      throws TransactionLostException {
+    TestTransaction transaction = cluster.begin(session);
+    transaction.step(MAKES_LONG);
+    assertThat(transaction.provisional.isLong()).isTrue();
+    return take(transaction, steps);
   }
 
   final TestTransaction beginOptimistic(SessionId session, String... steps)

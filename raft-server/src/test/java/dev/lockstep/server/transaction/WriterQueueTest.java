@@ -10,9 +10,9 @@ final class WriterQueueTest extends TransactionFixture {
   @Test
   void shortTransactionIsNotPassedByALongOneThatCameLater() throws Exception {
     given("CREATE TABLE note(id INTEGER PRIMARY KEY)");
-    TestTransaction first = begin(alice, "SAVEPOINT a", "INSERT INTO note VALUES (8)");
+    TestTransaction first = beginLong(alice, "INSERT INTO note VALUES (8)");
     TestTransaction brief = cluster.begin(bob).send("INSERT INTO note VALUES (1)");
-    TestTransaction later = begin(carol, "SAVEPOINT b").send("INSERT INTO note VALUES (9)");
+    TestTransaction later = cluster.begin(carol).send(MAKES_LONG);
     assertThat(brief.waits()).isTrue();
     assertThat(later.waits()).isTrue();
 

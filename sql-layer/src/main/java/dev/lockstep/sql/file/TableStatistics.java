@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
  *     under the empty name. The map is empty if the table has no rows
  */
 public record TableStatistics(String table, SortedMap<String, List<Long>> byIndex) {
+  private static final Pattern STORES_STATISTICS =
+      Pattern.compile("(?i)(ANALYZE|(DELETE FROM|INSERT INTO) main\\.sqlite_stat[14])\\b");
+
   /** Two statistics differ significantly if the larger exceeds {@code FACTOR * smaller + SLACK}. */
   private static final int FACTOR = 2;
 
@@ -160,6 +164,11 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
                         literal(table),
                         literal(index.isEmpty() ? table : index))));
     return Collections.unmodifiableList(definitions);
+  }
+
+  /** Whether a statement is an ANALYZE or one of the {@link #definitions}, and changes no rows. */
+  public static boolean onlyStoresStatistics(String sql) {
+    return STORES_STATISTICS.matcher(sql).lookingAt();
   }
 
   private static String literal(String text) {

@@ -26,11 +26,14 @@ public final class RangeIndex<T> {
   /** Fewer candidates than this are scanned instead of sorted. */
   private static final int SORTED_ITEMS_MIN = 128;
 
+  /** A sorted list may lack so many times the square root of its size. */
+  private static final int UNSORTED_FACTOR = 8;
+
   /** Hashing waits for this many scans since the last removal, which cost about as much. */
   private static final int SCANS_MAX = 32;
 
   /** The comparisons after which {@link #mayOverlap} gives up. */
-  static final int COMPARISONS_MAX = 2_000_000;
+  public static final int COMPARISONS_MAX = 2_000_000;
 
   /**
    * What the ranges of a {@code Group} have in common.
@@ -103,7 +106,7 @@ public final class RangeIndex<T> {
   }
 
   /** Returns how many items all searches so far have compared with their range. */
-  long comparisons() {
+  public long comparisons() {
     return comparisons;
   }
 
@@ -198,7 +201,6 @@ public final class RangeIndex<T> {
     void add(Entry<T> entry) {
       members.add(entry);
       byAxis.forEach((axis, byValue) -> hash(entry, axis, byValue));
-      sorted.clear();
     }
 
     /** Returns the members that agree with the range on the most selective axis. */
@@ -222,10 +224,26 @@ public final class RangeIndex<T> {
         List<Entry<T>> near =
             interval == null || (axis < Long.SIZE && (hashed & (1L << axis)) != 0)
                 ? fewest
-                : sorted.computeIfAbsent(axis, this::sortBy).candidatesFor(interval);
+                : near(axis, interval);
         fewest = near.size() < fewest.size() ? near : fewest;
       }
       return fewest;
+    }
+
+    /** Newer members are scanned until there are enough of them to pay for sorting all again. */
+    private List<Entry<T>> near(int axis, Interval interval) {
+      SortedIntervals<Entry<T>> known = sorted.get(axis);
+      if (known == null
+          || members.size() - known.size() > UNSORTED_FACTOR * Math.sqrt(known.size())) {
+        known = sortBy(axis);
+        sorted.put(axis, known);
+      }
+      if (known.size() == members.size()) {
+        return known.candidatesFor(interval);
+      }
+      List<Entry<T>> near = new ArrayList<>(known.candidatesFor(interval));
+      near.addAll(members.subList(known.size(), members.size()));
+      return near;
     }
 
     private SortedIntervals<Entry<T>> sortBy(int axis) {

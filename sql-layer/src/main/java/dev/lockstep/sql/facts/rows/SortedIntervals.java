@@ -37,6 +37,10 @@ final class SortedIntervals<T> {
     }
   }
 
+  int size() {
+    return items.size();
+  }
+
   /** Returns all items that meet the interval. Others are included if intervals are nested. */
   List<T> candidatesFor(Interval interval) {
     int from = first(i -> SqliteValues.compare(highs[i], interval.low()) >= 0);

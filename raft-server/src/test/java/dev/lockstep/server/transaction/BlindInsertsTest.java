@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A transaction of many single inserts with drawn keys, beside other writers. */
-final class BulkInsertsTest extends TransactionFixture {
+final class BlindInsertsTest extends TransactionFixture {
   private static final int ROWS = 400;
   private static final String PARENT = "INSERT INTO parent (mail) VALUES (?) RETURNING id";
   private static final String CHILD = "INSERT INTO child (parent) VALUES (?) RETURNING id";
@@ -48,8 +48,11 @@ final class BulkInsertsTest extends TransactionFixture {
     given("INSERT INTO visit VALUES (1)");
   }
 
-  private void assertStayedShort() {
+  /** Commits a job that has not become long, and has replayed only so many steps. */
+  private void commitAfterReplaysOf(int steps, TestTransaction job) throws Exception {
     assertThat(cluster.counter("long")).isZero();
+    assertThat(cluster.counter("replayedSteps")).isEqualTo(steps);
+    commit(job);
   }
 
   @Test
@@ -59,10 +62,8 @@ final class BulkInsertsTest extends TransactionFixture {
       visit();
       assertThat(insert(job, PARENT, "later " + i)).isInstanceOf(Executed.class);
     }
-    commit(job);
 
-    assertStayedShort();
-    assertThat(cluster.counter("replayedSteps")).isZero();
+    commitAfterReplaysOf(0, job);
     assertThat(stored("SELECT count(*) FROM parent")).containsExactly(String.valueOf(ROWS + 20));
   }
 
@@ -75,10 +76,8 @@ final class BulkInsertsTest extends TransactionFixture {
     }
     visit();
     insert(job, PARENT, null);
-    commit(job);
 
-    assertStayedShort();
-    assertThat(cluster.counter("replayedSteps")).isZero();
+    commitAfterReplaysOf(0, job);
   }
 
   @Test
@@ -88,10 +87,8 @@ final class BulkInsertsTest extends TransactionFixture {
     assertThat(insert(job, CHILD, 300L)).isInstanceOf(Executed.class);
     visit();
     assertThat(insert(job, PARENT, "mail 200")).isInstanceOf(Failed.class);
-    commit(job);
 
-    assertStayedShort();
-    assertThat(cluster.counter("replayedSteps")).isEqualTo(2);
+    commitAfterReplaysOf(2, job);
   }
 
   @Test
@@ -118,9 +115,8 @@ final class BulkInsertsTest extends TransactionFixture {
       }
       insert(job, PARENT, "later " + i);
     }
-    commit(job);
 
-    assertStayedShort();
+    commitAfterReplaysOf(0, job);
     assertThat(stored("SELECT count(*) FROM parent")).containsExactly(String.valueOf(ROWS + 1_004));
   }
 
@@ -131,30 +127,25 @@ final class BulkInsertsTest extends TransactionFixture {
       given("CREATE TABLE other" + i + " (a)");
       insert(job, PARENT, "later " + i);
     }
-    assertStayedShort();
-    commit(job);
+    commitAfterReplaysOf(0, job);
 
     assertThat(cluster.counter("replayedSteps")).isEqualTo(ROWS + 3);
   }
 
   @Test
-  void certificationRefusesARowWhoseUniqueKeyWasTakenMeanwhile() throws Exception {
-    TestTransaction job = withManyParents();
-    given("INSERT INTO parent VALUES (9000, 'mail 300')");
-    insert(job, PARENT, "last");
+  void commitRefusesARowWhoseUniqueKeyWasTakenMeanwhile() throws Exception {
+    TestTransaction job = withPostponedConflict();
 
-    assertThat(job.commit()).isTrue();
-    cluster.deliverAll();
-
-    assertThat(job.committed())
-        .isInstanceOfSatisfying(
-            Failed.class,
-            failed -> {
-              assertThat(failed.sqlState()).isEqualTo("40001");
-              assertThat(failed.statement()).isEqualTo(299);
-            });
+    assertLost("40001", job::commit);
     assertThat(stored("SELECT id FROM parent")).containsExactly("9000");
-    cluster.assertEqual();
+  }
+
+  /** DDL makes the validation costly, so the last insert does not notice the duplicate. */
+  private TestTransaction withPostponedConflict() throws Exception {
+    TestTransaction job = withManyParents();
+    given("INSERT INTO parent VALUES (9000, 'mail 300')", "CREATE TABLE other (a)");
+    assertThat(insert(job, PARENT, "last")).isInstanceOf(Executed.class);
+    return job;
   }
 
   @Test
@@ -181,8 +172,7 @@ final class BulkInsertsTest extends TransactionFixture {
 
   @Test
   void failedInsertValidatesTheEarlierOnes() throws Exception {
-    TestTransaction job = withManyParents();
-    given("INSERT INTO parent VALUES (9000, 'mail 300')");
+    TestTransaction job = withPostponedConflict();
 
     assertLost("40001", () -> insert(job, PARENT, "mail 300"));
   }
@@ -202,9 +192,7 @@ final class BulkInsertsTest extends TransactionFixture {
 
   @Test
   void anotherKindOfStepValidatesTheInserts() throws Exception {
-    TestTransaction job = withManyParents();
-    given("INSERT INTO parent VALUES (9000, 'mail 300')");
-    insert(job, PARENT, "last");
+    TestTransaction job = withPostponedConflict();
 
     assertLost("40001", () -> job.step("SELECT * FROM parent WHERE id = 9000"));
   }

@@ -13,30 +13,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The savepoints of a transaction that has only read. They have nothing to undo, so their
- * statements are recorded without running, and the transaction stays on its snapshot. They first
- * run when a write replays all steps. Confined to the thread that runs the transaction.
+ * The savepoints of a transaction that is not long. Their statements are recorded without running:
+ * ROLLBACK TO only marks the steps since its savepoint as undone, so that no later step needs them.
+ * The statements run when all steps do, as in the commit. Confined to the thread that runs the
+ * transaction.
  */
-final class EmptySavepoints {
+final class Savepoints {
   private static final CommandResult DONE =
       new CommandResult.Executed(List.of(StatementResult.ofCounts(0)));
   private static final Recorded RESULT = new Recorded(DONE, new StepDigest().of(DONE));
 
   private final ExecutedSteps steps;
+  private final WriterSession session;
 
   /** The names of the open savepoints in lower case, innermost last. */
   private final List<String> names = new ArrayList<>(0);
 
-  EmptySavepoints(ExecutedSteps steps) {
+  /** The positions of the steps that have opened them. */
+  private final List<Integer> positions = new ArrayList<>(0);
+
+  Savepoints(ExecutedSteps steps, WriterSession session) {
     this.steps = steps;
+    this.session = session;
   }
 
-  /** Whether nothing is written yet, and the step is a savepoint statement that cannot fail. */
+  /** Whether the step is a savepoint statement that cannot fail, and need not run now. */
   boolean accepts(List<StatementCommand> step) {
     StatementCommand first = step.get(0);
     if (first.kind() != StatementCommand.Kind.SAVEPOINT
         || step.size() > 1
-        || !steps.onlyPlainReads()) {
+        || (session.isLong() && !steps.onlyPlainReads())) {
       return false;
     }
     List<Object[]> parameterRows = first.call().parameterRows();
@@ -50,17 +56,31 @@ final class EmptySavepoints {
   /** Records a step that is {@linkplain #accepts accepted}. */
   StepOutcome record(NewStep step) {
     StatementShape shape = StatementShape.of(step.statements().get(0).call().sql());
-    String name = nameIn(shape);
-    switch (shape.word(0)) {
-      case "SAVEPOINT" -> names.add(name);
-      case "RELEASE" -> names.subList(names.lastIndexOf(name), names.size()).clear();
-      default -> names.subList(names.lastIndexOf(name) + 1, names.size()).clear();
-    }
     Step digested = new Step(step.statements(), RESULT.seen());
     ExecutedStep taken = new ExecutedStep(digested, steps.nextStatement(), null, List.of());
-    taken.isEmptySavepoint = true;
+    taken.isEmptySavepoint = steps.onlyPlainReads();
     steps.add(taken, step.bytes(), steps.nextStatement() + 1, 0);
+    String name = nameIn(shape);
+    switch (shape.word(0)) {
+      case "SAVEPOINT" -> {
+        names.add(name);
+        positions.add(taken.position);
+      }
+      case "RELEASE" -> closeFrom(names.lastIndexOf(name));
+      default -> rollBackTo(names.lastIndexOf(name));
+    }
     return RESULT;
+  }
+
+  private void rollBackTo(int depth) {
+    closeFrom(depth + 1);
+    steps.dependencies().undoAfter(positions.get(depth));
+    session.undoAfter(positions.get(depth));
+  }
+
+  private void closeFrom(int depth) {
+    names.subList(depth, names.size()).clear();
+    positions.subList(depth, positions.size()).clear();
   }
 
   private static String nameIn(StatementShape shape) {

@@ -1,0 +1,84 @@
+package dev.lockstep.server.transaction;
+
+import com.google.common.collect.Iterables;
+import dev.lockstep.protocol.Isolation;
+import dev.lockstep.server.command.CommandResult;
+import java.util.regex.Pattern;
+
+/**
+ * Says whether a step may run although the earlier steps of its transaction are not validated. A
+ * job would otherwise run them all again whenever others' changes might concern them.
+ *
+ * <p>Such a step can see a newer state than the earlier ones did. READ COMMITTED allows that. At
+ * SERIALIZABLE only a {@linkplain #isBlind blind insert} may, because it shows nothing of the
+ * state. The commit always validates. Confined to the thread that runs the transaction.
+ */
+final class Postponement {
+  /** Finds a subquery of a table. A false match only costs time. */
+  private static final Pattern READS_TABLE = Pattern.compile("(?i)\\bFROM\\b\\s*+[^(]");
+
+  private final boolean isReadCommitted;
+  private boolean isBlindInsert;
+  private boolean isForbidden;
+
+  /** Whether the last step on the writer has left the validation to a later one. */
+  private boolean isPending;
+
+  Postponement(Isolation isolation) {
+    this.isReadCommitted = isolation != Isolation.SERIALIZABLE;
+  }
+
+  /**
+   * Whether an INSERT with a drawn key adds one row, and reads only the single rows that its
+   * constraints check. It then shows its client no stored value.
+   */
+  static boolean isBlind(NewStep step) {
+    StepRanges insert = step.ranges();
+    return insert.canCapture()
+        && !READS_TABLE.matcher(step.sql()).find()
+        && insert.parameterRows().size() == 1
+        && insert.appendedTables().isEmpty()
+        && Iterables.all(insert.reads(), read -> read.isOneRow() || read.isCounter());
+  }
+
+  void setBlindInsert(boolean isBlind) {
+    isBlindInsert = isBlind;
+  }
+
+  boolean isBlindInsert() {
+    return isBlindInsert;
+  }
+
+  /** Makes all further work validate, as the commit and the steps of a long transaction must. */
+  void forbid() {
+    isForbidden = true;
+  }
+
+  /** Whether the step in progress may postpone the validation. */
+  boolean isAllowed() {
+    return !isForbidden && (isReadCommitted || isBlindInsert);
+  }
+
+  /** Whether the step in progress postpones a validation that is known to be costly. */
+  boolean continues() {
+    return isPending && isAllowed();
+  }
+
+  void begin() {
+    isPending = true;
+  }
+
+  void end() {
+    isPending = false;
+  }
+
+  /**
+   * Whether a blind insert must run again after a validation. Its error does show the state, and a
+   * conflict must not be reported as a duplicate. The insert then ceases to count as blind.
+   */
+  boolean discards(CommandResult result) {
+    boolean discards = isPending && isBlindInsert && result instanceof CommandResult.Failed;
+    isBlindInsert &= !discards;
+    return discards;
+  }
+}
