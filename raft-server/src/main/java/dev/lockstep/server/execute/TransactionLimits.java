@@ -7,7 +7,8 @@ import dev.lockstep.server.command.TransactionCommand;
 /**
  * The limits of an open transaction on the leader.
  *
- * @param totalMillisMax the maximum time from the first request to the commit
+ * @param totalMillisMax the maximum time from the first request to the commit, or {@link
+ *     #NO_TIME_LIMIT}
  * @param idleMillisMax the maximum time between two requests
  * @param turnMillisMax the maximum time that a request may wait for a lock
  * @param stepsMax the maximum number of requests
@@ -34,9 +35,11 @@ public record TransactionLimits(
    */
   private static final int FORMAT_1_SCRIPT_BYTES_MAX = 12 << 20;
 
+  public static final long NO_TIME_LIMIT = Long.MAX_VALUE;
+
   public static final TransactionLimits DEFAULT =
       new TransactionLimits(
-          600_000,
+          NO_TIME_LIMIT,
           300_000,
           60_000,
           TransactionCommand.STEPS_MAX,

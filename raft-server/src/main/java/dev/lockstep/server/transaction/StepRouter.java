@@ -138,7 +138,6 @@ public final class StepRouter {
     routineLocks = Map.of();
     steps.schema.forgetPlanned();
     cost = StepCost.NONE;
-    session.endRequest();
   }
 
   /**
@@ -291,15 +290,19 @@ public final class StepRouter {
     if (refusal.isPresent()) {
       return refusal.get();
     }
+    StepOutcome outcome;
     try {
-      return runner.run(
-          new NewStep(rangesOf(statements), bytes, ifFailing, new LargeResult(sinks), cost));
+      outcome =
+          runner.run(
+              new NewStep(rangesOf(statements), bytes, ifFailing, new LargeResult(sinks), cost));
     } catch (Interrupted e) {
       state.check();
-      return CANCELLED;
+      outcome = CANCELLED;
     } catch (SQLException e) {
       throw state.lose(e);
     }
+    session.endStep();
+    return outcome;
   }
 
   /** Runs a step on a snapshot if possible, and otherwise on the write connection. */

@@ -22,6 +22,7 @@ final class TransactionCounters {
     REPLAY("transactions.replays"),
     REPLAYED_STEP("transactions.replayedSteps"),
     BECAME_LONG("transactions.long"),
+    POSTPONEMENT("transactions.postponedValidations"),
     RESERVATION("transactions.reservations"),
     INTERRUPTION("transactions.stepsInterrupted"),
     LOST("transactions.lostBeforeCommit"),

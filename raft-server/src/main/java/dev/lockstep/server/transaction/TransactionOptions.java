@@ -44,7 +44,9 @@ public record TransactionOptions(
           TransactionLimits.DEFAULT, 50, 1_000, BlockingBudget.DEFAULT_MILLIS, 64, 16L << 20);
 
   public TransactionOptions {
-    check("totalMillisMax", limits.totalMillisMax(), 1, MILLIS_MAX);
+    if (limits.totalMillisMax() != TransactionLimits.NO_TIME_LIMIT) {
+      check("totalMillisMax", limits.totalMillisMax(), 1, MILLIS_MAX);
+    }
     check("idleMillisMax", limits.idleMillisMax(), 1, MILLIS_MAX);
     check("turnMillisMax", limits.turnMillisMax(), 1, MILLIS_MAX);
     check("stepsMax", limits.stepsMax(), 1, TransactionLimits.DEFAULT.stepsMax());

@@ -133,8 +133,8 @@ final class WriterSession {
     return steps.schema.isOutdated() && !postponement.isBlindInsert();
   }
 
-  /** Lets waiting writes through, unless slow work is recent. Never blocks. */
-  void endRequest() {
+  /** Call after each step. Lets waiting writes through, unless slow work is recent. */
+  void endStep() {
     if (isLong || state.isOver()) {
       return;
     }
@@ -414,6 +414,7 @@ final class WriterSession {
       return true;
     }
     if (postponement.isAllowed() && context.policy.isCostly(steps.costOf(stale))) {
+      context.counters.count(Event.POSTPONEMENT);
       postponement.begin();
       return false;
     }

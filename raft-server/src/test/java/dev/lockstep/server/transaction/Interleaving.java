@@ -48,8 +48,15 @@ final class Interleaving implements AutoCloseable {
           "CREATE TABLE log(id INTEGER PRIMARY KEY AUTOINCREMENT, note INTEGER)",
           "CREATE TABLE token(id INTEGER PRIMARY KEY, code DEFAULT (random()),"
               + " made TIMESTAMP DEFAULT CURRENT_TIMESTAMP)",
+          "CREATE TABLE tally(id INTEGER PRIMARY KEY, n INTEGER)",
+          "INSERT INTO tally VALUES (1, 0)",
           "INSERT INTO kv VALUES (1, 10), (2, 20), (3, 30)");
   private static final int CLIENTS = 4;
+
+  /** So many steps make a replay costly. */
+  private static final int JOB_STEPS = 130;
+
+  private static final String COUNT = "UPDATE tally SET n = n + 1 WHERE id = 1";
 
   /** Fails when it runs; what is behind it in a step is not executed then. */
   private static final String FAILING = "SELECT json_extract('no json', '$.a')";
@@ -59,10 +66,14 @@ final class Interleaving implements AutoCloseable {
   /** Whether they touch single rows only. */
   private final boolean keyed;
 
+  private final boolean hasJobs;
   private final boolean standard;
   private final ClientDialect dialect;
   private final LeaderAndFollower cluster;
   private final List<Client> clients = new ArrayList<>();
+
+  /** A client without transactions. */
+  private final Client outsider;
 
   /** What was proposed, in the order of the log. */
   private final List<Work> log = new ArrayList<>();
@@ -109,7 +120,9 @@ final class Interleaving implements AutoCloseable {
     keyed = seed % 4 == 0;
     standard = seed % 3 == 0;
     dialect = standard && seed % 9 != 0 ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP;
+    hasJobs = dialect.isPostgresql() || seed % 7 == 0;
     cluster = new LeaderAndFollower(directory);
+    outsider = new Client(cluster.openSession(CLIENTS + 1));
     for (int i = 0; i < CLIENTS; i++) {
       clients.add(new Client(cluster.openSession(i + 1)));
     }
@@ -172,14 +185,16 @@ final class Interleaving implements AutoCloseable {
   private void act() {
     Client client = clients.get(random.nextInt(CLIENTS));
     int action = random.nextInt(100);
-    if (action < 62) {
-      step(client);
+    if (action < 2 && hasJobs) {
+      job(client);
+    } else if (action < 62) {
+      step(client, null);
     } else if (action < 78) {
       commit(client);
     } else if (action < 82) {
       rollback(client);
     } else if (action < 88) {
-      single(client);
+      single(client, random.nextInt(8) == 0 ? COUNT : statement(false));
     } else if (action < 98) {
       cluster.deliver(random.nextInt(cluster.proposed() + 1));
     } else if (action == 98) {
@@ -190,7 +205,19 @@ final class Interleaving implements AutoCloseable {
     }
   }
 
-  private void step(Client client) {
+  /** Adds many steps to a transaction, and then commits a write that affects them all. */
+  private void job(Client client) {
+    int steps = 0;
+    while (steps < JOB_STEPS && step(client, COUNT)) {
+      steps++;
+    }
+    single(outsider, COUNT);
+    cluster.deliverAll();
+    step(client, COUNT);
+  }
+
+  /** Sends the given statement, or any if that is null. Returns whether it was answered. */
+  private boolean step(Client client, String given) {
     if (client.transaction == null) {
       boolean queued = keyed || random.nextInt(3) > 0;
       client.work = new Work();
@@ -210,8 +237,8 @@ final class Interleaving implements AutoCloseable {
     try {
       // At READ COMMITTED, only a write begins a transaction at the leader.
       boolean mustWrite = client.work.readCommitted && client.work.statements.isEmpty();
-      boolean several = !keyed && !mustWrite && random.nextInt(12) == 0;
-      String sql = several ? FAILING : statement(!mustWrite);
+      boolean several = given == null && !keyed && !mustWrite && random.nextInt(12) == 0;
+      String sql = given != null ? given : several ? FAILING : statement(!mustWrite);
       int appliedBefore = log.size() - cluster.proposed();
       TestTransaction transaction = client.transaction;
       if (transaction.script.isEmpty()) {
@@ -221,12 +248,14 @@ final class Interleaving implements AutoCloseable {
           several
               ? transaction.sendSeveral("SELECT 1", FAILING, "SELECT 2")
               : transaction.send(() -> transaction.take(translated(sql))))) {
-        return;
+        return false;
       }
       String seen = text(transaction.answer());
       note(client.work, sql, seen, appliedBefore);
+      return true;
     } catch (TransactionLostException e) {
       over(client);
+      return false;
     }
   }
 
@@ -299,19 +328,19 @@ final class Interleaving implements AutoCloseable {
     }
   }
 
-  private void single(Client client) {
+  private void single(Client client, String sql) {
     if (client.transaction != null) {
       return;
     }
     Work work = new Work();
-    work.statements.add(statement(false));
+    work.statements.add(sql);
     work.end = cluster.propose(command(client, translated(work.statements.get(0))));
     log.add(work);
   }
 
   private String statement(boolean inTransaction) {
     int k = 1 + random.nextInt(keyed ? 10 : 4);
-    int kind = random.nextInt(inTransaction ? 16 : 7);
+    int kind = random.nextInt(inTransaction ? 19 : 7);
     return switch (keyed && kind % 8 != 7 ? kind % 4 : kind) {
       case 0, 1 -> "UPDATE kv SET v = v + " + random.nextInt(5) + " WHERE k = " + k;
       case 2 -> "INSERT INTO kv VALUES (" + k + ", " + random.nextInt(60) + ")";
@@ -322,8 +351,9 @@ final class Interleaving implements AutoCloseable {
       case 7, 15 -> "SELECT v FROM kv WHERE k = " + k;
       case 8 -> "SELECT count(*), sum(v) FROM kv";
       case 9 -> "SELECT max(id), count(*) FROM log";
-      case 10 -> "SAVEPOINT a";
-      case 11 -> "ROLLBACK TO a";
+      case 10, 16 -> "SAVEPOINT a";
+      case 11, 17 -> "ROLLBACK TO a";
+      case 18 -> "SELECT n FROM tally WHERE id = 1";
       case 12 -> "RELEASE a";
       default -> "UPDATE kv SET v = (SELECT v FROM kv WHERE k = 1) WHERE k = " + k;
     };
@@ -381,7 +411,7 @@ final class Interleaving implements AutoCloseable {
       }
       judgeReaders(statement, log.size());
       assertThat(readers).as("readers whose results are of no state").isEmpty();
-      for (String table : List.of("kv", "log")) {
+      for (String table : List.of("kv", "log", "tally")) {
         String all = "SELECT * FROM " + table + " ORDER BY 1";
         assertThat(plain(cluster.leader, all)).isEqualTo(plain(statement, all));
       }

@@ -167,6 +167,20 @@ final class LongJobTest extends TransactionFixture {
     assertThat(replayedSteps()).isEqualTo(5);
   }
 
+  @Test
+  void activeTransactionKeepsItsRowForWeeks() throws Exception {
+    TestTransaction holder = beginAt(Isolation.READ_COMMITTED);
+    holder.step("UPDATE small SET n = 1 WHERE id = 2");
+    for (long minutes = 0; minutes < 30 * 24 * 60; minutes += 4) {
+      holder.provisional.used();
+      cluster.pass(240_000);
+      cluster.expire();
+    }
+
+    holder.step("UPDATE small SET n = 2 WHERE id = 2");
+    commit(holder);
+  }
+
   /** Each rollback discards the large write, which the next step needs again. */
   @Test
   void jobThatIsAloneStopsRepeatingItsLargeWrite() throws Exception {

@@ -29,6 +29,7 @@ final class TransactionPropertyTest {
   private static long lost;
   private static long inPlace;
   private static long certified;
+  private static long postponed;
 
   @Property(tries = 5, shrinking = ShrinkingMode.OFF)
   void committedTransactionsAreSerial(@ForAll long seed) throws IOException, SQLException {
@@ -41,6 +42,7 @@ final class TransactionPropertyTest {
         lost += interleaving.lost;
         inPlace += interleaving.counter("committedInPlace");
         certified += interleaving.counter("certified");
+        postponed += interleaving.counter("postponedValidations");
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("with seed " + (seed + i), e);
       } finally {
@@ -67,6 +69,7 @@ final class TransactionPropertyTest {
     assertThat(inPlace).isPositive();
     assertThat(certified).isPositive();
     assertThat(queriesAtReadCommitted).isPositive();
+    assertThat(postponed).isPositive();
     assertThat(lost).isPositive();
   }
 }

@@ -57,11 +57,11 @@ final class TransactionFlags {
 
   @Option(
       names = "--transaction-total-millis-max",
-      defaultValue = "600000",
+      defaultValue = "0",
       paramLabel = "MS",
       description =
-          "Time of a transaction from its first request to its commit (25P04)."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Time of a transaction from its first request to its commit (25P04). With 0, only the"
+              + " client's transactionTimeout limits it. Default: ${DEFAULT-VALUE}.")
   private long totalMillisMax;
 
   @Option(
@@ -114,7 +114,9 @@ final class TransactionFlags {
   TransactionOptions options() {
     return new TransactionOptions(
         new TransactionLimits(
-            millis("--transaction-total-millis-max", totalMillisMax, 1),
+            totalMillisMax == 0
+                ? TransactionLimits.NO_TIME_LIMIT
+                : millis("--transaction-total-millis-max", totalMillisMax, 0),
             millis("--transaction-idle-millis-max", idleMillisMax, 1),
             millis("--transaction-wait-millis-max", waitMillisMax, 1),
             Range.check("--transaction-steps-max", stepsMax, 0, TransactionCommand.STEPS_MAX) == 0

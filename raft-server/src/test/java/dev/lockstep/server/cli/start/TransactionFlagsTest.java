@@ -43,7 +43,7 @@ final class TransactionFlagsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "--transaction-total-millis-max=0",
+        "--transaction-total-millis-max=-1",
         "--transaction-total-millis-max=86400001",
         "--transaction-idle-millis-max=0",
         "--transaction-wait-millis-max=0",
