@@ -105,12 +105,14 @@ public final class ReplicaStorage {
 
   /**
    * Ends full comparisons and speeds up copies while they keep the WAL above its limit. SQLite's
-   * driver cannot abort a copy. Call periodically.
+   * driver cannot abort a copy. Also gives back the room that the WAL no longer needs. Call
+   * periodically.
    */
   public void enforceWalLimit() {
     boolean overdue = walLimit().isOverdue();
     snapshotPace.lift(overdue);
     writer.contents().releaseKept(taken -> overdue && walLimit().isTooOld(taken));
+    writer.checkpoints().shrinkIfWasteful(walBytes(), room::freeBytes);
   }
 
   public ReaderGaps readerGaps() {

@@ -124,7 +124,7 @@ final class StateWriter {
     this.hasLeftoverWal = !WalCheckpoints.tryFinishLeftover(file);
     use(file);
     this.checkpoints =
-        new WalCheckpoints(options.database(), this::currentFile, health::checkpointFailed);
+        new WalCheckpoints(options.database(), this::currentFile, new Pause(), health::checkpointFailed);
     this.contents = new ContentSnapshots(options.database(), health::condemn);
     this.toldSchemaVersion = applier.schemaVersion();
     this.toldMembers = members;
@@ -455,10 +455,33 @@ final class StateWriter {
     access.lock().lockForApply();
     try {
       access.rollback();
-      WalCheckpoints.tryFinishLeftover(currentFile);
+      checkpoints.release();
     } catch (SQLException e) {
       throw ReplicaFault.of(e);
     } finally {
+      access.lock().unlock();
+    }
+  }
+
+  /** Pauses the writes by holding the write connection's lock. */
+  private final class Pause implements WalCheckpoints.WriterPause {
+    private static final long WAIT_MILLIS = 50;
+
+    @Override
+    public boolean tryBegin() {
+      if (!access.lock().tryLockBriefly(WAIT_MILLIS)) {
+        return false;
+      }
+      // After a fault, the next start needs the whole WAL.
+      if (health.hasStopped()) {
+        end();
+        return false;
+      }
+      return true;
+    }
+
+    @Override
+    public void end() {
       access.lock().unlock();
     }
   }

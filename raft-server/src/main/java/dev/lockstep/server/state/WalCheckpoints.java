@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>The WAL keeps growing during a long read transaction, such as a snapshot copy. That backlog is
  * also checkpointed in the background, and the apply thread is throttled if it gets too far ahead.
  * If short reads keep overlapping, the background thread makes {@link ReaderGaps}.
+ *
+ * <p>SQLite keeps the WAL's file for reuse, including the pages of a write that was rolled back. If
+ * the disk cannot spare that room, the background thread {@linkplain #shrinkIfWasteful empties} it.
  */
 public final class WalCheckpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WalCheckpoints.class);
@@ -69,11 +73,20 @@ public final class WalCheckpoints implements AutoCloseable {
    */
   private static final int BEHIND_PAGES = 65_536;
 
+  /** A smaller file is not worth emptying: 16 MiB. */
+  private static final long FILE_BYTES_MIN = BACKGROUND_PAGES * PAGE_BYTES;
+
+  /** The file may stay as large as the free disk divided by this number. */
+  private static final long FREE_PART = 4;
+
+  private static final long NANOS_BETWEEN_SHRINKS = TimeUnit.SECONDS.toNanos(2);
+
   private static final long WAIT_MILLIS_MAX = 50;
   private static final int READERS_WAIT_MILLIS = 1_000;
 
   private final Consumer<ReplicaFault> onFault;
   private final Supplier<Path> currentFile;
+  private final WriterPause writer;
   private final OnDemandThread thread;
   private final Object monitor = new Object();
   private final ReaderGaps gaps = new ReaderGaps(System::nanoTime);
@@ -97,6 +110,20 @@ public final class WalCheckpoints implements AutoCloseable {
   /** The WAL's size in pages when the last background checkpoint was requested. */
   private long requestedAt;
 
+  /** Whether the background thread shall try to empty the file. Guarded by the monitor. */
+  private boolean shrinks;
+
+  /** The earliest time of the next attempt to empty the file. Guarded by the monitor. */
+  private long nextShrinkNanos = System.nanoTime();
+
+  /** Keeps all other threads from using the writing connection. */
+  public interface WriterPause {
+    /** Returns false if the connection is busy, or if the replica has stopped. */
+    boolean tryBegin();
+
+    void end();
+  }
+
   /**
    * Prepares the checkpoint thread.
    *
@@ -105,7 +132,11 @@ public final class WalCheckpoints implements AutoCloseable {
    *     the written data unreliable
    */
   public WalCheckpoints(
-      String database, Supplier<Path> currentFile, Consumer<ReplicaFault> onFault) {
+      String database,
+      Supplier<Path> currentFile,
+      WriterPause writer,
+      Consumer<ReplicaFault> onFault) {
+    this.writer = writer;
     this.currentFile = currentFile;
     this.onFault = onFault;
     thread = new OnDemandThread("lockstep-checkpoint-" + database, this::run);
@@ -131,6 +162,34 @@ public final class WalCheckpoints implements AutoCloseable {
     } catch (SQLException e) {
       tolerate(e, file);
       return false;
+    }
+  }
+
+  /** Gives back the WAL's disk space now, if readers allow. Nothing may write meanwhile. */
+  public void release() throws SQLException {
+    try {
+      finishLeftover(currentFile.get());
+    } catch (SQLException e) {
+      tolerateOrFail(e, currentFile.get());
+    }
+  }
+
+  /**
+   * Has the WAL's file emptied in the background if it takes too much of the disk. Does not block.
+   * Call periodically, because a write or a long read makes an attempt fail.
+   */
+  public void shrinkIfWasteful(long fileBytes, LongSupplier freeBytes) {
+    if (fileBytes <= FILE_BYTES_MIN
+        || fileBytes <= Math.min(FILE_BYTES_MAX, freeBytes.getAsLong() / FREE_PART)) {
+      return;
+    }
+    synchronized (monitor) {
+      long now = System.nanoTime();
+      if (now - nextShrinkNanos >= 0) {
+        nextShrinkNanos = now + NANOS_BETWEEN_SHRINKS;
+        shrinks = true;
+        thread.wake();
+      }
     }
   }
 
@@ -192,7 +251,7 @@ public final class WalCheckpoints implements AutoCloseable {
       try {
         SqliteCheckpoint.run(connection.writer());
       } catch (SQLException e) {
-        tolerate(e, currentFile.get());
+        tolerateOrFail(e, currentFile.get());
       }
     }
     if (progress.walPages() < requestedAt) {
@@ -229,10 +288,13 @@ public final class WalCheckpoints implements AutoCloseable {
   }
 
   private void run() {
+    boolean shrinksNow;
     synchronized (monitor) {
       if (closed || failed) {
         return;
       }
+      shrinksNow = shrinks;
+      shrinks = false;
     }
     Path file = currentFile.get();
     try (Connection connection = Connections.checkpointer(file)) {
@@ -243,19 +305,35 @@ public final class WalCheckpoints implements AutoCloseable {
       } else if (needsGap()) {
         gaps.attempt(wal);
       } else {
-        wal.checkpoint();
+        Progress progress = wal.checkpoint();
+        if (shrinksNow && progress.walPages() >= 0 && progress.pagesLeft() <= LAST_PAGES) {
+          shrink();
+        }
       }
     } catch (SQLException e) {
       try {
-        tolerate(e, file);
+        tolerateOrFail(e, file);
       } catch (SQLException fault) {
-        synchronized (monitor) {
-          failed = true;
-        }
         onFault.accept(ReplicaFault.of(fault));
       }
     } catch (OutOfMemoryError e) {
       LOG.warn("the WAL of {} was not checkpointed, because memory ran out", file);
+    }
+  }
+
+  private void shrink() throws SQLException {
+    if (!writer.tryBegin()) {
+      return;
+    }
+    try {
+      synchronized (monitor) {
+        if (failed) {
+          return;
+        }
+      }
+      SqliteCheckpoint.truncate(currentFile.get(), (int) WAIT_MILLIS_MAX);
+    } finally {
+      writer.end();
     }
   }
 
@@ -313,6 +391,18 @@ public final class WalCheckpoints implements AutoCloseable {
       throw e;
     }
     LOG.warn("the WAL of {} could not be checkpointed: {}", file, e.getMessage());
+  }
+
+  /** Like {@link #tolerate}. After a rethrown error, the background thread leaves the WAL alone. */
+  private void tolerateOrFail(SQLException e, Path file) throws SQLException {
+    try {
+      tolerate(e, file);
+    } catch (SQLException fault) {
+      synchronized (monitor) {
+        failed = true;
+      }
+      throw fault;
+    }
   }
 
   @Override
