@@ -100,8 +100,10 @@ final class CopyProblems {
           ProblemKind.COPY_CUT_OFF,
           member,
           "does not hear from the leader, " + report.leader().orElseThrow().id(),
-          "If it was just started, ask again. Otherwise check the connections between the nodes'"
-              + " ports for nodes.");
+          member.text("disk.full").isEmpty()
+              ? "If it was just started, ask again. Otherwise check the connections between the"
+                  + " nodes' ports for nodes."
+              : "Its log may be waiting for room: free some space on its disk first.");
     } else if (report.behind(member) > DatabaseReport.BEHIND_MAX) {
       add(
           ProblemKind.COPY_LAGGING,

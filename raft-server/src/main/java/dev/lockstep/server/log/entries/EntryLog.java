@@ -232,7 +232,7 @@ public final class EntryLog implements AutoCloseable {
 
   /**
    * Does the periodic work: calls {@link #confirm} if the log is idle, recycles unused segment
-   * files, and preallocates the next segment.
+   * files, and preallocates room for the next batches and the next segment.
    */
   void maintain(long nowNanos) throws IOException {
     SegmentHeader halfFull;
@@ -247,6 +247,7 @@ public final class EntryLog implements AutoCloseable {
       } else if (nowNanos - idleSinceNanos >= IDLE_NANOS) {
         confirm();
       }
+      allocateAhead();
       halfFull = writer.isHalfFull() ? writer.segment() : null;
       oldestNeeded = segments.of(firstIndex).number();
     }
@@ -256,6 +257,15 @@ public final class EntryLog implements AutoCloseable {
       supply.preallocateAfter(halfFull);
     }
     supply.deleteSurplus();
+  }
+
+  private void allocateAhead() {
+    try {
+      writer.allocateAhead();
+    } catch (IOException e) {
+      // No entry lies there. If the disk stays full or broken, the next batch meets the error.
+      LOG.debug("no room was set aside for the next entries", e);
+    }
   }
 
   /** Verifies the next segment that was skipped at startup, if any. */

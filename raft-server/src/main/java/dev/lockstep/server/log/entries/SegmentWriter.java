@@ -20,6 +20,9 @@ final class SegmentWriter implements AutoCloseable {
    */
   private static final int SLACK_BYTES = 2 * Blocks.BYTES;
 
+  /** The room after the last batch that {@link #allocateAhead} takes from the file system. */
+  private static final int AHEAD_BYTES = 32 << 10;
+
   private final SegmentHeader segment;
   private final OffsetTable table;
   private final ByteBuffer buffer;
@@ -30,6 +33,9 @@ final class SegmentWriter implements AutoCloseable {
    * before this offset have been fsynced.
    */
   private int position;
+
+  /** The file offset up to which {@link #allocateAhead} has written zeros. */
+  private int allocated;
 
   SegmentWriter(Disk disk, String name, SegmentHeader segment, OffsetTable table, int position)
       throws IOException {
@@ -52,6 +58,19 @@ final class SegmentWriter implements AutoCloseable {
   /** Grows the offset table to hold this many additional entries. */
   void reserve(int entries) {
     table.reserve(entries);
+  }
+
+  /**
+   * Writes zeros after the last batch, so that the next small batches need no free disk space. A
+   * segment that was made in a hurry, or on a nearly full disk, is a sparse file.
+   */
+  void allocateAhead() throws IOException {
+    int from = Math.max(position, allocated);
+    int to = Math.min(position + AHEAD_BYTES, segment.sealPosition());
+    if (from < to && from - position < AHEAD_BYTES / 2) {
+      file.write(from, new byte[to - from], to - from);
+      allocated = to;
+    }
   }
 
   boolean isHalfFull() {

@@ -87,6 +87,22 @@ final class EntryLogTest {
   }
 
   @Test
+  void aSegmentThatWasNotPreallocatedTakesSmallBatchesOnAFullDisk() throws IOException {
+    try (EntryLog log = EntryLog.open(disk, 0)) {
+      append(log, new byte[SegmentSizes.DEFAULT.firstBytes()]);
+      log.maintain(0);
+      disk.fill();
+
+      for (int i = 0; i < 8; i++) {
+        append(log, new byte[100]);
+        log.maintain(0);
+      }
+
+      assertThat(log.lastIndex()).isEqualTo(9);
+    }
+  }
+
+  @Test
   void anIdleLogConfirmsItsLastBatchOnce() throws IOException {
     try (EntryLog log = disk.openLog(0)) {
       append(log, 1);

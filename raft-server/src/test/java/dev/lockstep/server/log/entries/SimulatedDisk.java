@@ -3,6 +3,7 @@ package dev.lockstep.server.log.entries;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class SimulatedDisk implements Disk {
   private long callsUntilFailure = Long.MAX_VALUE;
   private boolean keepsFailing;
   private boolean spaceToSpare = true;
+  private boolean full;
   private int openFiles;
   private long bytesRead;
 
@@ -66,6 +68,12 @@ public final class SimulatedDisk implements Disk {
 
   synchronized void spaceToSpare(boolean has) {
     spaceToSpare = has;
+  }
+
+  /** From now on, only sectors that have been written before can be written. */
+  synchronized void fill() {
+    full = true;
+    spaceToSpare = false;
   }
 
   /** What a reader sees of a segment, to be looked at or damaged. */
@@ -152,6 +160,7 @@ public final class SimulatedDisk implements Disk {
   private final class Content {
     byte[] cached = new byte[0];
     byte[] stored = new byte[0];
+    final BitSet allocatedBytes = new BitSet();
 
     /** Each writes one version of one sector. */
     final List<Runnable> dirty = new ArrayList<>();
@@ -161,6 +170,7 @@ public final class SimulatedDisk implements Disk {
         cached = Arrays.copyOf(cached, position + length);
       }
       System.arraycopy(bytes, 0, cached, position, length);
+      allocatedBytes.set(position, position + length);
       for (int at = position - position % SECTOR_BYTES;
           at < position + length;
           at += SECTOR_BYTES) {
@@ -225,6 +235,9 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void write(long position, byte[] bytes, int length) throws IOException {
+      if (full && content.allocatedBytes.nextClearBit((int) position) < position + length) {
+        throw new IOException("No space left on device");
+      }
       try {
         use("write");
       } catch (IOException e) {
