@@ -73,6 +73,14 @@ record FurtherDatabase(DatabaseSummary summary, Survey survey, DatabaseReport re
         copies().stream().anyMatch(copy -> copy.is(Flag.LEADS) || copy.is(Flag.HEALTHY)));
   }
 
+  /** Whether the node has an open copy that has not reported a fault. */
+  boolean mayVoteOn(String node) {
+    return hasMemberOn(node)
+        && copyOn(node).orElseThrow().sizeBytes() >= 0
+        && report.members().stream()
+            .noneMatch(member -> member.id().equals(node) && member.answers() && !member.serves());
+  }
+
   private boolean isHeldUp(String node) {
     return report.members().stream()
         .anyMatch(member -> member.id().equals(node) && !report.isCurrent(member));

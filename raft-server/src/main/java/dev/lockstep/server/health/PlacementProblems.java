@@ -109,20 +109,16 @@ final class PlacementProblems {
       return;
     }
     Quorum quorum = database.quorum();
-    long open =
-        quorum.voters().stream()
-            .filter(database::hasMemberOn)
-            .filter(node -> database.copyOn(node).orElseThrow().sizeBytes() >= 0)
-            .count();
+    long serving = quorum.voters().stream().filter(database::mayVoteOn).count();
     String cause = "Database " + database.name() + " has no leader";
     list.add(
-        open < quorum.majority()
+        serving < quorum.majority()
             ? new Problem(
                 ProblemKind.NO_MAJORITY,
                 "",
                 database.name(),
-                "%s: only %d of its %d copies are open, and writes need %d."
-                    .formatted(cause, open, quorum.voters().size(), quorum.majority()),
+                "%s: only %d of its %d copies serve, and writes need %d."
+                    .formatted(cause, serving, quorum.voters().size(), quorum.majority()),
                 ClusterProblems.START_THE_OTHERS)
             : new Problem(
                 ProblemKind.NO_LEADER,

@@ -133,6 +133,27 @@ final class ProblemsTest {
   }
 
   @Test
+  void copyThatIsOutOfServiceDoesNotMakeAnElectionLookPossible() {
+    shop.remove("n1");
+    billing.remove("n1");
+    assertThat(problems()).contains("no-leader  billing");
+
+    billing.get("n2").put("fault", "it holds the data of a former member");
+
+    assertThat(problems()).contains("no-majority  billing").doesNotContain("no-leader  billing");
+  }
+
+  @Test
+  void fullCopyThatIsCutOffIsNotBlamedOnTheNetwork() {
+    shop.get("n2").putAll(Map.of("leader", "", "disk.full", "0 MiB are free"));
+
+    assertThat(report().problems())
+        .filteredOn(problem -> problem.kind() == ProblemKind.COPY_CUT_OFF)
+        .singleElement()
+        .satisfies(problem -> assertThat(problem.nextStep()).contains("free some space"));
+  }
+
+  @Test
   void skippingAnEntryIsNotAdvisedWhileAMemberCannotBeAsked() {
     billing.values().forEach(s -> s.putAll(Map.of("stuck", "x", "stuck.undecidable", "20001")));
     assertThat(problems()).contains("entry-undecidable  billing");
