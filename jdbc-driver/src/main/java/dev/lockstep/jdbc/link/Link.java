@@ -115,7 +115,10 @@ public final class Link implements Closeable {
     } catch (EOFException e) {
       close();
       throw new IOException(
-          address + " closed the connection without an answer. Is this the port for clients?", e);
+          address
+              + " closed the connection without an answer. Is this the port for clients, and"
+              + " has the node joined its cluster?",
+          e);
     } catch (IOException | RuntimeException e) {
       close();
       throw e;

@@ -124,7 +124,8 @@ final class StateWriter {
     this.hasLeftoverWal = !WalCheckpoints.tryFinishLeftover(file);
     use(file);
     this.checkpoints =
-        new WalCheckpoints(options.database(), this::currentFile, new Pause(), health::checkpointFailed);
+        new WalCheckpoints(
+            options.database(), this::currentFile, new Pause(), health::checkpointFailed);
     this.contents = new ContentSnapshots(options.database(), health::condemn);
     this.toldSchemaVersion = applier.schemaVersion();
     this.toldMembers = members;

@@ -85,7 +85,8 @@ final class WalCheckpointsTest {
             StateConnection.open(file, new StateOptions(directory, "c1", "shop"));
         Statement writes = state.writer().connection().createStatement();
         SqliteReader reader = SqliteReader.open(file);
-        WalCheckpoints checkpoints = new WalCheckpoints("shop", () -> file, new Pause(), fault -> {})) {
+        WalCheckpoints checkpoints =
+            new WalCheckpoints("shop", () -> file, new Pause(), fault -> {})) {
       checkpoints.limit().set(() -> 64 << 20);
       reader.begin();
       for (int i = 0; i < 70; i++) {
