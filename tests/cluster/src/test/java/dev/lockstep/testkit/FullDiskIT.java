@@ -391,8 +391,14 @@ final class FullDiskIT {
     cluster = LocalCluster.start(directory, 3);
     try (Connection connection = connect("")) {
       createTable(connection);
+      // The first disk to fill lacks the last write, which the next leader must send it.
+      fillIntoReserve(cluster.awaitLeader(PATIENCE).equals("n1") ? "n2" : "n1");
       insert(connection, 1_000);
     }
+    long written = appliedIndex(cluster.awaitLeader(PATIENCE));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> disks.keySet().stream().filter(id -> appliedIndex(id) >= written).count() > 1);
     for (String id : disks.keySet()) {
       fillIntoReserve(id);
     }
@@ -409,6 +415,10 @@ final class FullDiskIT {
     for (SmallDisk disk : disks.values()) {
       disk.empty();
     }
+  }
+
+  private long appliedIndex(String id) {
+    return Long.parseLong(cluster.status(id).values().get("applied.index"));
   }
 
   private void fillIntoReserve(String id) throws IOException {

@@ -19,6 +19,9 @@ import com.google.protobuf.Message;
  * them by sequence number.
  */
 final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
+  /** What a full member takes of earlier leaders' commands. Its log has set so much room aside. */
+  private static final int ARREARS_BYTES_MAX = 12 << 10;
+
   AppendRequests() {
     super(null, AppendEntriesResponse.getDefaultInstance());
   }
@@ -34,7 +37,7 @@ final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
   @Override
   protected Message processRequest0(
       RaftServerService member, AppendEntriesRequest request, RpcRequestClosure done) {
-    if (hasCommands(request) && !hasRoom(member)) {
+    if (hasCommands(request) && !hasRoom(member) && !completesElection(request)) {
       // The disk is full, so reject the new log entries. Heartbeats still succeed, and Raft's own
       // entries may use the reserve: a new leader serves no read until its first is committed.
       return busy(request.getPeerId() + " of " + request.getGroupId() + " has no room on its disk");
@@ -49,6 +52,20 @@ final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
       }
     }
     return false;
+  }
+
+  /**
+   * Whether the request ends with a new leader's first entry, after a few entries of earlier terms.
+   * Disks do not fill at the same moment, so a member may lack the former leader's last commands.
+   * If it refused them, the new leader could commit nothing.
+   */
+  private static boolean completesElection(AppendEntriesRequest request) {
+    int last = request.getEntriesCount() - 1;
+    return last > 0
+        && request.getEntries(last).getType() != EntryType.ENTRY_TYPE_DATA
+        && request.getEntries(last).getTerm() == request.getTerm()
+        && request.getEntries(last - 1).getTerm() < request.getTerm()
+        && request.getData().size() <= ARREARS_BYTES_MAX;
   }
 
   private static Message busy(String why) {
