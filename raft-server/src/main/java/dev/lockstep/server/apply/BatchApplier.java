@@ -195,6 +195,7 @@ final class BatchApplier {
     return new SchemaStamp(
         (int) schemaVersion,
         format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0,
+        format >= Command.WHOLE_DIGEST_FORMAT ? applier.wholeDigest() : 0,
         settings.standardMode(),
         applier.views());
   }

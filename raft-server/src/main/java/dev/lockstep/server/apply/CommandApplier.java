@@ -85,6 +85,9 @@ final class CommandApplier {
   /** The digest of the committed schema's triggers and views. */
   private int triggerDigest;
 
+  /** The digest of all definitions of the committed schema. */
+  private int wholeDigest;
+
   private Set<String> views = Set.of();
 
   /** The log index up to which every transaction gets a savepoint, because of a recent conflict. */
@@ -281,11 +284,16 @@ final class CommandApplier {
    */
   void readSchema() throws SQLException {
     triggerDigest = connection.schema().triggerDigest();
+    wholeDigest = connection.schema().wholeDigest();
     views = connection.schema().views();
   }
 
   Set<String> views() {
     return views;
+  }
+
+  int wholeDigest() {
+    return wholeDigest;
   }
 
   int triggerDigest() {
@@ -404,7 +412,10 @@ final class CommandApplier {
   }
 
   private boolean hasOutdatedTriggers(Command command) {
-    return command.triggerDigest() != 0 && command.triggerDigest() != triggerDigest;
+    int digest = command.triggerDigest();
+    return digest != 0
+        && digest != triggerDigest
+        && !(digest == wholeDigest && connection.hasAgreedOn(Command.WHOLE_DIGEST_FORMAT));
   }
 
   private CommandResult run(

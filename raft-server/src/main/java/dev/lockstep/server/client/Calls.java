@@ -169,7 +169,7 @@ final class Calls {
                 database, shared.workers(), freshness, readers, statements, runner, reads),
             new EarlyReads(statements, reads),
             steps,
-            new CommitRequests(database, freshness, writes.proposals()),
+            new CommitRequests(database, freshness, writes.proposals(), shared.workers()),
             spooled,
             permissions);
     this.upload = new UploadedFile(database.options().copies());

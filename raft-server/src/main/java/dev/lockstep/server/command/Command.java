@@ -33,6 +33,9 @@ public sealed interface Command
    */
   int FORMAT_VERSION = 6;
 
+  /** The first format in which a {@link #triggerDigest} may cover all definitions. */
+  int WHOLE_DIGEST_FORMAT = 6;
+
   /**
    * The maximum size of an encoded command. It is large enough for any request that fits in a frame
    * of the client protocol.
@@ -59,7 +62,8 @@ public sealed interface Command
    * Returns a hash of the database's triggers and views, taken when the leader checked how
    * expensive this command is; 0 if there is no hash. Replicas do not run the command if the
    * triggers or views have changed since then, because they could run SQL whose cost was never
-   * checked.
+   * checked. From {@link #WHOLE_DIGEST_FORMAT} on, a commit has a hash of all definitions instead,
+   * so that DDL which overtakes the commit returns it to the leader, and does not fail it.
    */
   default int triggerDigest() {
     return 0;

@@ -9,7 +9,8 @@ import java.util.Set;
  * @param version SQLite's schema version counter; not comparable between nodes
  * @param triggerDigest a hash of the triggers and views ({@link Command#triggerDigest}); 0 if the
  *     cluster still uses a log format without that hash
+ * @param wholeDigest a hash of all definitions; 0 before {@link Command#WHOLE_DIGEST_FORMAT}
  * @param isStandard whether the database is in the standard SQL mode
  * @param views the names of all views and virtual tables in lower case
  */
-public record SchemaStamp(int version, int triggerDigest, boolean isStandard, Set<String> views) {}
+public record SchemaStamp(int version, int triggerDigest, int wholeDigest, boolean isStandard, Set<String> views) {}

@@ -58,6 +58,12 @@ public final class StoredSchema {
     return (int) digest.low() | 1;
   }
 
+  /** Returns a hash of all definitions. It is even and not 0, unlike any {@link #triggerDigest}. */
+  public int wholeDigest() throws SQLException {
+    int digest = (31 * SqlMode.catalogDigest(writer.connection()) + triggerDigest()) << 1;
+    return digest == 0 ? 2 : digest;
+  }
+
   /** Returns the lower-case names of all views, and of virtual tables, which may read views. */
   public Set<String> views() throws SQLException {
     Set<String> names = new HashSet<>();

@@ -1,5 +1,8 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.server.crash.Run;
+import dev.lockstep.server.request.Workers;
+import java.util.concurrent.CompletableFuture;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.TransactionRequest.Commit;
@@ -25,11 +28,13 @@ public final class CommitRequests {
   private final ServedDatabase database;
   private final Freshness freshness;
   private final Proposals proposals;
+  private final Workers workers;
 
-  public CommitRequests(ServedDatabase database, Freshness freshness, Proposals proposals) {
+  public CommitRequests(ServedDatabase database, Freshness freshness, Proposals proposals, Workers workers) {
     this.database = database;
     this.freshness = freshness;
     this.proposals = proposals;
+    this.workers = workers;
   }
 
   /**
@@ -42,6 +47,25 @@ public final class CommitRequests {
     if (!transaction.beginCommit()) {
       return Failures.transactionLost(OpenTransaction.OVER);
     }
+    return attempt(request, commit, transaction);
+  }
+
+  private ServerMessage attempt(Request request, Commit commit, OpenTransaction transaction) {
+    CompletableFuture<Void> left = new CompletableFuture<>();
+    try {
+      return attempt(request, commit, transaction, left);
+    } finally {
+      left.complete(null);
+    }
+  }
+
+  /**
+   * Validates and proposes the commit once.
+   *
+   * @param left completes when this thread has left the request, so that another attempt may begin
+   */
+  private ServerMessage attempt(
+      Request request, Commit commit, OpenTransaction transaction, CompletableFuture<Void> left) {
     ServerMessage answer;
     try {
       transaction.beginRequest(request);
@@ -53,7 +77,7 @@ public final class CommitRequests {
       }
       answer =
           transaction.withLocks(
-              request, transaction::abort, () -> propose(request, commit, transaction));
+              request, transaction::abort, () -> propose(request, commit, transaction, left));
     } catch (RefusedException e) {
       Failure ended = request.leave();
       if (ended != null) {
@@ -74,11 +98,54 @@ public final class CommitRequests {
   }
 
   /**
+   * Repeats a commit that DDL has overtaken in the log. A resumption by the driver would free the
+   * transaction's locks in between. Does not block.
+   */
+  private void commitAgain(Request request, Commit commit, OpenTransaction transaction) {
+    if (!workers.execute(() -> attemptAgain(request, commit, transaction))) {
+      transaction.abort();
+      // This answer makes the driver resume the transaction.
+      request.outcome().decide(Failures.notLeader(database.topology()));
+    }
+  }
+
+  private void attemptAgain(Request request, Commit commit, OpenTransaction transaction) {
+    Failure ended =
+        request.outcome().takeBack(why -> {
+          transaction.abort();
+          request.outcome().decide(why);
+        });
+    if (ended != null) {
+      transaction.abort();
+      request.outcome().decide(ended);
+      return;
+    }
+    transaction.active().commitReturned();
+    Run.Scope running = request.run().enter();
+    try {
+      ServerMessage answer = attempt(request, commit, transaction);
+      if (answer != null) {
+        transaction.abort();
+        request.answer(answer);
+      }
+    } catch (RuntimeException | Error e) {
+      transaction.abort();
+      Failure unknown = Failures.outcomeUnknown(e.toString(), database.topology());
+      if (!request.answer(unknown)) {
+        request.outcome().decide(unknown);
+      }
+      throw e;
+    } finally {
+      running.leave();
+    }
+  }
+
+  /**
    * Proposes the commit, or completes it at once if the transaction has only read.
    *
    * @return the response, or null if it will be sent when the log entry completes
    */
-  private ServerMessage propose(Request request, Commit commit, OpenTransaction transaction)
+  private ServerMessage propose(Request request, Commit commit, OpenTransaction transaction, CompletableFuture<Void> left)
       throws TransactionLostException, LockWaitException {
     ActiveTransaction active = transaction.active();
     if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {
@@ -114,13 +181,9 @@ public final class CommitRequests {
             }
           }
 
-          /**
-           * Handles a commit that was not executed because the triggers had just changed. Answers
-           * "not leader", which makes the driver replay the transaction and commit again.
-           */
           @Override
           public void returned(Request returned, CommandResult why) {
-            notDone(returned, Failures.notLeader(database.topology()));
+            var unused = left.thenRun(() -> commitAgain(returned, commit, transaction));
           }
         };
     boolean proposed =

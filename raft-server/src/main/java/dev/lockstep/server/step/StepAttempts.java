@@ -132,7 +132,7 @@ final class StepAttempts {
     planner.noteAskedKeys(plan, transaction);
     KeyedStep keyed =
         !active.definesSchema() && planner.drawsKeys(plan)
-            ? planner.keyed(plan, commands, 0)
+            ? planner.keyed(plan, commands, 0, active.schema())
             : null;
     RowChoice choice = new RowChoice(List.of());
     StepOutcome result = run(plan, commands, keyed, choice, active);
@@ -186,7 +186,7 @@ final class StepAttempts {
         return false;
       }
       isPlaceholder = plan.joinsSystemTables();
-      KeyedStep keyed = given == 0 ? null : planner.keyed(plan, commands, given);
+      KeyedStep keyed = given == 0 ? null : planner.keyed(plan, commands, given, active.schema());
       firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), active);
       if (keyed != null && keyed.mayRepeatNumber(database.transactions().keys())) {

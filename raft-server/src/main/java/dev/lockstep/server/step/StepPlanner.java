@@ -60,13 +60,15 @@ final class StepPlanner {
       analyses = new BatchAnalysis<>(traits, permissions, own).of(execute);
     } catch (RefusedException e) {
       // The refusal may become a step, because the client learns about the schema from it.
-      schema.planQueries(analyzer, translator, version, translationOf(e));
+      schema.plan(analyzer, translator, version, translationOf(e));
       throw e;
     }
     Plan plan = planOf(execute, analyses);
     if (!plan.writes()) {
       int used = transaction.active().definesSchema() ? version : plan.schemaVersion();
-      schema.planQueries(analyzer, translator, used, translationOf(plan));
+      schema.plan(analyzer, translator, used, translationOf(plan));
+    } else if (plan.guard(database.replica().format()) != 0) {
+      schema.plan(analyzer, translator, version, translationOf(plan));
     }
     Map<String, RowLock> locks = plan.routineLocks();
     transaction.active().statements().expectLocks(locks);
@@ -89,7 +91,7 @@ final class StepPlanner {
   }
 
   private static Translation translationOf(RefusedException refusal) {
-    return new Translation(List.of(), refusal.failure().sqlState().hashCode(), 0);
+    return Translation.refused(refusal.failure().sqlState());
   }
 
   private Translation translationOf(Plan plan) {
@@ -109,9 +111,11 @@ final class StepPlanner {
               analyzed.nodeValues(),
               analyzed.plain(),
               analyzed.lock(),
-              analyzed.cost().loops() == Loops.RECURSIVE);
+              analyzed.cost().loops() == Loops.RECURSIVE,
+              statement.tableDigest(),
+              statement.textUpdates());
     }
-    return new Translation(calls, hash, plan.guard(database.replica().format()));
+    return new Translation(calls, hash, plan.guard(database.replica().format()), plan.writes());
   }
 
   private Plan planOf(Execute execute, List<Analysis> analyses) throws RefusedException {
@@ -214,12 +218,15 @@ final class StepPlanner {
    *
    * @param given the first key if a previous leader already allocated the keys, otherwise 0
    */
-  KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given) throws SQLException {
+  KeyedStep keyed(
+      Plan plan, List<StatementCommand> commands, long given, TransactionSchema schema)
+      throws SQLException {
     Plan.Statement only = plan.soleInsert();
     KeyedInsert insert = only == null ? null : keyedInsertOf(only);
     if (insert == null) {
       return null;
     }
+    schema.dependOnKey(insert.keyDigest());
     StatementCommand command =
         commands.get(0).withTableDigest(insert.keyDigest(), database.replica().format());
     return new KeyedStep(command, insert, given);

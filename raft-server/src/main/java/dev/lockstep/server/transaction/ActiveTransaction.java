@@ -449,6 +449,14 @@ public final class ActiveTransaction {
     }
   }
 
+  /**
+   * Allows another request to {@link #commit}, after replicas have returned the entry without running
+   * it. The transaction has kept its steps, and the locks on what it changes.
+   */
+  public void commitReturned() {
+    state.takeBackCommit();
+  }
+
   /** Ends the transaction after its commit entry was applied or has failed. Idempotent. */
   public void committed() {
     state.end(null);

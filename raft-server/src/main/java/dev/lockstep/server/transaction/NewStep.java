@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
@@ -27,9 +28,16 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
    */
   boolean counts(CommandResult result, TransactionLimits limits) {
     return result != ValueLimit.EXCEEDED
+        && !isStale(result)
         && !limits.refuse(result)
         && !large.sink().hasRefused()
         && !(ifFailing && result instanceof CommandResult.Executed);
+  }
+
+  /** Whether a guard has refused the request. The driver then sends it again. */
+  private static boolean isStale(CommandResult result) {
+    return result instanceof CommandResult.Failed failed
+        && failed.sqlState().equals(SqlModes.SCHEMA_CHANGED);
   }
 
   /**

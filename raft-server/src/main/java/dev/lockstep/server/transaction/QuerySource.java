@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import java.util.function.UnaryOperator;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.connection.Cancellation;
@@ -9,8 +10,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The client's form of a request without writes, which yields its {@link Translation} for any
- * schema. Confined to the thread that runs the transaction.
+ * The client's form of a request, which yields its {@link Translation} for any schema. Confined to the thread that runs the transaction.
  */
 final class QuerySource {
   private final StatementAnalyzer analyzer;
@@ -35,6 +35,11 @@ final class QuerySource {
     this.followsDefinition = followsDefinition;
     this.version = version;
     this.latest = first;
+  }
+
+  /** Returns an independent source of the same request, with its translator wrapped. */
+  QuerySource copy(UnaryOperator<Translation.Translator> wrapper) {
+    return new QuerySource(analyzer, wrapper.apply(translator), followsDefinition, version, latest);
   }
 
   Translation latest() {

@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.SqlModes;
+import java.util.function.UnaryOperator;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.SchemaStamp;
@@ -17,14 +19,13 @@ import java.util.List;
  *       #isOutdated}).
  *   <li>Its statements were found deterministic under one version. Under another, they are checked
  *       again ({@link #guard}).
- *   <li>Its queries were translated for one version. Under another, they are translated again
- *       before they run ({@link QuerySource}).
- *   <li>Its steps ran with certain triggers and views. With others, replicas return the commit
- *       ({@link #triggerDigest}).
+ *   <li>Its steps were translated for one version. Under another, they are translated again before
+ *       they run ({@link QuerySource}).
+ *   <li>Its commit was validated under one schema. Under another, replicas return the commit ({@link
+ *       #triggerDigest}).
  * </ul>
  *
- * A translated write carries its own digest, which replicas check. Confined to the thread that runs
- * the transaction.
+ * Confined to the thread that runs the transaction.
  */
 final class SchemaDependencies {
   private final WriterAccess writer;
@@ -35,7 +36,7 @@ final class SchemaDependencies {
   /** The oldest schema version under which a statement may have been analysed. */
   private int analysedVersion;
 
-  /** The source of the request in progress; null if that request writes. */
+  /** The source of the request in progress; null for a write without a guard. */
   private QuerySource source;
 
   /** The translation that the statements of that request were made from. */
@@ -61,8 +62,9 @@ final class SchemaDependencies {
     validated = writer.schema();
   }
 
+  /** Returns the digest for the commit's entry: of all definitions, if the format allows that. */
   int triggerDigest() {
-    return validated.triggerDigest();
+    return validated.wholeDigest() != 0 ? validated.wholeDigest() : validated.triggerDigest();
   }
 
   /** Makes a script on the writer check its statements again, if their analysis may be outdated. */
@@ -87,10 +89,21 @@ final class SchemaDependencies {
     translation = null;
   }
 
-  /** Hands the source of the planned request over to the step that the request has become. */
+  /** Makes the planned write invalid under a schema that has no key with this digest. */
+  void dependOnKey(int keyDigest) {
+    if (source != null) {
+      source = source.copy(translator -> analyzer -> hasKey(keyDigest) ? translator.translate(analyzer) : Translation.refused(SqlModes.SCHEMA_CHANGED));
+    }
+  }
+
+  /** Asks the write connection, which is the only one on which a write is translated again. */
+  private boolean hasKey(int keyDigest) throws SQLException {
+    return writer.connection().tableDigests().contains(keyDigest);
+  }
+
+  /** Gives a step the source of the planned request. A request can become several steps. */
   void record(ExecutedStep step) {
-    step.source = source;
-    forgetPlanned();
+    step.source = source == null ? null : source.copy(UnaryOperator.identity());
   }
 
   /** Whether the planned request means the same under the schema that a connection sees. */
@@ -105,7 +118,8 @@ final class SchemaDependencies {
 
   /**
    * Returns the planned step, translated for the schema that a connection sees; or null if its
-   * columns or its kind would differ there.
+   * columns or its kind would differ there. A write that means something else there stays as it is:
+   * its guard refuses it, and the driver sends it again.
    */
   NewStep translated(NewStep step, Connection connection, int schemaVersion) throws SQLException {
     if (source == null) {
@@ -116,7 +130,10 @@ final class SchemaDependencies {
       return step;
     }
     List<StatementCommand> statements = translation.replaceBy(there, step.statements());
-    return statements == null ? null : step.with(statements, translation.meansSameAs(there));
+    if (statements == null) {
+      return translation.writes() ? step : null;
+    }
+    return step.with(statements, translation.meansSameAs(there));
   }
 
   private Translation plannedOn(Connection connection, int schemaVersion) throws SQLException {

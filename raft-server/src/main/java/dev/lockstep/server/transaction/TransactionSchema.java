@@ -52,17 +52,22 @@ public final class TransactionSchema {
   }
 
   /**
-   * Notes how to translate the planned request again, which must have no writes.
+   * Notes how to translate the planned request again.
    *
    * @param version the version of the committed schema for which {@code first} was made
    */
-  public void planQueries(
+  public void plan(
       StatementAnalyzer analyzer,
       Translation.Translator translator,
       int version,
       Translation first) {
     dependencies.plan(
         new QuerySource(analyzer, translator, transaction.definesSchema(), version, first));
+  }
+
+  /** Notes that the planned INSERT gets a drawn key, whose column has this digest. */
+  public void dependOnKey(int keyDigest) {
+    dependencies.dependOnKey(keyDigest);
   }
 
   /**

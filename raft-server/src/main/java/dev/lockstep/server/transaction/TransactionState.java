@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * The state machine of a transaction:
  *
  * <pre>
- * IDLE ⇄ WORKING → COMMITTING → ENDED     (and from IDLE and WORKING to ENDED)
+ * IDLE ⇄ WORKING ⇄ COMMITTING → ENDED     (and from IDLE and WORKING to ENDED)
  * </pre>
  *
  * Safe for use by several threads.
@@ -75,6 +75,13 @@ final class TransactionState {
 
   synchronized void beginCommit() throws TransactionLostException {
     move(Phase.COMMITTING);
+  }
+
+  /** Takes back {@link #beginCommit}, after replicas have returned the commit without running it. */
+  synchronized void takeBackCommit() {
+    if (phase == Phase.COMMITTING) {
+      phase = Phase.WORKING;
+    }
   }
 
   private void move(Phase next) throws TransactionLostException {

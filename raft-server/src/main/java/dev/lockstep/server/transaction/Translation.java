@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a request without writes has become under one schema. A translation can hold any part of the
+ * What a request has become under one schema. A translation can hold any part of the
  * schema as a constant, such as a function's body or the rows of the catalog. Nobody lists these
  * parts: under another schema, the request is translated again.
  *
@@ -19,7 +19,12 @@ import java.util.List;
  *     as the types of the columns, or the refusal
  * @param guard the digest of the schema that the first statement carries, or 0
  */
-public record Translation(List<StatementCall> calls, int traits, int guard) {
+public record Translation(List<StatementCall> calls, int traits, int guard, boolean writes) {
+  /** Returns the translation of a request that a schema refuses with this SQLSTATE. */
+  public static Translation refused(String sqlState) {
+    return new Translation(List.of(), sqlState.hashCode(), 0, false);
+  }
+
 
   /** Analyses the texts of a request under one schema. */
   public interface Analyzer {
@@ -38,12 +43,14 @@ public record Translation(List<StatementCall> calls, int traits, int guard) {
 
   /**
    * Returns the statements of a step with another translation in place of this one. Returns null if
-   * they cannot be exchanged, as when a query with SKIP LOCKED has been rewritten for its rows.
+   * they cannot be exchanged, as when a query with SKIP LOCKED has been rewritten for its rows. A
+   * write gets only another guard, because its result does not show what it stores.
    */
   List<StatementCommand> replaceBy(Translation other, List<StatementCommand> statements) {
     List<StatementCommand> replaced = new ArrayList<>(statements);
     if (!meansSameAs(other)) {
-      if (traits != other.traits
+      if (writes
+          || traits != other.traits
           || !areSame(calls, statements.stream().map(StatementCommand::call).toList())) {
         return null;
       }

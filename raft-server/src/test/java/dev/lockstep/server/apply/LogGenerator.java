@@ -577,7 +577,7 @@ final class LogGenerator implements AutoCloseable {
       transaction.endRequest();
       if (proposed[0] != null) {
         if (dice.percent(overtakenPercent)) {
-          change();
+          overtake();
         }
         counts.result(leader.apply(spoiled(proposed[0])));
         transaction.committed();
@@ -588,6 +588,15 @@ final class LogGenerator implements AutoCloseable {
       counts.lost(e);
     } finally {
       transaction.rollback();
+    }
+  }
+
+  /** Writes between a commit's proposal and its entry. DDL makes replicas return that entry. */
+  private void overtake() throws SQLException {
+    if (triggers == null && bookings == null && dice.percent(15)) {
+      execute(List.of(definitions.any(catalog())), List.of());
+    } else {
+      change();
     }
   }
 

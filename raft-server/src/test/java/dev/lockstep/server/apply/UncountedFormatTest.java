@@ -162,6 +162,21 @@ final class UncountedFormatTest {
     cluster.assertEqual();
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, Done", "6, OverBudget"})
+  void commitComesBackAfterAnyDefinitionFromFormat6On(int format, String outcome) throws Exception {
+    cluster.apply(new RaiseFormat(TestReplica.DATABASE, format));
+    TestTransaction transaction = cluster.begin(alice);
+    transaction.step("INSERT INTO t VALUES (1)");
+    cluster.propose(TestReplica.execute(bob, cluster.nextSequence(bob), "CREATE TABLE other(v)"));
+    transaction.commit();
+
+    cluster.deliverAll();
+
+    assertThat(transaction.committed().getClass().getSimpleName()).isEqualTo(outcome);
+    cluster.assertEqual();
+  }
+
   @Test
   void commitIsJudgedAgainUnderATriggerThatHasComeSinceItsSteps() throws Exception {
     raiseFormat();
