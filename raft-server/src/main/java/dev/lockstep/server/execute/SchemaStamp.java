@@ -13,4 +13,5 @@ import java.util.Set;
  * @param isStandard whether the database is in the standard SQL mode
  * @param views the names of all views and virtual tables in lower case
  */
-public record SchemaStamp(int version, int triggerDigest, int wholeDigest, boolean isStandard, Set<String> views) {}
+public record SchemaStamp(
+    int version, int triggerDigest, int wholeDigest, boolean isStandard, Set<String> views) {}

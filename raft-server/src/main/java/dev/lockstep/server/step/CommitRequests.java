@@ -1,12 +1,10 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.server.crash.Run;
-import dev.lockstep.server.request.Workers;
-import java.util.concurrent.CompletableFuture;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.execute.ScriptFailures;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.proposal.PendingWrite;
@@ -17,11 +15,13 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 
 /** Serves the commits of read-write transactions on worker threads. Thread-safe. */
 public final class CommitRequests {
@@ -30,7 +30,8 @@ public final class CommitRequests {
   private final Proposals proposals;
   private final Workers workers;
 
-  public CommitRequests(ServedDatabase database, Freshness freshness, Proposals proposals, Workers workers) {
+  public CommitRequests(
+      ServedDatabase database, Freshness freshness, Proposals proposals, Workers workers) {
     this.database = database;
     this.freshness = freshness;
     this.proposals = proposals;
@@ -111,10 +112,13 @@ public final class CommitRequests {
 
   private void attemptAgain(Request request, Commit commit, OpenTransaction transaction) {
     Failure ended =
-        request.outcome().takeBack(why -> {
-          transaction.abort();
-          request.outcome().decide(why);
-        });
+        request
+            .outcome()
+            .takeBack(
+                why -> {
+                  transaction.abort();
+                  request.outcome().decide(why);
+                });
     if (ended != null) {
       transaction.abort();
       request.outcome().decide(ended);
@@ -145,7 +149,8 @@ public final class CommitRequests {
    *
    * @return the response, or null if it will be sent when the log entry completes
    */
-  private ServerMessage propose(Request request, Commit commit, OpenTransaction transaction, CompletableFuture<Void> left)
+  private ServerMessage propose(
+      Request request, Commit commit, OpenTransaction transaction, CompletableFuture<Void> left)
       throws TransactionLostException, LockWaitException {
     ActiveTransaction active = transaction.active();
     if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {

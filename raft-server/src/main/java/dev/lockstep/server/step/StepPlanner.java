@@ -218,8 +218,7 @@ final class StepPlanner {
    *
    * @param given the first key if a previous leader already allocated the keys, otherwise 0
    */
-  KeyedStep keyed(
-      Plan plan, List<StatementCommand> commands, long given, TransactionSchema schema)
+  KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given, TransactionSchema schema)
       throws SQLException {
     Plan.Statement only = plan.soleInsert();
     KeyedInsert insert = only == null ? null : keyedInsertOf(only);

@@ -450,8 +450,8 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Allows another request to {@link #commit}, after replicas have returned the entry without running
-   * it. The transaction has kept its steps, and the locks on what it changes.
+   * Allows another request to {@link #commit}, after replicas have returned the entry without
+   * running it. The transaction has kept its steps, and the locks on what it changes.
    */
   public void commitReturned() {
     state.takeBackCommit();

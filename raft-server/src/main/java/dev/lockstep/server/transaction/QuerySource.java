@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import java.util.function.UnaryOperator;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.connection.Cancellation;
@@ -8,9 +7,11 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
- * The client's form of a request, which yields its {@link Translation} for any schema. Confined to the thread that runs the transaction.
+ * The client's form of a request, which yields its {@link Translation} for any schema. Confined to
+ * the thread that runs the transaction.
  */
 final class QuerySource {
   private final StatementAnalyzer analyzer;

@@ -1,7 +1,6 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.SqlModes;
-import java.util.function.UnaryOperator;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.SchemaStamp;
@@ -9,6 +8,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * All that an open transaction assumes about the committed schema, and what follows if DDL breaks
@@ -21,8 +21,8 @@ import java.util.List;
  *       again ({@link #guard}).
  *   <li>Its steps were translated for one version. Under another, they are translated again before
  *       they run ({@link QuerySource}).
- *   <li>Its commit was validated under one schema. Under another, replicas return the commit ({@link
- *       #triggerDigest}).
+ *   <li>Its commit was validated under one schema. Under another, replicas return the commit
+ *       ({@link #triggerDigest}).
  * </ul>
  *
  * Confined to the thread that runs the transaction.
@@ -92,7 +92,13 @@ final class SchemaDependencies {
   /** Makes the planned write invalid under a schema that has no key with this digest. */
   void dependOnKey(int keyDigest) {
     if (source != null) {
-      source = source.copy(translator -> analyzer -> hasKey(keyDigest) ? translator.translate(analyzer) : Translation.refused(SqlModes.SCHEMA_CHANGED));
+      source =
+          source.copy(
+              translator ->
+                  analyzer ->
+                      hasKey(keyDigest)
+                          ? translator.translate(analyzer)
+                          : Translation.refused(SqlModes.SCHEMA_CHANGED));
     }
   }
 

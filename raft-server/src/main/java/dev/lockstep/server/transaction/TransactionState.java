@@ -77,7 +77,9 @@ final class TransactionState {
     move(Phase.COMMITTING);
   }
 
-  /** Takes back {@link #beginCommit}, after replicas have returned the commit without running it. */
+  /**
+   * Takes back {@link #beginCommit}, after replicas have returned the commit without running it.
+   */
   synchronized void takeBackCommit() {
     if (phase == Phase.COMMITTING) {
       phase = Phase.WORKING;

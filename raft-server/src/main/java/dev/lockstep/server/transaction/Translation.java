@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a request has become under one schema. A translation can hold any part of the
- * schema as a constant, such as a function's body or the rows of the catalog. Nobody lists these
- * parts: under another schema, the request is translated again.
+ * What a request has become under one schema. A translation can hold any part of the schema as a
+ * constant, such as a function's body or the rows of the catalog. Nobody lists these parts: under
+ * another schema, the request is translated again.
  *
  * @param calls the SQL for SQLite, with the converted values; empty if the request is refused
  * @param traits a hash of all else that decides how the calls run and what the client is told, such
@@ -24,7 +24,6 @@ public record Translation(List<StatementCall> calls, int traits, int guard, bool
   public static Translation refused(String sqlState) {
     return new Translation(List.of(), sqlState.hashCode(), 0, false);
   }
-
 
   /** Analyses the texts of a request under one schema. */
   public interface Analyzer {

@@ -157,7 +157,8 @@ final class UnrelatedDefinitionsIT {
       Future<?> committed = inBackground(user::commit);
       await()
           .atMost(TIMEOUT)
-          .until(() -> Integer.parseInt(cluster.status(leader).values().get("writes.inFlight")) > 1);
+          .until(
+              () -> Integer.parseInt(cluster.status(leader).values().get("writes.inFlight")) > 1);
       released.complete(null);
       defined.get();
       committed.get();
