@@ -4,6 +4,8 @@ import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
 import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
@@ -27,11 +29,19 @@ final class Preamble {
   private static final Map<String, String> EXTENSIONS =
       new TreeMap<>(
           Map.of(
-              "citext", "citext\\b",
               "pg_trgm", "(?:word_)?similarity\\s*\\(",
               "pgcrypto", "(?:digest|hmac|crypt|gen_salt|gen_random_bytes)\\s*\\(",
               "unaccent", "unaccent\\s*\\(",
               "uuid-ossp", "uuid_(?:generate_v\\w+|nil|ns_\\w+)\\s*\\("));
+
+  static {
+    for (TypeDefinition type : TypeRegistry.ALL) {
+      if (type.extension() != null) {
+        EXTENSIONS.merge(
+            type.extension(), type.name() + "\\b", (one, other) -> "(?:" + one + "|" + other + ")");
+      }
+    }
+  }
 
   private Preamble() {}
 

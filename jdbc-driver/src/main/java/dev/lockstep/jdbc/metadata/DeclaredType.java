@@ -16,8 +16,10 @@ import java.util.regex.Pattern;
  * @param name the declared name without its length, or {@code ANY} if none is declared
  * @param precision digits or characters, 0 where unknown
  * @param scale digits after the point, 0 where unknown
+ * @param isObject whether the node has said that this is a built-in type for which JDBC has no
+ *     class. So the driver needs no list of such types
  */
-public record DeclaredType(int jdbcType, String name, int precision, int scale) {
+public record DeclaredType(int jdbcType, String name, int precision, int scale, boolean isObject) {
   /** SQLite's type name for a column that accepts values of every type. */
   private static final String ANY = "ANY";
 
@@ -75,6 +77,15 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
    * The maximum cache size. Schemas use few distinct types, but generated SQL may use any number.
    */
   private static final int KNOWN_MAX = 1_000;
+
+  public DeclaredType(int jdbcType, String name, int precision, int scale) {
+    this(jdbcType, name, precision, scale, false);
+  }
+
+  /** Returns a built-in type for which JDBC has no class. Its values are texts. */
+  static DeclaredType object(String name) {
+    return new DeclaredType(Types.VARCHAR, name, 0, 0, true);
+  }
 
   /**
    * Returns the SQL type names that the driver maps directly to a JDBC type. For any other name,
@@ -164,7 +175,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
 
   /** Returns the type of an array of this type. It keeps the elements' precision and scale. */
   DeclaredType asArray() {
-    return new DeclaredType(Types.ARRAY, name + "[]", precision, scale);
+    return new DeclaredType(Types.ARRAY, name + "[]", precision, scale, isObject);
   }
 
   /** Returns the name of an array's element type. Any other column is read as an array of texts. */

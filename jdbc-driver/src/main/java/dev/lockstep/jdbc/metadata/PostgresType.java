@@ -61,10 +61,13 @@ public record PostgresType(Kind kind, String name, int precision, int scale) {
   /** Returns the type that a declaration means, given as {@link StandardTypes#of} reads it. */
   public static PostgresType of(DeclaredType type) {
     if (type.jdbcType() == Types.ARRAY) {
-      return of(StandardTypes.of(type.elementName())).array();
+      String element = type.elementName();
+      return of(type.isObject() ? DeclaredType.object(element) : StandardTypes.of(element)).array();
     }
     String name = type.name().toLowerCase(Locale.ROOT);
-    if (name.endsWith("]")) {
+    if (type.isObject()) {
+      return new PostgresType(Kind.OTHER, name, UNLIMITED, 0);
+    } else if (name.endsWith("]")) {
       // An array of several dimensions, or one from before arrays were checked.
       return of(StandardTypes.of(name.substring(0, Math.max(0, name.indexOf('['))))).array();
     }

@@ -19,6 +19,10 @@ final class PostgresTypeInfo {
                   + " text varchar date time timestamp timestamptz json interval uuid jsonb")
               .split(" "));
 
+  /** The further names of the catalog that are no {@linkplain DeclaredType#isObject objects}. */
+  private static final Set<String> UNLISTED =
+      Set.of("any", "oid", "point", "record", "trigger", "xml");
+
   private static final Set<Kind> NUMBERS =
       EnumSet.of(Kind.SMALLINT, Kind.INTEGER, Kind.BIGINT, Kind.NUMERIC, Kind.REAL, Kind.DOUBLE);
   private static final Set<Kind> WITH_SECONDS =
@@ -34,10 +38,12 @@ final class PostgresTypeInfo {
    * @param arguments such as {@code (10,2)}, or empty
    */
   static PostgresType builtIn(String name, String arguments) {
-    return PostgresType.of(
-        name.startsWith("_")
-            ? StandardTypes.of(name.substring(1) + arguments).asArray()
-            : StandardTypes.of(name + arguments));
+    String element = name.startsWith("_") ? name.substring(1) : name;
+    DeclaredType type =
+        LISTED.contains(element) || UNLISTED.contains(element)
+            ? StandardTypes.of(element + arguments)
+            : DeclaredType.object(element);
+    return PostgresType.of(name.startsWith("_") ? type.asArray() : type);
   }
 
   /** Returns an enum, or an array of one. */

@@ -25,9 +25,11 @@ final class StoredTypeNames {
       return DeclaredType.of(name.group(1));
     }
     String argument = ESCAPE.matcher(name.group(2)).replaceAll(code -> character(code.group(1)));
-    return name.group(1).equals("ARRAY")
-        ? DeclaredType.of(argument).asArray()
-        : new DeclaredType(Types.VARCHAR, argument, 0, 0);
+    return switch (name.group(1)) {
+      case "ARRAY" -> DeclaredType.of(argument).asArray();
+      case "TYPE" -> DeclaredType.object(argument);
+      default -> new DeclaredType(Types.VARCHAR, argument, 0, 0);
+    };
   }
 
   private static String character(String hexadecimal) {

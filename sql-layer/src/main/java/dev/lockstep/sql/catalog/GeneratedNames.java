@@ -1,5 +1,7 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.runtime.value.TypeKey;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.Expression;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -8,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** PostgreSQL's rules for naming a constraint, index or sequence: {@code table_columns_label}. */
 public final class GeneratedNames {
@@ -18,6 +21,12 @@ public final class GeneratedNames {
   public static final String TRANSLATED = "t";
 
   private static final Pattern COPIED = Pattern.compile(IMPORT_PREFIX + "[0-9a-f]++_");
+
+  private static final Pattern COMPANION =
+      Pattern.compile(
+          TypeRegistry.INDEXED.stream()
+              .map(type -> type.key().companion().label())
+              .collect(Collectors.joining("|", "(?s).*_(", ")_[0-9a-f]{8}")));
 
   private static final int BYTES_MAX = 63;
 
@@ -97,14 +106,14 @@ public final class GeneratedNames {
     return name.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** Names the index that accompanies a key or index with CITEXT or INTERVAL columns. */
+  /** Names the index that accompanies a key or index whose columns compare by a {@link TypeKey}. */
   public static String companionIndex(
-      String table, String columns, boolean hasCitext, String definition) {
+      String table, String columns, TypeKey key, String definition) {
     return "%s_%s_%s_%08x"
-        .formatted(table, columns, hasCitext ? "citext" : "interval_length", definition.hashCode());
+        .formatted(table, columns, key.companion().label(), definition.hashCode());
   }
 
   public static boolean isCompanionIndex(String name) {
-    return name.matches("(?s).*_(citext|interval_length)_[0-9a-f]{8}");
+    return COMPANION.matcher(name).matches();
   }
 }

@@ -14,7 +14,6 @@ import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import dev.lockstep.sql.type.IntervalTypes;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -129,12 +128,10 @@ record FromLowering(QueryLowering queries, EditedText text) {
     queries.digits().useDirectly(name);
     Operand left = Operand.of(name, match.left());
     Operand right = Operand.of(name, match.right());
-    if (EqualityKeys.isCitext(left) && EqualityKeys.isCitext(right)) {
-      throw Refusal.unsupported("USING and NATURAL cannot join the CITEXT " + name + "; write ON");
-    } else if (left.type().matches(IntervalTypes.INTERVAL)
-        || right.type().matches(IntervalTypes.INTERVAL)) {
+    if (EqualityKeys.isIndexedByKey(left) && left.type().matches(right.type())) {
       throw Refusal.unsupported(
-          "USING and NATURAL cannot join the INTERVAL " + name + "; write ON");
+          "USING and NATURAL cannot join the %s %s; write ON"
+              .formatted(left.type().customType().name(), name));
     }
     Padding.checkJoinColumns(left, right);
     queries.context().comparisons().unify(List.of(left, right));

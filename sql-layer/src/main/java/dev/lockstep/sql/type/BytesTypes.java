@@ -1,19 +1,10 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.runtime.value.BytesType;
-import dev.lockstep.sql.runtime.value.ColumnType;
 
-/** The rules of BYTEA. */
-public final class BytesTypes extends TypeFamily {
+/** Names the type BYTEA for overloads. */
+public final class BytesTypes {
   public static final SqlType BYTEA = SqlType.of(BytesType.BYTEA);
 
-  @Override
-  boolean owns(SqlType type) {
-    return type.custom() instanceof BytesType;
-  }
-
-  @Override
-  boolean castsTo(SqlType source, ColumnType target) {
-    return target.equals(ColumnType.UUID);
-  }
+  private BytesTypes() {}
 }

@@ -4,6 +4,7 @@ import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.runtime.value.TypeCast;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType.Kind;
 
@@ -73,7 +74,7 @@ public final class Casts {
           "a cast to CHAR keeps one character in PostgreSQL, and all in SQLite; write CHAR(1) or"
               + " TEXT");
     } else if (source.is(Kind.CUSTOM)) {
-      if (!type.is(Kind.TEXT) && !TypeFamily.of(source).castsTo(source, target)) {
+      if (!type.is(Kind.TEXT) && TypeCast.between(source.toColumnType(), target) == null) {
         throw TypeErrors.mismatch(value, target.name());
       }
       return type;

@@ -2,11 +2,8 @@ package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.CitextType;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The rules of CITEXT. Where it meets a TEXT, PostgreSQL converts it to one. */
 public final class CitextTypes extends TypeFamily {
@@ -24,23 +21,6 @@ public final class CitextTypes extends TypeFamily {
   @Override
   boolean owns(SqlType type) {
     return type.custom() instanceof CitextType;
-  }
-
-  @Override
-  Casts.Fit fit(SqlType given, SqlType wanted) {
-    return wanted.is(Kind.TEXT) ? Casts.Fit.WIDENED : super.fit(given, wanted);
-  }
-
-  /** Takes every value that has a text. */
-  @Override
-  public void checkConversion(Typed value, ColumnType target, Use use, @Nullable String column)
-      throws StatementException {
-    TypeErrors.refuseInterval(value.type());
-  }
-
-  @Override
-  boolean castsTo(SqlType source, ColumnType target) {
-    return true;
   }
 
   @Override

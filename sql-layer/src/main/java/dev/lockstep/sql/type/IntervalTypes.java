@@ -4,7 +4,6 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
-import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ public final class IntervalTypes extends TypeFamily {
   @Override
   public void checkConversion(Typed value, ColumnType target, Use use, @Nullable String column)
       throws StatementException {
-    if (!value.type().isInterval() && !value.is(Kind.TIME)) {
+    if (!value.type().isInterval()) {
       super.checkConversion(value, target, use, column);
     }
   }

@@ -1,12 +1,9 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.JsonType;
-import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.type.SqlType.Trait;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of JSON and JSONB. Besides these types there is <em>unchecked</em> JSON: the columns of
@@ -35,19 +32,6 @@ public final class JsonTypes extends TypeFamily {
   @Override
   boolean owns(SqlType type) {
     return type.custom() instanceof JsonType;
-  }
-
-  @Override
-  public void checkConversion(Typed value, ColumnType target, Use use, @Nullable String column)
-      throws StatementException {
-    if (!owns(value.type()) && !value.type().isNumber()) {
-      super.checkConversion(value, target, use, column);
-    }
-  }
-
-  @Override
-  boolean castsTo(SqlType source, ColumnType target) {
-    return true;
   }
 
   /** PostgreSQL cannot compare JSON, but 0.2.0 compares its text with anything. */

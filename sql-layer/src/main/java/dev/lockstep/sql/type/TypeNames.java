@@ -3,16 +3,13 @@ package dev.lockstep.sql.type;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.runtime.value.BytesType;
-import dev.lockstep.sql.runtime.value.CitextType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.EnumType;
-import dev.lockstep.sql.runtime.value.IntervalType;
-import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,37 +20,17 @@ public final class TypeNames {
   /** A synonym of BIGINT. A cast to it marks a variable that holds a serial key. */
   public static final String KEY = "SERIAL8";
 
-  private static final Map<String, CustomType> BUILT_IN =
-      Map.of(
-          "JSON",
-          JsonType.JSON,
-          "JSONB",
-          JsonType.JSONB,
-          "BYTEA",
-          BytesType.BYTEA,
-          "CITEXT",
-          CitextType.CITEXT,
-          "INTERVAL",
-          IntervalType.INTERVAL);
-
   private static final Pattern DIMENSION =
       Pattern.compile("(?i)(?:\\bARRAY\\s*+)?\\[[\\s\\d]*+]|(?<=[\\s)])ARRAY$");
 
   private static final Pattern ZONED =
       Pattern.compile("(\\w+)\\s*+(\\([^)]*\\))?\\s*+WITH(OUT)?\\s+TIME\\s+ZONE");
 
-  /** The longer names of INTERVAL. Those with other fields or digits would have to cut values. */
-  private static final Pattern FULL_INTERVAL =
-      Pattern.compile("(?i)INTERVAL(\\s+SECOND)?\\s*+(\\(\\s*+6\\s*+\\))?");
-
-  /** Table editors propose a length for every type. As for a BLOB, it has no effect. */
-  private static final Pattern SIZED_BYTEA = Pattern.compile("(?i)BYTEA\\s*+\\(\\s*+\\d++\\s*+\\)");
-
-  /** PostgreSQL's internal names of types. With a leading underscore, each names its array. */
+  /** PostgreSQL's internal names of the types that have no {@link TypeDefinition}. */
   private static final Pattern INTERNAL =
       Pattern.compile(
-          "(?i)bool|int[248]|float[48]|numeric|money|oid|text|citext|(var|bp)?char|name|date"
-              + "|time(stamp)?(tz)?|interval|uuid|jsonb?|xml|bytea|inet|cidr|macaddr8?");
+          "(?i)bool|int[248]|float[48]|numeric|money|oid|text|(var|bp)?char|name|date"
+              + "|time(stamp)?(tz)?|uuid|xml|inet|cidr|macaddr8?");
 
   private TypeNames() {}
 
@@ -76,7 +53,7 @@ public final class TypeNames {
         words.size() == 1 || (words.isSymbol(1, '(') && words.close(1) == words.size() - 1);
     if (!isOneName || catalog.types().contains(words.unquoted(0))) {
       return written;
-    } else if (INTERNAL.matcher(element).matches()) {
+    } else if (INTERNAL.matcher(element).matches() || TypeRegistry.named(element) != null) {
       return element + written.substring(words.tokens().get(0).end()) + "[]";
     }
     return catalog.types().enumType(element) == null ? written : SqlNames.quoted(element) + "[]";
@@ -88,10 +65,9 @@ public final class TypeNames {
 
   private static ColumnType resolveBracketed(String written, Catalog catalog)
       throws StatementException {
-    if (FULL_INTERVAL.matcher(written).matches()) {
-      return ColumnType.of(IntervalType.INTERVAL);
-    } else if (SIZED_BYTEA.matcher(written).matches()) {
-      return ColumnType.of(BytesType.BYTEA);
+    TypeDefinition synonym = TypeRegistry.withSynonym(written);
+    if (synonym != null) {
+      return ColumnType.of(synonym);
     }
     long dimensions = DIMENSION.matcher(written).results().count();
     String element = DIMENSION.matcher(written).replaceAll("").strip();
@@ -110,7 +86,7 @@ public final class TypeNames {
 
   /** Whether a client's name may mean another type than the same name in a stored definition. */
   public static boolean mayBeCustom(String written) {
-    return BUILT_IN.containsKey(SqlNames.upper(written))
+    return TypeRegistry.named(written) != null
         || hasUnderscore(written)
         || ColumnType.of(written).equals(ColumnType.ANY);
   }
@@ -129,12 +105,11 @@ public final class TypeNames {
     if (words.size() != 1) {
       return null;
     }
-    CustomType builtIn = BUILT_IN.get(SqlNames.upper(words.unquoted(0)));
-    if (builtIn != null) {
-      return builtIn;
-    }
-    // Without its labels, the type equals that of a column.
+    // A user's enum may be older than the built-in type of its name.
     EnumType declared = catalog.types().enumType(words.unquoted(0));
-    return declared == null ? null : new EnumType(declared.name(), null);
+    // Without its labels, the type equals that of a column.
+    return declared == null
+        ? TypeRegistry.named(words.unquoted(0))
+        : new EnumType(declared.name(), null);
   }
 }

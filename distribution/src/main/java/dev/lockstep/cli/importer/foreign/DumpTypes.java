@@ -5,33 +5,18 @@ import dev.lockstep.cli.importer.dialect.DumpTokens;
 import dev.lockstep.cli.importer.foreign.DumpType.Notation;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.runtime.value.BytesType;
-import dev.lockstep.sql.runtime.value.CitextType;
-import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.IntervalType;
-import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.TypeName;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import java.util.Map;
 import java.util.Objects;
 
 /** Maps the built-in types of PostgreSQL and MySQL to those of Lockstep. */
 final class DumpTypes {
-  private static final Map<String, CustomType> CUSTOM =
-      Map.of(
-          "json",
-          JsonType.JSON,
-          "jsonb",
-          JsonType.JSONB,
-          "bytea",
-          BytesType.BYTEA,
-          "citext",
-          CitextType.CITEXT,
-          "interval",
-          IntervalType.INTERVAL);
 
   private DumpTypes() {}
 
@@ -67,10 +52,11 @@ final class DumpTypes {
             .get(
                 new DumpName(
                     Objects.requireNonNullElse(declared.schema(), defaultSchema), declared.name()));
-    boolean isCustom = context.keepsTypes() && CUSTOM.containsKey(type);
+    TypeDefinition definition = TypeRegistry.named(type);
+    boolean isCustom = context.keepsTypes() && definition != null;
     DumpType builtIn =
         isCustom
-            ? DumpType.of(SqlNames.upper(type), CUSTOM.get(type))
+            ? DumpType.of(definition.name(), definition)
             : postgres(type, size, context.keepsTypes());
     if (declared.dimensions() > 0) {
       DumpType element = userType == null ? builtIn : userType.type;

@@ -4,8 +4,8 @@ import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
 import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.runtime.value.IntervalType;
-import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.runtime.value.CustomType;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -267,12 +267,20 @@ final class ExpressionTranslator {
     // Reject types that are imported as TEXT, such as ranges: SQLite would compare or
     // add their values as strings.
     keepsMeaning &= sql != null && (type.caveat().isEmpty() || type.equals(DumpType.ENUM));
-    // Without its cast, a document, an array or an interval would be a text.
-    keepsMeaning &=
-        !(type.standardType().custom() instanceof JsonType
-            || type.standardType().custom() instanceof IntervalType
-            || type.standardType().custom() instanceof ArrayType);
+    keepsMeaning &= !needsCast(type);
     return new Term(String.valueOf(sql), type.kind());
+  }
+
+  /**
+   * Whether a literal, such as a document, an array or an interval, would be a text without its
+   * cast.
+   */
+  private static boolean needsCast(DumpType type) {
+    CustomType custom = type.standardType().custom();
+    return custom instanceof ArrayType
+        || (custom instanceof TypeDefinition definition
+            && definition.category() != 'S'
+            && type.kind() != ColumnKind.BLOB);
   }
 
   private boolean isCustomColumn(Expression node) {

@@ -6,6 +6,8 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.TypeNames;
@@ -23,11 +25,19 @@ import java.util.stream.Stream;
  * @param sizes the numbers in the declaration's parentheses
  */
 public record DescribedType(String internalName, ColumnType type, List<Integer> sizes) {
+  /** The types of {@code pg_catalog} that have no {@link TypeDefinition}. */
+  private static final String STANDARD =
+      "bool int2 int4 int8 float4 float8 numeric text varchar bpchar date time timestamp"
+          + " timestamptz uuid inet cidr macaddr xml";
+
   static final List<String> BUILT_IN =
-      List.of(
-          ("bool int2 int4 int8 float4 float8 numeric text varchar bpchar date time timestamp"
-                  + " timestamptz interval uuid json jsonb bytea inet cidr macaddr xml")
-              .split(" "));
+      Stream.concat(
+              Stream.of(STANDARD.split(" ")),
+              TypeRegistry.ALL.stream()
+                  .filter(type -> type.extension() == null)
+                  .map(type -> SqlNames.lower(type.name())))
+          .distinct()
+          .toList();
 
   private static final String USER_DEFINED = "USER-DEFINED";
   private static final Pattern SIZES = Pattern.compile("\\(\\s*(\\d{1,9})(?:\\s*,\\s*(\\d{1,9}))?");
@@ -87,6 +97,10 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
   }
 
   String name() {
+    TypeDefinition definition = TypeRegistry.named(internalName);
+    if (definition != null) {
+      return definition.extension() == null ? internalName : USER_DEFINED;
+    }
     return switch (internalName) {
       case "bool" -> "boolean";
       case "int2" -> "smallint";
@@ -102,10 +116,6 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
           "text",
           "date",
           "uuid",
-          "json",
-          "jsonb",
-          "bytea",
-          "interval",
           "inet",
           "cidr",
           "macaddr",
@@ -159,12 +169,16 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
 
   /** Returns PostgreSQL's letter for a built-in type's category. */
   String category() {
+    TypeDefinition definition = TypeRegistry.named(internalName);
+    if (definition != null) {
+      return String.valueOf(definition.category());
+    }
     return switch (internalName) {
       case "bool" -> "B";
       case "int2", "int4", "int8", "float4", "float8", "numeric" -> "N";
-      case "text", "varchar", "bpchar", "citext" -> "S";
+      case "text", "varchar", "bpchar" -> "S";
       case "date", "time", "timestamp", "timestamptz" -> "D";
-      case "interval" -> "T";
+
       case "inet", "cidr" -> "I";
       default -> "U";
     };

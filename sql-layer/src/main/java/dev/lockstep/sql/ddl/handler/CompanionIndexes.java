@@ -5,8 +5,10 @@ import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.runtime.value.CitextType;
-import dev.lockstep.sql.runtime.value.IntervalType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeKey;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
@@ -24,29 +26,25 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Keeps a companion beside each key and index that has a CITEXT or an INTERVAL column. The
- * companion indexes the lower case or the length. So it serves comparisons, and keeps 'É' and 'é',
- * or '1 day' and '24:00:00', from both entering a key. Its name ends in a hash of its definition.
+ * Keeps a companion beside each key and index that has a column whose type compares by a {@link
+ * TypeKey}. The companion indexes those keys, so it serves comparisons and sorts. It also keeps 'É'
+ * and 'é', or '1 day' and '24:00:00', from both entering a unique index. Its name ends in a hash of
+ * its definition.
  */
 record CompanionIndexes(Workspace workspace, Definer steps) {
-
-  /** The function whose result a companion indexes, by the stored name of each type. */
-  private static final Map<String, String> KEYS =
-      Map.of(
-          CitextType.CITEXT.storedName(),
-          "lower",
-          IntervalType.INTERVAL.storedName(),
-          "lockstep_interval_key");
+  /** The names and stored names of the types that have companions, in lower case. */
+  private static final List<String> NAMES =
+      TypeRegistry.INDEXED.stream()
+          .flatMap(type -> Stream.of(type.name(), type.storedName()))
+          .map(SqlNames::lower)
+          .toList();
 
   /** Whether a definition, or the schema before it, mentions such a type. */
   boolean mayBeAffectedBy(String sql) throws StatementException, SQLException {
-    String lower = SqlNames.lower(sql);
-    return lower.contains("citext")
-        || lower.contains("interval")
-        || sql.contains(IntervalType.INTERVAL.storedName())
-        || mentionsTypes();
+    return NAMES.stream().anyMatch(SqlNames.lower(sql)::contains) || mentionsTypes();
   }
 
   /** A dump lists the companions, which their table has already brought. */
@@ -64,7 +62,7 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
     Map<String, String> missing = new TreeMap<>();
     for (StoredDefinition table : objects) {
       if (table.type().equals("table")
-          && KEYS.keySet().stream().anyMatch(table.sql()::contains)
+          && TypeRegistry.INDEXED.stream().anyMatch(type -> table.sql().contains(type.storedName()))
           && SqlParser.tryParse(table.sql()) instanceof Definition.CreateTable) {
         addCompanions(TableModel.of(table.sql()), objects, missing);
       }
@@ -83,10 +81,10 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
     try (Statement statement = workspace.schema().createStatement();
         ResultSet row =
             statement.executeQuery(
-                "SELECT 1 FROM sqlite_schema WHERE sql LIKE '%citext%' OR sql LIKE '%interval%' OR"
-                    + " instr(sql, '"
-                    + IntervalType.INTERVAL.storedName()
-                    + "')")) {
+                NAMES.stream()
+                    .map(name -> "sql LIKE '%" + name + "%'")
+                    .collect(
+                        Collectors.joining(" OR ", "SELECT 1 FROM sqlite_schema WHERE ", "")))) {
       return row.next();
     }
   }
@@ -97,13 +95,6 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
 
   private static void addCompanions(
       TableModel table, List<StoredDefinition> objects, Map<String, String> companions) {
-    Map<String, String> functions = new HashMap<>();
-    for (var column : table.columns()) {
-      String function = KEYS.get(table.text(column.type().span()));
-      if (function != null) {
-        functions.put(SqlNames.lower(column.name()), function);
-      }
-    }
     List<String> indexes = new ArrayList<>();
     for (TableModel.Clause key : table.clauses()) {
       if (key.kind() == TableModel.Kind.PRIMARY_KEY || key.kind() == TableModel.Kind.UNIQUE) {
@@ -117,19 +108,26 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
         .filter(each -> each.type().equals("index") && SqlNames.same(each.table(), table.name()))
         .forEach(each -> indexes.add(each.sql()));
     for (String sql : indexes) {
-      if (SqlParser.tryParse(sql) instanceof Definition.CreateIndex index
-          && index.key().sortKeys().stream().anyMatch(key -> functionOf(key, functions) != null)) {
-        String kind = index.unique() ? "UNIQUE INDEX" : "INDEX";
-        String keys = keys(sql, index, functions);
+      if (!(SqlParser.tryParse(sql) instanceof Definition.CreateIndex index)) {
+        continue;
+      }
+      Map<String, TypeDefinition> types = keyedColumns(table, index);
+      if (!types.isEmpty()) {
+        TypeKey first =
+            TypeRegistry.INDEXED.stream()
+                .filter(types::containsValue)
+                .findFirst()
+                .orElseThrow()
+                .key();
+        // Without spellings, the index itself finds all duplicates.
+        String kind = index.unique() && first.hasSpellings() ? "UNIQUE INDEX" : "INDEX";
+        String keys = keys(sql, index, types);
         String columns =
             index.key().sortKeys().stream()
-                .filter(key -> functionOf(key, functions) != null)
+                .filter(key -> types.containsKey(columnOf(key)))
                 .map(key -> key.operand(0).bare().name())
                 .collect(Collectors.joining("_"));
-        boolean hasCitext =
-            index.key().sortKeys().stream()
-                .anyMatch(key -> "lower".equals(functionOf(key, functions)));
-        String name = GeneratedNames.companionIndex(table.name(), columns, hasCitext, kind + keys);
+        String name = GeneratedNames.companionIndex(table.name(), columns, first, kind + keys);
         companions.put(
             name,
             "CREATE %s %s ON %s %s"
@@ -138,27 +136,52 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
     }
   }
 
+  /**
+   * Returns the columns of an index whose keys its companion holds, by their names in lower case.
+   * If some have spellings, only those count: the companion must then serve tests for equality, and
+   * those compare the stored values of the others.
+   */
+  private static Map<String, TypeDefinition> keyedColumns(
+      TableModel table, Definition.CreateIndex index) {
+    List<String> indexed = index.key().sortKeys().stream().map(CompanionIndexes::columnOf).toList();
+    Map<String, TypeDefinition> types = new HashMap<>();
+    for (var column : table.columns()) {
+      String name = SqlNames.lower(column.name());
+      if (indexed.contains(name)
+          && ColumnType.of(table.text(column.type().span())).custom() instanceof TypeDefinition type
+          && TypeRegistry.INDEXED.contains(type)) {
+        types.put(name, type);
+      }
+    }
+    if (types.values().stream().anyMatch(type -> type.key().hasSpellings())) {
+      types.values().removeIf(type -> !type.key().hasSpellings());
+    }
+    return types;
+  }
+
   private static String keys(
-      String sql, Definition.CreateIndex index, Map<String, String> functions) {
+      String sql, Definition.CreateIndex index, Map<String, TypeDefinition> types) {
     StringJoiner keys = new StringJoiner(", ", "(", ")");
     for (Expression key : index.key().sortKeys()) {
       Expression value = key.operand(0);
       String direction = new Span(value.span().end(), key.span().end()).in(sql);
-      String function = functionOf(key, functions);
+      TypeDefinition type = types.get(columnOf(key));
       keys.add(
-          function != null
-              ? function + "(" + Words.name(value.bare().name()) + ")" + direction
+          type != null
+              ? type.key().companion().function()
+                  + "("
+                  + Words.name(value.bare().name())
+                  + ")"
+                  + direction
               : key.span().in(sql));
     }
     Expression where = index.key().where();
     return keys + (where == null ? "" : " WHERE " + where.span().in(sql));
   }
 
-  /** Returns the function for a key's column, or null. */
-  private static String functionOf(Expression sortKey, Map<String, String> functions) {
+  /** Returns the name of a key's column in lower case, or null for an expression. */
+  private static String columnOf(Expression sortKey) {
     Expression value = sortKey.operand(0).bare();
-    return value.form() == Expression.Form.COLUMN
-        ? functions.get(SqlNames.lower(value.name()))
-        : null;
+    return value.form() == Expression.Form.COLUMN ? SqlNames.lower(value.name()) : null;
   }
 }

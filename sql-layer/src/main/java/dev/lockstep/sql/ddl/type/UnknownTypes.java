@@ -2,12 +2,15 @@ package dev.lockstep.sql.ddl.type;
 
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TypeName;
 import dev.lockstep.sql.syntax.text.NearestNames;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The column types that Lockstep accepts without giving them a meaning. */
 public final class UnknownTypes {
@@ -18,33 +21,15 @@ public final class UnknownTypes {
   private static final Pattern KEPT =
       Pattern.compile("(?s)OID|YEAR|(NUM|DEC).*|.*(SERIAL|MONEY|INT(EGER|\\d*)\\b|\\[|ARRAY).*");
 
+  private static final String STANDARD =
+      "BIGINT BIGSERIAL BLOB BOOLEAN DATE DATETIME DECIMAL DOUBLE FLOAT INTEGER NUMERIC REAL SERIAL"
+          + " SMALLINT TEXT TIME TIMESTAMP TIMESTAMPTZ UUID VARCHAR";
+
   private static final List<String> KNOWN =
-      List.of(
-          "BIGINT",
-          "BIGSERIAL",
-          "BLOB",
-          "BOOLEAN",
-          "BYTEA",
-          "CITEXT",
-          "DATE",
-          "DATETIME",
-          "DECIMAL",
-          "DOUBLE",
-          "FLOAT",
-          "INTEGER",
-          "INTERVAL",
-          "JSON",
-          "JSONB",
-          "NUMERIC",
-          "REAL",
-          "SERIAL",
-          "SMALLINT",
-          "TEXT",
-          "TIME",
-          "TIMESTAMP",
-          "TIMESTAMPTZ",
-          "UUID",
-          "VARCHAR");
+      Stream.concat(
+              Stream.of(STANDARD.split(" ")), TypeRegistry.ALL.stream().map(TypeDefinition::name))
+          .sorted()
+          .toList();
 
   private UnknownTypes() {}
 

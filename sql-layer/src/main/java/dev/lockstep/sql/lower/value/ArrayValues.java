@@ -99,7 +99,7 @@ public final class ArrayValues extends Representation {
   public String sortKey(Operand operand) throws StatementException {
     ArrayType type = (ArrayType) operand.type().customType();
     requireOrder(type);
-    return call("key", type, operand.sql());
+    return type.key().around(operand.sql());
   }
 
   public static void requireOrder(ArrayType type) throws StatementException {
@@ -120,7 +120,7 @@ public final class ArrayValues extends Representation {
     }
     ArrayType type = ArrayTypes.common(operator, operands, List.of(), Use.COMPARE);
     // Equal arrays of the other types have the same text, so that an index can find them.
-    boolean byKey = TypeFamily.isOrdering(operator) || EqualityKeys.hasSeveralSpellings(type);
+    boolean byKey = TypeFamily.isOrdering(operator) || type.key().hasSpellings();
     List<Operand> compared = new ArrayList<>();
     for (Operand operand : operands) {
       String sql = convert(operand, ColumnType.of(type), Use.COMPARE, null).sql();

@@ -37,9 +37,8 @@ public final class CitextValues extends Representation {
     return operand.marked("(" + operand.sql() + ") COLLATE BINARY", SqlType.TEXT);
   }
 
-  @Override
-  public String sortKey(Operand operand) {
-    return EqualityKeys.lowerCase(operand).sql();
+  public static Operand lowerCase(Operand value) {
+    return value.with(CitextType.CITEXT.key().around(value.sql()), SqlType.TEXT);
   }
 
   @Override
@@ -51,8 +50,8 @@ public final class CitextValues extends Representation {
       return operands;
     }
     // The conversion gives literals and parameters their lower case.
-    return super.compare("=", operands, type).stream()
-        .map(each -> each.adapts() || each.is(Kind.NULL) ? each : EqualityKeys.lowerCase(each))
+    return comparands(operands, type, false).stream()
+        .map(each -> each.adapts() || each.is(Kind.NULL) ? each : lowerCase(each))
         .toList();
   }
 

@@ -19,6 +19,7 @@ public final class Context {
   private final Comparisons comparisons = new Comparisons(this);
   private final LongDecimals longDecimals = new LongDecimals(this);
   private final Zones zones = new Zones(this);
+  private final Representation usual = new Representation(this);
   private final List<Representation> representations =
       List.of(
           new JsonValues(this),
@@ -96,7 +97,7 @@ public final class Context {
 
   /** Returns the representation of a custom type. */
   public Representation representation(SqlType type) {
-    return representations.stream().filter(each -> each.owns(type)).findFirst().orElseThrow();
+    return representations.stream().filter(each -> each.owns(type)).findFirst().orElse(usual);
   }
 
   /** Returns the SQL to sort by in place of a value, or null if the value itself will do. */

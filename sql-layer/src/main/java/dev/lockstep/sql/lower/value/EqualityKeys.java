@@ -2,61 +2,62 @@ package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.runtime.value.ArrayType;
-import dev.lockstep.sql.runtime.value.CitextType;
-import dev.lockstep.sql.runtime.value.Coercion;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.runtime.value.IntervalType;
-import dev.lockstep.sql.runtime.value.JsonType;
+import dev.lockstep.sql.runtime.value.CustomType;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeKey;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.Typed;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of types whose equal values have several spellings, as 'É' and 'é' have in a CITEXT, 1
- * and 1.0 in a JSONB, or '1 day' and '24:00:00' in an INTERVAL.
+ * Applies the {@link TypeKey} of a type whose equal values have several spellings, as 'É' and 'é'
+ * have in a CITEXT, 1 and 1.0 in a JSONB, or '1 day' and '24:00:00' in an INTERVAL.
  */
 public final class EqualityKeys {
-  /** The functions that give the key of their first argument. */
+  /** The functions that give such a key for their first argument. */
   public static final Set<String> FUNCTIONS =
-      Set.of(IntervalValues.KEY, "lockstep_lower", "lockstep_jsonb_key", "lockstep_array_key");
+      Stream.concat(
+              Stream.of(ArrayType.KEY),
+              TypeRegistry.ALL.stream()
+                  .map(TypeDefinition::key)
+                  .filter(key -> key != null && key.hasSpellings())
+                  .map(TypeKey::function))
+          .collect(Collectors.toUnmodifiableSet());
 
   private EqualityKeys() {}
 
-  public static boolean isCitext(Typed value) {
-    return value.type().custom() == CitextType.CITEXT;
+  private static @Nullable TypeKey declared(Typed value) {
+    CustomType type = value.type().custom();
+    return type == null ? null : type.key();
   }
 
-  /** Whether indexes, too, must have the key of a value, and not the value itself. */
+  /** Whether unique indexes, too, must have the key of a value, and not the value itself. */
   public static boolean isIndexedByKey(Typed value) {
-    return isCitext(value) || value.type().custom() == IntervalType.INTERVAL;
+    TypeKey key = declared(value);
+    return key != null && key.hasSpellings() && key.companion() != null;
   }
 
-  public static Operand lowerCase(Operand value) {
-    return value.with("lockstep_lower(" + value.sql() + ")", SqlType.TEXT);
-  }
-
-  /** Returns the key, or null if the value itself will do. */
-  public static @Nullable Operand of(Operand value) {
-    if (value.type().custom() == JsonType.JSONB) {
-      return value.with("lockstep_jsonb_key(" + value.sql() + ")", SqlType.DYNAMIC);
-    } else if (value.type().custom() == IntervalType.INTERVAL) {
-      return IntervalValues.key(value);
-    } else if (value.type().custom() instanceof ArrayType array && hasSeveralSpellings(array)) {
-      return value.with(
-          "lockstep_array_key(%s, %s)"
-              .formatted(value.sql(), Coercion.literal(array.element().sql())),
-          SqlType.DYNAMIC);
+  /** Returns the key by which a value sorts, or null if its type has none. */
+  static @Nullable Operand keyOf(Operand value) {
+    TypeKey key = declared(value);
+    if (key == null) {
+      return null;
     }
-    return isCitext(value) ? lowerCase(value) : null;
+    // The released form of an interval is its key already.
+    Operand duration = IntervalValues.duration(value);
+    return duration != null ? duration : value.with(key.around(value.sql()), SqlType.DYNAMIC);
   }
 
-  public static boolean hasSeveralSpellings(ArrayType type) {
-    return type.ignoresCase()
-        || type.holdsJsonb()
-        || type.element().kind() == ColumnType.Kind.DECIMAL;
+  /** Returns the key for a test of equality, or null if the value itself will do. */
+  public static @Nullable Operand of(Operand value) {
+    TypeKey key = declared(value);
+    return key != null && key.hasSpellings() ? keyOf(value) : null;
   }
 
   /** Whether an earlier rewriting has made this the key of its first operand. */
@@ -76,13 +77,11 @@ public final class EqualityKeys {
    * duplicate.
    */
   public static Operand guarded(Operand value) {
-    if (value.type().custom() == IntervalType.INTERVAL) {
-      return IntervalValues.with(
-          value.marked("lockstep_interval_justified(" + value.sql() + ")", value.type()),
-          IntervalValues.released(value));
+    TypeKey key = declared(value);
+    if (key == null || key.guard() == null) {
+      return value;
     }
-    return isCitext(value)
-        ? value.marked("lockstep_citext_nocase(" + value.sql() + ") COLLATE NOCASE", value.type())
-        : value;
+    Operand guarded = value.marked(key.guard().replace("%s", value.sql()), value.type());
+    return IntervalValues.with(guarded, IntervalValues.released(value));
   }
 }

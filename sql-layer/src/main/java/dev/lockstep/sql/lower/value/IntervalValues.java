@@ -10,7 +10,6 @@ import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * runs during a rolling upgrade.
  */
 public final class IntervalValues extends Representation {
-  static final String KEY = "lockstep_interval_key";
 
   private record ReleasedForm(String sql, SqlType type) implements Operand.OtherForms {}
 
@@ -89,12 +87,6 @@ public final class IntervalValues extends Representation {
     return with(released.marked(sql, IntervalTypes.INTERVAL), released);
   }
 
-  /** Returns the microseconds by which an interval compares. */
-  static Operand key(Operand interval) {
-    return Objects.requireNonNullElseGet(
-        duration(interval), () -> interval.with(KEY + "(" + interval.sql() + ")", SqlType.DYNAMIC));
-  }
-
   @Override
   public Operand convert(Operand operand, ColumnType target, Use use, @Nullable String column)
       throws StatementException {
@@ -102,11 +94,6 @@ public final class IntervalValues extends Representation {
       return ofReleased(operand);
     }
     return super.convert(operand, target, use, column);
-  }
-
-  @Override
-  public String sortKey(Operand operand) {
-    return key(operand).sql();
   }
 
   @Override
@@ -129,7 +116,7 @@ public final class IntervalValues extends Representation {
             operand.is(Kind.CUSTOM)
                 ? operand
                 : convert(operand, type.toColumnType(), Use.COMPARE, null);
-        Operand key = key(interval);
+        Operand key = EqualityKeys.orValue(interval);
         if (key.is(Kind.DURATION) == asDurations) {
           keys.add(key);
         } else if (asDurations) {

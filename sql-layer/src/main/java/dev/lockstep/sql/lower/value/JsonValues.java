@@ -69,18 +69,14 @@ public final class JsonValues extends Representation {
   }
 
   @Override
-  public @Nullable String sortKey(Operand operand) {
-    return operand.type().matches(JsonTypes.JSONB) ? EqualityKeys.orValue(operand).sql() : null;
-  }
-
-  @Override
   public List<Operand> compare(String operator, List<Operand> operands, SqlType type)
       throws StatementException {
     if (operands.stream().noneMatch(operand -> operand.type().matches(JsonTypes.JSONB))) {
       // PostgreSQL cannot compare JSON, and 0.2.0 compares a cast's text without its blanks.
       return operands.stream().map(JsonForms::asInSqlite).toList();
     }
-    List<Operand> converted = super.compare(operator, operands, JsonTypes.JSONB);
+    List<Operand> converted =
+        comparands(operands, JsonTypes.JSONB, TypeFamily.isOrdering(operator));
     boolean comparesTexts = converted.stream().skip(1).allMatch(JsonValues::hasOneSpelling);
     return TypeFamily.isOrdering(operator) || comparesTexts
         ? converted

@@ -3,6 +3,9 @@ package dev.lockstep.sql.lower.value;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.runtime.value.TypeCast;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeKey;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeFamily;
@@ -11,17 +14,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How SQLite holds the values of one {@link TypeFamily}, and the SQL that converts, sorts and
- * compares them. The binder has already refused what the family does not permit.
+ * Writes the SQL that converts, sorts and compares the values of a custom type. That SQL follows
+ * from the casts and the key of its {@link TypeDefinition}. A subclass writes other SQL, mostly
+ * because stored definitions already have it. The binder has refused what the {@link TypeFamily}
+ * does not permit.
  */
-public abstract class Representation {
+public class Representation {
   final Context context;
 
   Representation(Context context) {
     this.context = context;
   }
 
-  abstract boolean owns(SqlType type);
+  /** Whether a type is one of those for which a subclass exists. */
+  boolean owns(SqlType type) {
+    return false;
+  }
 
   /**
    * Converts an operand of any type to a type of this family.
@@ -36,12 +44,33 @@ public abstract class Representation {
           ? operand
           : operand.with(operand.constant(), type);
     }
-    return operand.with(context.conversions().convert(operand, target, use, column), type);
+    // A cast may lose a part of the value, which a comparison needs.
+    String cast = use == Use.COMPARE ? null : declaredCast(operand, target);
+    return operand.with(
+        cast != null ? cast : context.conversions().convert(operand, target, use, column), type);
   }
 
-  /** Converts a value of this family to the text that PostgreSQL shows. */
+  /** Returns the call of the function that a definition declares for a cast, or null. */
+  private static @Nullable String declaredCast(Operand operand, ColumnType target) {
+    TypeCast cast = TypeCast.between(operand.type().toColumnType(), target);
+    return cast == null || cast.function() == null
+        ? null
+        : cast.function() + "(" + operand.sql() + ")";
+  }
+
+  /** Casts a value of this family to a text. */
   public Operand toText(Operand operand) throws StatementException {
-    return operand.with(operand.sql(), SqlType.TEXT);
+    String cast = declaredCast(operand, ColumnType.TEXT);
+    return cast == null
+        ? operand.with(operand.sql(), SqlType.TEXT)
+        : operand.marked(cast, SqlType.TEXT);
+  }
+
+  /** Returns the text that PostgreSQL shows for a value. A declared cast may give another. */
+  public Operand output(Operand operand) throws StatementException {
+    return declaredCast(operand, ColumnType.TEXT) == null
+        ? toText(operand)
+        : operand.with(operand.sql(), SqlType.TEXT);
   }
 
   /** Begins the cast to a built-in type other than a text. {@link Conversions} then finishes it. */
@@ -51,16 +80,34 @@ public abstract class Representation {
 
   /** Returns SQL that SQLite sorts in the type's order, or null if the stored values sort so. */
   public @Nullable String sortKey(Operand operand) throws StatementException {
-    return null;
+    Operand key = EqualityKeys.keyOf(operand);
+    return key == null ? null : key.sql();
   }
 
   /** Returns the operands of a comparison in the form in which SQLite can compare them. */
   public List<Operand> compare(String operator, List<Operand> operands, SqlType type)
       throws StatementException {
+    TypeKey key = type.customType().key();
+    boolean byKey = TypeFamily.isOrdering(operator) || (key != null && key.hasSpellings());
+    return comparands(operands, type, byKey);
+  }
+
+  /** Converts the operands of a comparison to a type, and perhaps to its keys. */
+  final List<Operand> comparands(List<Operand> operands, SqlType type, boolean byKey)
+      throws StatementException {
+    TypeKey wanted = type.customType().key();
     List<Operand> converted = new ArrayList<>();
     for (Operand operand : operands) {
-      Operand value = convert(operand, type.toColumnType(), Use.COMPARE, null);
-      String key = TypeFamily.isOrdering(operator) && !value.is(Kind.NULL) ? sortKey(value) : null;
+      // A column whose type has the same key stays as it is, so that its companion index serves.
+      boolean sharesKey =
+          byKey
+              && wanted != null
+              && operand.is(Kind.CUSTOM)
+              && !operand.type().matches(type)
+              && wanted.equals(operand.type().customType().key());
+      Operand value =
+          sharesKey ? operand : convert(operand, type.toColumnType(), Use.COMPARE, null);
+      String key = byKey && !value.is(Kind.NULL) ? sortKey(value) : null;
       converted.add(key == null ? value : value.with(key, SqlType.DYNAMIC));
     }
     return converted;

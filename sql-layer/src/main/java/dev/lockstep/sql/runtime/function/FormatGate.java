@@ -1,6 +1,8 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.runtime.value.IntervalType;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +16,11 @@ public final class FormatGate {
   private static final Pattern MARK = Pattern.compile("/\\*format (\\d): ([^*]{1,80})\\*/");
   private static final Pattern NAME = Pattern.compile("\\blockstep_(\\w+)");
 
-  private static final String INTERVAL = SqlNames.lower(IntervalType.INTERVAL.storedName());
+  /** The newest format that has added a function or a type. */
+  private static final int NEWEST_FORMAT =
+      TypeRegistry.ALL.stream()
+          .mapToInt(TypeDefinition::format)
+          .reduce(FunctionFamilies.NEWEST_FORMAT, Math::max);
 
   private FormatGate() {}
 
@@ -34,7 +40,7 @@ public final class FormatGate {
 
   /** Returns the name of a feature in the SQL that needs a newer format, or null. */
   public static String newFeatureIn(String sql, int agreedFormat) {
-    if (agreedFormat >= FunctionFamilies.NEWEST_FORMAT) {
+    if (agreedFormat >= NEWEST_FORMAT) {
       return null;
     }
     Matcher mark = MARK.matcher(sql);
@@ -44,8 +50,10 @@ public final class FormatGate {
       }
     }
     String lower = SqlNames.lower(sql);
-    if (agreedFormat < IntervalType.FORMAT && lower.contains(INTERVAL)) {
-      return "the type INTERVAL";
+    for (TypeDefinition type : TypeRegistry.ALL) {
+      if (agreedFormat < type.format() && StoredTypeName.isMentioned(type, lower)) {
+        return "the type " + type.name();
+      }
     }
     return NAME.matcher(lower)
         .results()

@@ -12,6 +12,9 @@ import java.util.List;
  * element there, such as {@code t} or {@code 1.50} for the SQLite values 1 and 1.5.
  */
 public record ArrayType(ColumnType element) implements CustomType {
+  /** The function that gives an array's key. */
+  public static final String KEY = "lockstep_array_key";
+
   public static final ArrayType TEXT = new ArrayType(ColumnType.TEXT);
 
   static ArrayType parse(String argument) {
@@ -50,6 +53,12 @@ public record ArrayType(ColumnType element) implements CustomType {
   @Override
   public String name() {
     return element.name() + "[]";
+  }
+
+  @Override
+  public TypeKey key() {
+    boolean hasSpellings = ignoresCase() || holdsJsonb() || element.kind() == Kind.DECIMAL;
+    return new TypeKey(KEY, Coercion.literal(element.sql()), hasSpellings, null, null);
   }
 
   @Override

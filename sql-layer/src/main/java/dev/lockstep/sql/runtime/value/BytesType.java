@@ -7,10 +7,33 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /** PostgreSQL's byte strings, which are stored as blobs. */
-public enum BytesType implements CustomType {
+public enum BytesType implements TypeDefinition {
   BYTEA;
 
+  /** Table editors propose a length for every type. As for a BLOB, it has no effect. */
+  private static final Pattern SIZED = Pattern.compile("(?i)BYTEA\\s*+\\(\\s*+\\d++\\s*+\\)");
+
   private static final Pattern OCTAL = Pattern.compile("[0-3][0-7][0-7]");
+
+  @Override
+  public int format() {
+    return StoredTypeName.FORMAT;
+  }
+
+  @Override
+  public int oid() {
+    return 17;
+  }
+
+  @Override
+  public Pattern synonyms() {
+    return SIZED;
+  }
+
+  @Override
+  public TypeCast castTo(ColumnType target) {
+    return target.equals(ColumnType.UUID) ? TypeCast.EXPLICIT : null;
+  }
 
   @Override
   public String storedName() {

@@ -5,8 +5,53 @@ package dev.lockstep.sql.runtime.value;
  * lower case. Columns also have the collation NOCASE, which folds only A to Z, for foreign keys and
  * other programs. A collation of our own would make the file unreadable for those programs.
  */
-public enum CitextType implements CustomType {
+public enum CitextType implements TypeDefinition {
   CITEXT;
+
+  private static final TypeKey KEY =
+      TypeKey.of("lockstep_lower")
+          .withSpellings("lockstep_citext_nocase(%s) COLLATE NOCASE")
+          .indexedAs("citext", "lower");
+
+  @Override
+  public int format() {
+    return StoredTypeName.FORMAT;
+  }
+
+  @Override
+  public int oid() {
+    return 0;
+  }
+
+  @Override
+  public String extension() {
+    return "citext";
+  }
+
+  @Override
+  public char category() {
+    return 'S';
+  }
+
+  @Override
+  public TypeKey key() {
+    return KEY;
+  }
+
+  @Override
+  public TypeCast castTo(ColumnType target) {
+    return switch (target.kind()) {
+      case TEXT -> TypeCast.IMPLICIT;
+      case CUSTOM -> null;
+      default -> TypeCast.EXPLICIT;
+    };
+  }
+
+  /** Takes every value that has a text. */
+  @Override
+  public TypeCast castFrom(ColumnType source) {
+    return TypeCast.ASSIGNMENT;
+  }
 
   @Override
   public String storedName() {

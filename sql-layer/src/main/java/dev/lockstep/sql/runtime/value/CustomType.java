@@ -32,4 +32,11 @@ public interface CustomType {
   default String specification() {
     return storedName();
   }
+
+  /**
+   * Returns the key by which values compare, or null if SQLite compares the stored forms rightly.
+   */
+  default TypeKey key() {
+    return null;
+  }
 }

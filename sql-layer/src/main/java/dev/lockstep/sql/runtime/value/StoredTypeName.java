@@ -11,6 +11,15 @@ import java.util.regex.Pattern;
  * do. SQLite takes JSONB for a numeric type, and older columns of that name may hold anything.
  */
 public final class StoredTypeName {
+  /** Replicas of the standard mode's first format can store a column with any such name. */
+  static final int FORMAT = 3;
+
+  /** The family of all types that are newer than format 5. Its argument is the type's name. */
+  private static final String DEFINED = "TYPE";
+
+  /** How the stored names of those types begin. */
+  public static final String DEFINED_PREFIX = "LOCKSTEP_TEXT_" + DEFINED + "_";
+
   private static final Pattern NAME =
       Pattern.compile("LOCKSTEP_(?:TEXT|BLOB)_([A-Z]++)(?:_(\\w++))?");
 
@@ -33,6 +42,17 @@ public final class StoredTypeName {
     return "LOCKSTEP_BLOB_OTHER_" + escaped(written);
   }
 
+  /** Returns the name for a {@link TypeDefinition}. Drivers recognise its family. */
+  static String ofDefined(String name) {
+    return of(DEFINED, name);
+  }
+
+  /** Whether SQL in lower case has the stored name of a type, or that of its arrays. */
+  public static boolean isMentioned(TypeDefinition type, String sql) {
+    String name = type.storedName();
+    return sql.contains(SqlNames.lower(name)) || sql.contains(SqlNames.lower(escaped(name)));
+  }
+
   public static boolean isStored(String declaration) {
     return match(declaration) != null;
   }
@@ -48,13 +68,14 @@ public final class StoredTypeName {
   }
 
   /**
-   * Like {@link #shown}, but arrays and enums keep their stored names. The driver could not
-   * otherwise tell them from older columns such as {@code TEXT[]}, or {@code decision} from a
-   * decimal.
+   * Like {@link #shown}, but arrays, enums and the types that a driver may not know keep their
+   * stored names. The driver could not otherwise tell them from older columns such as {@code
+   * TEXT[]}, or {@code decision} from a decimal.
    */
   public static String forDriver(String declaration) {
     return declaration.startsWith("LOCKSTEP_TEXT_ARRAY")
             || declaration.startsWith("LOCKSTEP_TEXT_ENUM")
+            || declaration.startsWith(DEFINED_PREFIX)
         ? declaration
         : shown(declaration);
   }
@@ -66,19 +87,27 @@ public final class StoredTypeName {
       return null;
     }
     return switch (name.group(1)) {
-      case "BYTEA" -> ColumnType.of(BytesType.BYTEA);
-      case "CITEXT" -> ColumnType.of(CitextType.CITEXT);
-      case "SPAN" -> ColumnType.of(IntervalType.INTERVAL);
-      case "JSON" -> ColumnType.of(JsonType.JSON);
-      case "JSONB" -> ColumnType.of(JsonType.JSONB);
+
       // Refusing arrays of arrays bounds the recursion.
       case "ARRAY" ->
           argument(name).startsWith("LOCKSTEP_TEXT_ARRAY")
               ? ColumnType.ANY
               : ColumnType.of(ArrayType.parse(argument(name)));
       case "ENUM" -> ColumnType.of(EnumType.parse(argument(name)));
-      default -> ColumnType.ANY;
+      default -> {
+        TypeDefinition type = TypeRegistry.stored(identity(name));
+        yield type == null ? ColumnType.ANY : ColumnType.of(type);
+      }
     };
+  }
+
+  /** Returns the part of a stored name that identifies a {@link TypeDefinition}. */
+  static String identity(String storedName) {
+    return identity(match(storedName));
+  }
+
+  private static String identity(Matcher name) {
+    return name.group(1).equals(DEFINED) ? name.group() : name.group(1);
   }
 
   private static Matcher match(String declaration) {

@@ -3,7 +3,7 @@ package dev.lockstep.sql.type.function;
 import static dev.lockstep.sql.type.function.TextParameters.CITEXT;
 import static dev.lockstep.sql.type.function.TextParameters.STRING;
 
-import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.CitextValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.regex.CharacterClass;
@@ -22,7 +22,7 @@ final class CitextOverloads {
               Stream.of(
                   Overload.of("lower", CITEXT)
                       .returns(SqlType.TEXT)
-                      .loweredBy(call -> EqualityKeys.lowerCase(call.argument(0))),
+                      .loweredBy(call -> CitextValues.lowerCase(call.argument(0))),
                   Likes.of(CITEXT, STRING).loweredBy(Likes::ofCitext)),
               Extremes.of(
                   ParameterType.of(CitextTypes.CITEXT).unchecked(),

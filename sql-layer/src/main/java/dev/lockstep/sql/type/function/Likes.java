@@ -3,7 +3,7 @@ package dev.lockstep.sql.type.function;
 import static dev.lockstep.sql.type.function.Overload.takes;
 import static dev.lockstep.sql.type.function.TextParameters.STRING;
 
-import dev.lockstep.sql.lower.value.EqualityKeys;
+import dev.lockstep.sql.lower.value.CitextValues;
 import dev.lockstep.sql.lower.value.JsonValues;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Padding;
@@ -41,7 +41,7 @@ final class Likes {
   static Operand ofCitext(Call call) throws StatementException {
     List<Operand> folded = new ArrayList<>();
     for (Operand text : Concatenations.toTexts(call, operands(call))) {
-      folded.add(Operand.of(EqualityKeys.lowerCase(text).sql(), SqlType.TEXT));
+      folded.add(Operand.of(CitextValues.lowerCase(text).sql(), SqlType.TEXT));
     }
     return toGlob(call, folded);
   }

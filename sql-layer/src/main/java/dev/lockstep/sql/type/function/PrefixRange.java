@@ -4,10 +4,10 @@ import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.lower.rewrite.Assumption;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.lower.value.Context;
-import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.StoredColumn;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.CitextTypes;
 import dev.lockstep.sql.type.SqlType.Kind;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class PrefixRange {
     Bound written = call.node().operand(1);
     if (!context.searches(RewriteRule.PREFIX_RANGE)
         || written.literal() != null
-        || !(subject.is(Kind.TEXT) || EqualityKeys.isCitext(subject))
+        || !(subject.is(Kind.TEXT) || CitextTypes.isCitext(subject))
         || !Operand.isRepeatable(subject)
         || pattern.length() > Operand.REPEATED_CHARACTERS_MAX
         || written.contains(part -> part.isSubquery() || part.meaning().isVolatile())
