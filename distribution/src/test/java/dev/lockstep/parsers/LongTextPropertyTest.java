@@ -77,7 +77,7 @@ final class LongTextPropertyTest {
 
   @Property(tries = TRIES)
   void tokensAndStatements(@ForAll("statements") RepeatedText text) throws Exception {
-    check(text, sql -> CLASSES.call("sql.text.StatementSplitter", "split", sql));
+    check(text, sql -> CLASSES.call("sql.syntax.text.StatementSplitter", "split", sql));
   }
 
   /** What a node looks at before SQLite sees the text. */
@@ -89,9 +89,9 @@ final class LongTextPropertyTest {
       check(
           each,
           sql -> {
-            Object shape = CLASSES.call("sql.text.StatementShape", "of", sql);
-            CLASSES.call("sql.rules.TextRules", "check", shape);
-            CLASSES.call("sql.rules.DateRules", "check", shape);
+            Object shape = CLASSES.call("sql.syntax.text.StatementShape", "of", sql);
+            CLASSES.call("sql.facts.determinism.TextRules", "check", shape);
+            CLASSES.call("sql.facts.determinism.DateRules", "check", shape);
           });
     }
   }
@@ -111,7 +111,7 @@ final class LongTextPropertyTest {
   /** What a node reads of a statement to find types. */
   @Property(tries = TRIES)
   void otherReadersOfStatements(@ForAll("statements") RepeatedText text) throws Exception {
-    check(text, sql -> CLASSES.call("sql.metadata.NumberedText", "of", sql));
+    check(text, sql -> CLASSES.call("sql.pipeline.inference.NumberedText", "of", sql));
   }
 
   @Property(tries = TRIES)

@@ -1,4 +1,5 @@
 /**
- * Compiles a statement to find out what it does and which rights it needs, and caches the result.
+ * Takes a client's text through all stages of its translation, and caches the result. Begin with
+ * {@link dev.lockstep.sql.pipeline.StatementAnalyzer}.
  */
 package dev.lockstep.sql.pipeline;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class ClassCyclesTest {
 
   private static final String TRANSACTION_CODE =
-      "dev\\.lockstep\\.(server\\.(transaction|step|lock|policy|keys|sequence)|sql\\.rows)\\..*";
+      "dev\\.lockstep\\.(server\\.(transaction|step|lock|policy|keys|sequence)|sql\\.facts\\.rows)\\..*";
 
   @Test
   void atMostFiveClassesDependOnEachOther() {
