@@ -166,6 +166,14 @@ final class ConnectionProperty<T> {
           "readCommitted or serializable: the first isolation level, which JDBC and SQL can then"
               + " change. alwaysSerializable: a request for another level is ignored.");
 
+  static final ConnectionProperty<Boolean> CERTIFY_QUERIES =
+      new ConnectionProperty<>(
+          "certifyQueries",
+          "true",
+          flag(),
+          "true: a transaction at READ COMMITTED is serializable from its first write or lock on."
+              + " false: it relies on row locks, as in PostgreSQL.");
+
   static final ConnectionProperty<WireTransactionMode> TRANSACTION_MODE =
       new ConnectionProperty<>(
           "transactionMode",
@@ -288,8 +296,8 @@ final class ConnectionProperty<T> {
               Map.entry(Dialects.POSTGRESQL, Dialect.POSTGRESQL),
               Map.entry("postgresql15", Dialect.POSTGRESQL_15)),
           "postgresql15: the connection behaves as one of pgjdbc to PostgreSQL 15. Changes the"
-              + " defaults of sqlMode, isolation, requireRollback, databaseProductName and"
-              + " autosave. postgresql: the same, but autosave keeps its default.");
+              + " defaults of sqlMode, isolation, requireRollback, databaseProductName,"
+              + " autosave and certifyQueries. postgresql: the same without the last two.");
 
   static final ConnectionProperty<String> DATABASE_PRODUCT_NAME =
       new ConnectionProperty<>(
@@ -430,6 +438,7 @@ final class ConnectionProperty<T> {
           TARGET_SERVER_TYPE,
           LOAD_BALANCE_HOSTS,
           ISOLATION,
+          CERTIFY_QUERIES,
           TRANSACTION_MODE,
           REQUIRE_ROLLBACK,
           AUTOSAVE,

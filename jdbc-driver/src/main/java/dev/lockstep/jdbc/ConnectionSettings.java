@@ -41,7 +41,9 @@ final class ConnectionSettings {
    * written for {@code dialect=postgresql}.
    */
   private static final Map<ConnectionProperty<?>, String> POSTGRESQL_15_DEFAULTS =
-      Map.ofEntries(Map.entry(ConnectionProperty.AUTOSAVE, "never"));
+      Map.ofEntries(
+          Map.entry(ConnectionProperty.AUTOSAVE, "never"),
+          Map.entry(ConnectionProperty.CERTIFY_QUERIES, "false"));
 
   private final String url;
   private final List<NodeAddress> nodes;
@@ -291,13 +293,14 @@ final class ConnectionSettings {
         readConsistency(),
         get(ConnectionProperty.MAX_STALENESS),
         new TransactionParameters(
-            get(ConnectionProperty.TRANSACTION_MODE),
-            get(ConnectionProperty.TRANSACTION_TIMEOUT),
-            get(ConnectionProperty.TRANSACTION_IDLE_TIMEOUT),
-            get(ConnectionProperty.TRANSACTION_TURN_TIMEOUT),
-            get(ConnectionProperty.TRANSACTION_STEPS_MAX),
-            get(ConnectionProperty.TRANSACTION_SCRIPT_SIZE_MAX),
-            resultBytesMax()),
+                get(ConnectionProperty.TRANSACTION_MODE),
+                get(ConnectionProperty.TRANSACTION_TIMEOUT),
+                get(ConnectionProperty.TRANSACTION_IDLE_TIMEOUT),
+                get(ConnectionProperty.TRANSACTION_TURN_TIMEOUT),
+                get(ConnectionProperty.TRANSACTION_STEPS_MAX),
+                get(ConnectionProperty.TRANSACTION_SCRIPT_SIZE_MAX),
+                resultBytesMax())
+            .certifyingQueries(get(ConnectionProperty.CERTIFY_QUERIES)),
         get(ConnectionProperty.REQUIRE_ROLLBACK),
         get(ConnectionProperty.FAILOVER_SCRIPT_SIZE_MAX));
   }

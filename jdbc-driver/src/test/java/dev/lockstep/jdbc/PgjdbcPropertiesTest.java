@@ -56,6 +56,21 @@ final class PgjdbcPropertiesTest {
     assertThat(settings.get(ConnectionProperty.AUTOSAVE)).isEqualTo(aborts);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "dialect=lockstep, true",
+    "dialect=postgresql, true",
+    "dialect=postgresql15, false",
+    "dialect=postgresql15&certifyQueries=true, true",
+    "certifyQueries=false, false"
+  })
+  void onlyTheNewDialectLeavesQueriesUncertified(String properties, boolean certifies)
+      throws SQLException {
+    ConnectionSettings settings = ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
+
+    assertThat(settings.clientOptions(0).transaction().certifiesQueries()).isEqualTo(certifies);
+  }
+
   @Test
   void urlMayNameTheDialectButNeverBelongsToPgjdbc() throws SQLException {
     String url = "jdbc:lockstep:postgresql://a,[::1]:7/db";

@@ -13,6 +13,8 @@ package dev.lockstep.protocol;
  * @param isolation the level. Since protocol version 5
  * @param clockMillis at READ COMMITTED, the clock from the receipts of the transaction's early
  *     reads; 0 if there were none
+ * @param certifiesQueries whether READ COMMITTED is serializable from the first write or lock on.
+ *     Always true before protocol version 6
  */
 public record TransactionParameters(
     WireTransactionMode mode,
@@ -23,7 +25,8 @@ public record TransactionParameters(
     int scriptBytesMax,
     int resultBytesMax,
     Isolation isolation,
-    long clockMillis) {
+    long clockMillis,
+    boolean certifiesQueries) {
   /**
    * The value of {@code resultBytesMax} that removes the limit. A result too large for one response
    * is then fetched through a cursor.
@@ -39,6 +42,11 @@ public record TransactionParameters(
 
   /** The flag in the mode's byte after which the clock follows. */
   private static final int READ_COMMITTED = 0x10;
+
+  /** The flag in the mode's byte for {@code certifiesQueries == false}. */
+  private static final int UNCERTIFIED_QUERIES = 0x20;
+
+  private static final int UNCERTIFIED_QUERIES_VERSION = 6;
 
   /** Creates the options of a serializable transaction. */
   public TransactionParameters(
@@ -58,7 +66,23 @@ public record TransactionParameters(
         scriptBytesMax,
         resultBytesMax,
         Isolation.SERIALIZABLE,
-        0);
+        0,
+        true);
+  }
+
+  /** Returns these options with another value of {@link #certifiesQueries}. */
+  public TransactionParameters certifyingQueries(boolean certifies) {
+    return new TransactionParameters(
+        mode,
+        totalMillisMax,
+        idleMillisMax,
+        turnMillisMax,
+        stepsMax,
+        scriptBytesMax,
+        resultBytesMax,
+        isolation,
+        clockMillis,
+        certifies);
   }
 
   /**
@@ -76,12 +100,17 @@ public record TransactionParameters(
         scriptBytesMax,
         resultBytesMax,
         Isolation.READ_COMMITTED,
-        clock);
+        clock,
+        certifiesQueries);
   }
 
   void encode(WireWriter out) {
     boolean readCommitted = isolation.inVersion(out.version()) == Isolation.READ_COMMITTED;
-    out.writeByte(mode.code() | (readCommitted ? READ_COMMITTED : 0));
+    boolean uncertified = !certifiesQueries && out.version() >= UNCERTIFIED_QUERIES_VERSION;
+    out.writeByte(
+        mode.code()
+            | (readCommitted ? READ_COMMITTED : 0)
+            | (uncertified ? UNCERTIFIED_QUERIES : 0));
     out.writeVarInt(totalMillisMax);
     out.writeVarInt(idleMillisMax);
     out.writeVarInt(turnMillisMax);
@@ -97,7 +126,7 @@ public record TransactionParameters(
     int flags = in.readByte();
     boolean readCommitted = (flags & READ_COMMITTED) != 0;
     return new TransactionParameters(
-        WireTransactionMode.ofCode(flags & ~READ_COMMITTED),
+        WireTransactionMode.ofCode(flags & ~(READ_COMMITTED | UNCERTIFIED_QUERIES)),
         in.readNonNegativeInt(Integer.MAX_VALUE, "time of a transaction"),
         in.readNonNegativeInt(Integer.MAX_VALUE, "idle time"),
         in.readNonNegativeInt(Integer.MAX_VALUE, "time for a turn"),
@@ -105,6 +134,7 @@ public record TransactionParameters(
         in.readNonNegativeInt(Integer.MAX_VALUE, "size of a script"),
         in.readNonNegativeInt(Integer.MAX_VALUE, "size of a result"),
         readCommitted ? Isolation.READ_COMMITTED : Isolation.SERIALIZABLE,
-        readCommitted ? in.readNonNegativeLong("clock") : 0);
+        readCommitted ? in.readNonNegativeLong("clock") : 0,
+        (flags & UNCERTIFIED_QUERIES) == 0);
   }
 }

@@ -186,7 +186,8 @@ final class RoundTripPropertyTest {
         size / 7,
         size / 11,
         size % 3 == 1 ? Isolation.READ_COMMITTED : Isolation.SERIALIZABLE,
-        size % 3 == 1 ? size : 0);
+        size % 3 == 1 ? size : 0,
+        size % 5 != 1);
   }
 
   private static RowsSeen seen(long number) {

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.protocol.TransactionRequest.Resume;
+import dev.lockstep.protocol.WireTransactionMode;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.execute.RowSpool;
@@ -241,7 +242,11 @@ public final class ConnectionTransactions {
             },
             foreignKeys,
             limits(options).inFormat(database.replica().format()),
-            options.isolation());
+            options.isolation(),
+            // An optimistic transaction takes no locks that it could rely on.
+            options.certifiesQueries()
+                || options.isolation() != Isolation.READ_COMMITTED
+                || options.mode() == WireTransactionMode.OPTIMISTIC);
     ActiveTransaction active = database.transactions().begin(start);
     if (latest != null) {
       active.follow(latest.active());

@@ -12,6 +12,7 @@ import dev.lockstep.server.execute.TransactionLimits;
  * @param seed the random seed for all of the transaction's statements
  * @param foreignKeys whether foreign keys are enforced
  * @param limits the requested limits, which are capped at the node's limits
+ * @param certifiesQueries false only at READ COMMITTED, if the client relies on row locks instead
  */
 public record TransactionStart(
     SessionId session,
@@ -20,7 +21,20 @@ public record TransactionStart(
     TransactionMode mode,
     boolean foreignKeys,
     TransactionLimits limits,
-    Isolation isolation) {
+    Isolation isolation,
+    boolean certifiesQueries) {
+  /** Creates the parameters of a transaction whose queries are certified. */
+  public TransactionStart(
+      SessionId session,
+      long clockMillis,
+      long seed,
+      TransactionMode mode,
+      boolean foreignKeys,
+      TransactionLimits limits,
+      Isolation isolation) {
+    this(session, clockMillis, seed, mode, foreignKeys, limits, isolation, true);
+  }
+
   /** Creates the parameters of a serializable transaction. */
   public TransactionStart(
       SessionId session,
@@ -29,6 +43,6 @@ public record TransactionStart(
       TransactionMode mode,
       boolean foreignKeys,
       TransactionLimits limits) {
-    this(session, clockMillis, seed, mode, foreignKeys, limits, Isolation.SERIALIZABLE);
+    this(session, clockMillis, seed, mode, foreignKeys, limits, Isolation.SERIALIZABLE, true);
   }
 }
