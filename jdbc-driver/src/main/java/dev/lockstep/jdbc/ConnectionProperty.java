@@ -209,9 +209,9 @@ final class ConnectionProperty<T> {
       new ConnectionProperty<>(
           "transactionTimeout",
           "10m",
-          duration(1),
+          duration(0),
           "Time of a transaction, from its first statement to its commit. After that it fails with"
-              + " 25P04."
+              + " 25P04. 0: no limit."
               + unit());
 
   static final ConnectionProperty<Integer> TRANSACTION_IDLE_TIMEOUT =

@@ -42,6 +42,7 @@ final class ConnectionSettings {
    */
   private static final Map<ConnectionProperty<?>, String> POSTGRESQL_15_DEFAULTS =
       Map.ofEntries(
+          Map.entry(ConnectionProperty.TRANSACTION_TIMEOUT, "0"),
           Map.entry(ConnectionProperty.AUTOSAVE, "never"),
           Map.entry(ConnectionProperty.CERTIFY_QUERIES, "false"));
 

@@ -69,6 +69,17 @@ final class PgjdbcPropertiesTest {
     ConnectionSettings settings = ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
 
     assertThat(settings.clientOptions(0).transaction().certifiesQueries()).isEqualTo(certifies);
+    "dialect=lockstep, 600000",
+    "dialect=postgresql, 600000",
+    "dialect=postgresql15, 0",
+    "dialect=postgresql15&transactionTimeout=1m, 60000",
+    "transactionTimeout=0, 0"
+  })
+  void onlyTheNewestDialectLeavesTheDurationOfTransactionsOpen(String properties, int millisMax)
+      throws SQLException {
+    ConnectionSettings settings = ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
+
+    assertThat(settings.get(ConnectionProperty.TRANSACTION_TIMEOUT)).isEqualTo(millisMax);
   }
 
   @Test

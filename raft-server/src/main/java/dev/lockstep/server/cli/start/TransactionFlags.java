@@ -43,8 +43,8 @@ final class TransactionFlags {
       defaultValue = "10000",
       paramLabel = "MS",
       description =
-          "How long other writes may wait for the statements of one transaction, in all (25L01)."
-              + " Statement.setQueryTimeout allows more. Default: ${DEFAULT-VALUE}.")
+          "How long other writes may wait for the statements of one transaction, at a stretch"
+              + " (25L01). Statement.setQueryTimeout allows more. Default: ${DEFAULT-VALUE}.")
   private long stepMillisMax;
 
   @Option(
