@@ -130,7 +130,13 @@ final class WriterSession {
 
   /** Whether DDL has outdated the key ranges on which the step in progress must rely. */
   boolean hasOutdatedRanges() {
-    return steps.schema.isOutdated() && !postponement.isBlindInsert();
+    return hasOtherDefinitions() && !postponement.isBlindInsert();
+  }
+
+  /** Whether the schema has changed since the last validation, and not only in its statistics. */
+  private boolean hasOtherDefinitions() {
+    int now = access.schema().wholeDigest();
+    return steps.schema.isOutdated() && (now == 0 || now != steps.schema.triggerDigest());
   }
 
   /** Call after each step. Lets waiting writes through, unless slow work is recent. */
@@ -400,7 +406,7 @@ final class WriterSession {
   /** Reruns the steps that others' commits affect. Returns false if that is postponed. */
   private boolean renewOrPostpone(long latest)
       throws SQLException, Interrupted, TransactionLostException {
-    if (postponement.continues() || steps.schema.isOutdated()) {
+    if (postponement.continues() || hasOtherDefinitions()) {
       postponement.begin();
       return false;
     }
