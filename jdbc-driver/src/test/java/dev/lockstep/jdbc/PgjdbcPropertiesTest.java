@@ -69,6 +69,10 @@ final class PgjdbcPropertiesTest {
     ConnectionSettings settings = ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
 
     assertThat(settings.clientOptions(0).transaction().certifiesQueries()).isEqualTo(certifies);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "dialect=lockstep, 600000",
     "dialect=postgresql, 600000",
     "dialect=postgresql15, 0",
