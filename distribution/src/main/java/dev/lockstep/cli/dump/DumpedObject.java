@@ -1,10 +1,10 @@
 package dev.lockstep.cli.dump;
 
 import dev.lockstep.sql.catalog.GeneratedNames;
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Routines;
-import dev.lockstep.sql.catalog.SchemaName;
-import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.legacy.schema.RoutineView;
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
@@ -63,9 +63,9 @@ record DumpedObject(Kind kind, String name, String table, String written, String
     RoutineView routine = RoutineView.parse(stored);
     if (routine != null) {
       return routine.isTrigger() ? Kind.FUNCTION_TRIGGER : Kind.ROUTINE;
-    } else if (UserTypes.isView(stored)) {
+    } else if (TypeView.isView(stored)) {
       return Kind.TYPE;
-    } else if (name.equals(SchemaName.VIEW)) {
+    } else if (name.equals(SchemaNameView.NAME)) {
       return Kind.SCHEMA_NAME;
     }
     return Feed.isView(stored) ? Kind.FEED : Kind.VIEW;

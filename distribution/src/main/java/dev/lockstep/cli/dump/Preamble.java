@@ -3,7 +3,7 @@ package dev.lockstep.cli.dump;
 import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
-import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -69,7 +69,7 @@ final class Preamble {
     // A domain may be based on an enum.
     for (String start : List.of("CREATE TYPE", "CREATE DOMAIN")) {
       for (DumpedObject type : schema.all(Kind.TYPE)) {
-        String definition = UserTypes.definitionIn(type.stored());
+        String definition = TypeView.definitionIn(type.stored());
         if (definition.startsWith(start)) {
           out.statement(Audience.BOTH, text.respelled(definition));
         }

@@ -3,7 +3,7 @@ package dev.lockstep.cli.dump;
 import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
-import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;

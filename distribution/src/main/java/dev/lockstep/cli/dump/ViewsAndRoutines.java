@@ -4,7 +4,7 @@ import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
 import dev.lockstep.cli.dump.format.RoutineSignature;
-import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.UnquotedNames;
 import dev.lockstep.sql.syntax.text.SqlNames;

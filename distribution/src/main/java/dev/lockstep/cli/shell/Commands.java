@@ -3,9 +3,9 @@ package dev.lockstep.cli.shell;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.csv.RowImport;
 import dev.lockstep.cli.login.DatabaseUrl;
-import dev.lockstep.sql.catalog.RoutineView;
-import dev.lockstep.sql.catalog.SchemaName;
-import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.legacy.schema.RoutineView;
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -79,18 +79,18 @@ final class Commands {
   private static final String OBJECTS =
       "SELECT name, type FROM sqlite_schema WHERE type IN (%s) AND name NOT LIKE 'sqlite\\_%%'"
           + " ESCAPE '\\' AND name NOT GLOB '"
-          + UserTypes.VIEW_PREFIX
+          + TypeView.PREFIX
           + "*' AND name NOT GLOB '"
           + RoutineView.ROUTINE_PREFIX
           + "*' AND name NOT GLOB '"
           + RoutineView.TRIGGER_PREFIX
           + "*' AND name <> '"
-          + SchemaName.VIEW
+          + SchemaNameView.NAME
           + "' ORDER BY name";
 
   private static final String TYPES =
       "SELECT substr(name, %s) AS name, sql AS definition FROM sqlite_schema WHERE name GLOB '%s*' ORDER BY 1"
-          .formatted(UserTypes.VIEW_PREFIX.length() + 1, UserTypes.VIEW_PREFIX);
+          .formatted(TypeView.PREFIX.length() + 1, TypeView.PREFIX);
 
   private final Shell shell;
 

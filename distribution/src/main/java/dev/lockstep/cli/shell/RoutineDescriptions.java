@@ -1,8 +1,8 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Routines;
-import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.legacy.schema.RoutineView;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineText;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -19,11 +19,7 @@ final class RoutineDescriptions {
 
   RoutineDescriptions(Shell shell) throws SQLException {
     this.shell = shell;
-    this.routines =
-        new Routines(
-            StoredDefinition.ofTypes(shell.connection(), "view").stream()
-                .map(StoredDefinition::sql)
-                .toList());
+    this.routines = new SchemaReader().read(shell.connection(), stored -> null).routines();
   }
 
   void printList() {
@@ -37,7 +33,7 @@ final class RoutineDescriptions {
               SqlNames.lower(routine.kind().name()),
               text.parameters(),
               text.result(),
-              Objects.toString(routines.view(routine).comment(), "")));
+              Objects.toString(routines.objectOf(routine).comment(), "")));
     }
     printer.end();
   }
@@ -47,7 +43,7 @@ final class RoutineDescriptions {
     if (!routines.has(name)) {
       throw new CommandException("there is no routine " + name + "; \\df lists them");
     }
-    routines.views(name).forEach(this::printDefinition);
+    routines.objects(name).stream().map(RoutineView::of).forEach(this::printDefinition);
   }
 
   private void printDefinition(RoutineView view) {

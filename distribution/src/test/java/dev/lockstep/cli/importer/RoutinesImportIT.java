@@ -3,8 +3,8 @@ package dev.lockstep.cli.importer;
 import static dev.lockstep.cli.importer.ImportedValuesIT.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ final class RoutinesImportIT {
     // A new cluster that starts from the file needs the view's text to renew it.
     PlainFileMode.restore(backup);
     try (SqliteWriter restored = SqliteWriter.open(backup)) {
-      String view = new Catalog(restored.connection()).table("named").view();
+      String view = SchemaReader.catalogOf(restored.connection()).table("named").view();
       assertThat(WrittenTexts.find(restored.connection(), view)).contains("name_of(");
     }
   }

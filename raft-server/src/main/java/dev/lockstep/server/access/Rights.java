@@ -1,6 +1,6 @@
 package dev.lockstep.server.access;
 
-import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import java.util.Map;

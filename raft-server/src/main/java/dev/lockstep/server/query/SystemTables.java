@@ -11,7 +11,7 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.TransactionView;
-import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;

@@ -1,84 +1,86 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.DatabaseName;
-import dev.lockstep.sql.runtime.stored.SequenceUpdate;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What the translators know about one version of a schema. Tables are read when first asked for,
- * and then cached, so objects may be added to the schema meanwhile, but none altered or dropped.
- * The catalog compiles statements, and never executes them. Not thread-safe.
+ * What the translators know about a database: its {@link Schema}, the client's dialect, and
+ * SQLite's compiler. The catalog compiles statements, and never executes them. Not thread-safe.
  */
 public final class Catalog {
-
-  /** An index or trigger. {@code sql} is its CREATE statement. */
-  public record SchemaObject(String type, String name, String sql) {
-    public String drop() {
-      return "DROP " + type + " " + Words.name(name);
-    }
-  }
-
-  /**
-   * A foreign key of the table {@code child}.
-   *
-   * @param parentColumns empty if the key refers to the parent's primary key without naming it
-   */
-  public record Reference(
-      String child,
-      List<String> columns,
-      List<String> parentColumns,
-      String onDelete,
-      String onUpdate) {}
+  /** SQLite's schema table has no row for itself. */
+  private static final String SCHEMA_TABLE = "sqlite_schema";
 
   private final Connection connection;
-  private final Map<String, CatalogTable> tables = new HashMap<>();
-  private final Map<String, TableModel> writtenTables = new HashMap<>();
-  private final TableIndexes indexes = new TableIndexes(this);
-  private final boolean standard;
   private final ClientDialect dialect;
+  private final boolean standard;
+  private final Schema.Source source;
+  private final Map<String, CatalogTable> tables = new HashMap<>();
+  private final TableIndexes indexes = new TableIndexes(this);
 
-  private final UserTypes types;
-  private final Routines routines;
-  private final String schemaName;
+  /** Null until it is needed in SQLite's mode, where most statements need no translation. */
+  private Schema schema;
 
-  /** Creates a catalog for work that no client's dialect affects. */
-  public Catalog(Connection connection) throws SQLException {
-    this(connection, ClientDialect.LOCKSTEP);
-  }
-
-  public Catalog(Connection connection, ClientDialect dialect) throws SQLException {
+  /** Takes a connection, and the source of the schema that it sees. */
+  public Catalog(Connection connection, ClientDialect dialect, Schema.Source source)
+      throws SQLException {
     this.connection = connection;
     this.dialect = dialect;
     this.standard = SqlMode.isStandard(connection);
-    List<String> views = standard ? internalViews() : List.of();
-    this.types = new UserTypes(views.stream().filter(UserTypes::isView).toList());
-    this.routines = new Routines(views);
-    this.schemaName = SchemaName.among(views);
+    this.source = source;
+    refresh();
+  }
+
+  /** Takes note of new objects and written texts. No object may have been altered or dropped. */
+  public void refresh() throws SQLException {
+    schema = standard ? source.read() : null;
+  }
+
+  public Schema schema() throws SQLException {
+    if (schema == null) {
+      schema = source.read();
+    }
+    return schema;
+  }
+
+  /** SQLite's mode has no types, routines and second name, whatever its views look like. */
+  private Schema standardSchema() {
+    return standard ? schema : Schema.EMPTY;
+  }
+
+  /** Returns the connection on which statements are compiled. */
+  public Connection connection() {
+    return connection;
   }
 
   /** Returns the dialect of the client whose statements are translated with this catalog. */
@@ -86,31 +88,21 @@ public final class Catalog {
     return dialect;
   }
 
-  /** Returns {@code public}, or the {@linkplain SchemaName name} that a migration has given it. */
+  /** See {@link Schema#name}. */
   public String schemaName() {
-    return schemaName;
+    return standardSchema().name();
   }
 
   /** Whether this is one of the names of the only schema. */
   public boolean isThisSchema(String name) {
-    return SqlNames.same(name, schemaName)
-        || SqlNames.same(name, SchemaName.PUBLIC)
+    return SqlNames.same(name, schemaName())
+        || SqlNames.same(name, Schema.PUBLIC)
         || SqlNames.same(name, "main");
-  }
-
-  private List<String> internalViews() throws SQLException {
-    return rows(
-            "SELECT sql FROM main.sqlite_schema WHERE type = 'view' AND name GLOB ?", "lockstep_*")
-        .stream()
-        .map(row -> row.get(0))
-        .toList();
   }
 
   /** Returns the definitions of the triggers of all tables and views. */
   public List<String> triggerTexts() throws SQLException {
-    return rows("SELECT sql FROM main.sqlite_schema WHERE type = ?", "trigger").stream()
-        .map(row -> row.get(0))
-        .toList();
+    return schema().stored("trigger").stream().map(StoredDefinition::sql).toList();
   }
 
   public TableIndexes indexes() {
@@ -118,7 +110,7 @@ public final class Catalog {
   }
 
   public Routines routines() {
-    return routines;
+    return standardSchema().routines();
   }
 
   public Optional<String> databaseName() throws SQLException {
@@ -126,26 +118,16 @@ public final class Catalog {
   }
 
   public UserTypes types() {
-    return types;
+    return standardSchema().types();
   }
 
-  /** Reads all sequences, which parses each table that has a counter. */
   public SequenceCatalog sequences() throws SQLException {
-    return sequencesAround(null);
+    return schema().sequences();
   }
 
-  /** Reads the sequences, but may leave out the counters of other tables. */
+  /** See {@link Schema#sequencesAround}. */
   public SequenceCatalog sequencesAround(String table) throws SQLException {
-    return new SequenceCatalog(
-        rows(
-                "SELECT name, sql FROM main.sqlite_schema WHERE type = 'table' AND (?1 IS NULL OR"
-                    + " name = ?1 COLLATE NOCASE OR instr(sql, 'SEQUENCE') OR "
-                    + SequenceUpdate.IS_SEQUENCE
-                    + ") ORDER BY name",
-                table)
-            .stream()
-            .map(row -> new StoredDefinition("table", row.get(0), row.get(0), row.get(1)))
-            .toList());
+    return schema().sequencesAround(table);
   }
 
   /** Whether values are converted to their columns' types, as in the standard mode. */
@@ -158,7 +140,7 @@ public final class Catalog {
     String key = SqlNames.lower(name);
     CatalogTable table = tables.get(key);
     if (table == null) {
-      table = new TableReader(connection).read(name);
+      table = read(name);
       // Misses, such as names of common table expressions, are not cached: their number is
       // unbounded.
       if (table != null) {
@@ -166,6 +148,23 @@ public final class Catalog {
       }
     }
     return table;
+  }
+
+  private CatalogTable read(String name) throws SQLException {
+    SchemaObject object = schema().relation(name);
+    TableModel table = standard && object != null ? object.table() : null;
+    if (table == null) {
+      return new TableReader(connection).read(name, object == null ? null : object.stored());
+    }
+    return new CatalogTable(
+        object.name(),
+        object.columns(),
+        null,
+        table.sql(),
+        table.tree(),
+        table.isStrict(),
+        !table.hasRowid(),
+        false);
   }
 
   /** Returns the type that the user wrote for a column, or ANY if that is not known. */
@@ -178,20 +177,17 @@ public final class Catalog {
   /** Returns a column as the user defined it, or null if that is not known. */
   public Definition.Column writtenColumn(CatalogTable table, CatalogTable.Column column)
       throws SQLException {
-    try {
-      TableModel model = writtenTables.get(table.name());
-      if (model == null) {
-        String text = WrittenTexts.find(connection, table.createTable());
-        if (text == null) {
-          return null;
-        }
-        model = TableModel.parse(text, Dialect.EXTENDED);
-        writtenTables.put(table.name(), model);
-      }
-      return model.column(column.name());
-    } catch (StatementException | InvalidStatementException unreadable) {
-      return null;
-    }
+    SchemaObject object = table.createTable() == null ? null : schema().relation(table.name());
+    ParsedStatement written =
+        object != null && object.stored().sql().equals(table.createTable())
+            ? object.parsedWritten()
+            : null;
+    return written != null && written.tree() instanceof Definition.CreateTable tree
+        ? tree.columns().stream()
+            .filter(each -> SqlNames.same(each.name(), column.name()))
+            .findFirst()
+            .orElse(null)
+        : null;
   }
 
   /** Returns all columns of a table or view in their order; empty if there is none of this name. */
@@ -236,6 +232,11 @@ public final class Catalog {
    * @throws InvalidStatementException if SQLite refuses it
    */
   public void check(String sql) throws InvalidStatementException, SQLException {
+    check(connection, sql);
+  }
+
+  private static void check(Connection connection, String sql)
+      throws InvalidStatementException, SQLException {
     try {
       connection.prepareStatement(sql).close();
     } catch (SQLException e) {
@@ -245,8 +246,12 @@ public final class Catalog {
 
   /** Whether SQLite understands a statement. */
   public boolean compiles(String sql) throws SQLException {
+    return compiles(connection, sql);
+  }
+
+  public static boolean compiles(Connection connection, String sql) throws SQLException {
     try {
-      check(sql);
+      check(connection, sql);
       return true;
     } catch (InvalidStatementException e) {
       return false;
@@ -258,17 +263,18 @@ public final class Catalog {
    * there is no such table.
    */
   public StoredDefinition definition(String table) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0"
-                + " AND name = ? COLLATE NOCASE AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'")) {
-      statement.setString(1, table);
-      try (ResultSet row = statement.executeQuery()) {
-        return row.next()
-            ? new StoredDefinition("table", row.getString(1), row.getString(1), row.getString(2))
-            : null;
-      }
-    }
+    SchemaObject object = schema().relation(table);
+    return is(object, Kind.TABLE, Kind.SEQUENCE, Kind.SHADOW_TABLE) ? object.stored() : null;
+  }
+
+  /** Returns the stored form of an ordinary table, or null if there is none. */
+  public TableModel storedTable(String table) throws SQLException {
+    StoredDefinition stored = definition(table);
+    return stored == null ? null : schema().object(stored).table();
+  }
+
+  private static boolean is(SchemaObject object, Kind... kinds) {
+    return object != null && List.of(kinds).contains(object.kind());
   }
 
   /**
@@ -276,103 +282,105 @@ public final class Catalog {
    * of creation.
    */
   public List<SchemaObject> indexesAndTriggers(String table) throws SQLException {
-    return rows(
-            "SELECT upper(type), name, sql FROM sqlite_schema WHERE type IN ('index', 'trigger')"
-                + " AND sql NOT NULL AND tbl_name = ? COLLATE NOCASE ORDER BY type, rowid",
-            table)
-        .stream()
-        .map(row -> new SchemaObject(row.get(0), row.get(1), row.get(2)))
+    return Stream.concat(indexesOf(table).stream(), triggers(table).stream()).toList();
+  }
+
+  /** Returns the indexes of a table that belong to none of its keys. */
+  public List<SchemaObject> indexesOf(String table) throws SQLException {
+    return ownedBy(table, "index");
+  }
+
+  /** Returns SQLite's triggers on a table or view, in the order in which they were made. */
+  public List<SchemaObject> triggers(String table) throws SQLException {
+    return ownedBy(table, "trigger");
+  }
+
+  private List<SchemaObject> ownedBy(String table, String storedType) throws SQLException {
+    return schema().ownedBy(ObjectId.ofRelation(table)).stream()
+        .filter(object -> object.stored().type().equals(storedType))
         .toList();
   }
 
   /** Returns the definitions of the indexes that contain a text. */
   public List<String> indexesWith(String text) throws SQLException {
-    return rows("SELECT sql FROM sqlite_schema WHERE type = 'index' AND instr(sql, ?)", text)
-        .stream()
-        .map(row -> row.get(0))
-        .toList();
-  }
-
-  /** Returns the triggers of a table or view, in the order in which they were made. */
-  public List<SchemaObject> triggers(String table) throws SQLException {
-    return indexesAndTriggers(table).stream()
-        .filter(object -> object.type().equals("TRIGGER"))
+    return schema().stored("index").stream()
+        .map(StoredDefinition::sql)
+        .filter(sql -> sql.contains(text))
         .toList();
   }
 
   /** Returns the tables whose changes can update a table through its foreign keys. */
   public List<String> parentsThatUpdate(String table) throws SQLException {
-    return rows(
-            "SELECT `table` FROM pragma_foreign_key_list(?, 'main') WHERE on_delete GLOB 'SET*'"
-                + " OR on_update NOT IN ('NO ACTION', 'RESTRICT')",
-            table)
-        .stream()
-        .map(row -> row.get(0))
-        .toList();
+    SchemaObject child = schema().relation(table);
+    return child == null
+        ? List.of()
+        : child.foreignKeys().stream()
+            .filter(ForeignKey::updatesChild)
+            .map(ForeignKey::parent)
+            .toList();
   }
 
   /** Returns the foreign keys that refer to the given table, including self-references. */
-  public List<Reference> referencesTo(String table) throws SQLException {
-    List<Reference> references = new ArrayList<>();
-    for (List<String> row :
-        rows(
-            "SELECT f.seq, t.name, f.on_delete, f.`from`, f.`to`, f.on_update"
-                + " FROM pragma_table_list AS t,"
-                + " pragma_foreign_key_list(t.name, 'main') AS f WHERE t.schema = 'main'"
-                + " AND f.`table` = ? COLLATE NOCASE ORDER BY t.name, f.id, f.seq",
-            table)) {
-      if (row.get(0).equals("0")) {
-        references.add(
-            new Reference(
-                row.get(1), new ArrayList<>(), new ArrayList<>(), row.get(2), row.get(5)));
-      }
-      Reference reference = references.get(references.size() - 1);
-      reference.columns().add(row.get(3));
-      if (row.get(4) != null) {
-        reference.parentColumns().add(row.get(4));
-      }
+  public List<ForeignKey> referencesTo(String table) throws SQLException {
+    List<ForeignKey> references = new ArrayList<>();
+    for (SchemaObject child : schema().objects(Kind.TABLE)) {
+      child.foreignKeys().stream()
+          .filter(key -> SqlNames.same(key.parent(), table))
+          .forEach(references::add);
     }
+    references.sort(Comparator.comparing(ForeignKey::child));
     return references;
   }
 
   /**
    * Returns the columns of each non-partial index created by CREATE UNIQUE INDEX, keyed by index
-   * name.
+   * name. An empty name stands for an expression.
    */
   public Map<String, List<String>> uniqueIndexes(String table) throws SQLException {
-    Map<String, List<String>> indexes = new TreeMap<>(SqlNames.ORDER);
-    for (List<String> row :
-        rows(
-            "SELECT i.name, coalesce(c.name, '') FROM pragma_index_list(?) AS i,"
-                + " pragma_index_info(i.name) AS c WHERE origin = 'c' AND `unique` AND NOT partial",
-            table)) {
-      indexes.computeIfAbsent(row.get(0), index -> new ArrayList<>()).add(row.get(1));
+    Map<String, List<String>> unique = new TreeMap<>(SqlNames.ORDER);
+    for (SchemaObject object : indexesOf(table)) {
+      ParsedStatement parsed = object.parsedStored();
+      if (parsed != null
+          && parsed.tree() instanceof Definition.CreateIndex index
+          && index.unique()
+          && index.key().where() == null) {
+        CatalogTable indexed = table(table);
+        unique.put(
+            object.name(),
+            index.key().sortKeys().stream()
+                .map(key -> Objects.requireNonNullElse(indexed.columnOf(key), ""))
+                .toList());
+      }
     }
-    return indexes;
+    return unique;
   }
 
   /** Returns a table that has a constraint of this name, or null. */
   public TableModel tableWithConstraint(String name) throws SQLException {
-    // A generated name begins with the table's name, of which it may keep as few as 7 characters.
-    return rows(
-            "SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0 AND"
-                + " (instr(lower(sql), ?1) OR instr(?1, lower(iif(octet_length(?1) < 57, name ||"
-                + " '_', substr(name, 1, 7)))) = 1)",
-            SqlNames.lower(name))
-        .stream()
-        .map(row -> TableModel.of(row.get(0)))
+    return schema().objects(Kind.TABLE).stream()
+        .filter(table -> mayHaveConstraint(table, SqlNames.lower(name)))
+        .map(SchemaObject::table)
         .filter(table -> new ConstraintNames(table).find(name) != null)
         .findFirst()
         .orElse(null);
   }
 
+  /** A generated name begins with the table's name, of which it may keep as few as 7 characters. */
+  private static boolean mayHaveConstraint(SchemaObject table, String name) {
+    String start = SqlNames.lower(table.name()) + "_";
+    boolean mayBeClipped = name.getBytes(StandardCharsets.UTF_8).length >= 57;
+    return name.startsWith(
+            mayBeClipped ? start.substring(0, Math.min(7, start.length() - 1)) : start)
+        || table.constraintNames().contains(name);
+  }
+
   /** Returns the name of another table or a view that refers to the given table, or null. */
   public String dependent(String table) throws SQLException {
     Set<String> children =
-        referencesTo(table).stream().map(Reference::child).collect(Collectors.toSet());
-    for (StoredDefinition other : StoredDefinition.ofTypes(connection, "table", "view")) {
+        referencesTo(table).stream().map(ForeignKey::child).collect(Collectors.toSet());
+    for (SchemaObject other : schema().objects(Kind.TABLE, Kind.VIEW)) {
       boolean refers =
-          other.type().equals("view") ? reads(other, table) : children.contains(other.name());
+          other.kind() == Kind.VIEW ? reads(other, table) : children.contains(other.name());
       if (refers && !SqlNames.same(other.name(), table)) {
         return other.name();
       }
@@ -380,13 +388,16 @@ public final class Catalog {
     return null;
   }
 
-  private static boolean reads(StoredDefinition view, String table) {
+  private static boolean reads(SchemaObject view, String table) {
+    if (!view.usedNames().contains(SqlNames.lower(table))) {
+      return false;
+    }
     try {
-      SqlParser parser = new SqlParser(view.sql(), Dialect.SQLITE);
+      SqlParser parser = new SqlParser(view.stored().sql(), Dialect.SQLITE);
       parser.parseStatement();
       return parser.sources().contains(SqlNames.lower(table));
     } catch (StatementException e) {
-      // A view that is too deep for the parser may read any table.
+      // The view is too deep for the parser.
       return true;
     }
   }
@@ -405,74 +416,61 @@ public final class Catalog {
     return unused;
   }
 
-  /**
-   * Whether a table, view or index has this name. Uses pragmas that read SQLite's in-memory schema,
-   * because {@code sqlite_schema} is incomplete in the schema copy used for analysis.
-   */
+  /** Whether a table, view or index has this name. */
   public boolean isUsed(String name) throws SQLException {
-    return exists("SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main'", name)
-        || exists("SELECT 1 FROM pragma_index_xinfo(?)", name);
+    return schema().relation(name) != null
+        || SqlNames.same(name, SCHEMA_TABLE)
+        || SqlNames.same(name, "sqlite_master");
   }
 
-  /** Whether an ordinary table has this name. */
+  /** Whether an ordinary table or a sequence has this name. */
   public boolean isTable(String name) throws SQLException {
-    return exists(
-        "SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main' AND type = 'table'", name);
+    return is(schema().relation(name), Kind.TABLE, Kind.SEQUENCE);
   }
 
   public boolean isWithoutRowid(String table) throws SQLException {
-    return exists("SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main' AND wr", table);
+    CatalogTable found = definition(table) == null ? null : table(table);
+    return found != null && found.withoutRowid();
   }
 
   /** Whether an INSERT fires one of the table's triggers, or may fire one that cannot be parsed. */
   public boolean hasInsertTrigger(String table) throws SQLException {
     return triggers(table).stream()
-        .map(trigger -> SqlParser.tryParse(trigger.sql()))
+        .map(SchemaObject::parsedStored)
         .anyMatch(
-            tree ->
-                !(tree instanceof Definition.CreateTrigger trigger)
-                    || trigger.event() == Definition.Event.INSERT);
+            parsed ->
+                parsed == null
+                    || ((Definition.CreateTrigger) parsed.tree()).event()
+                        == Definition.Event.INSERT);
   }
 
   /** Whether the primary key has an index of its own, so that it is not the rowid. */
   public boolean hasPrimaryKeyIndex(String table) throws SQLException {
-    return exists("SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk'", table);
+    return definition(table) != null
+        && columnsOf(table).stream().anyMatch(column -> column.primaryKey() > 0 && !column.rowid());
   }
 
   /** Returns the names of the tables and views that a client can read. */
   public List<String> tableNames() throws SQLException {
-    return rows(
-            "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type <> 'shadow'"
-                + " AND name NOT GLOB ?",
-            "sqlite_lockstep_*")
-        .stream()
-        .map(row -> row.get(0))
-        .toList();
+    Stream<String> stored =
+        schema().objects().stream()
+            .filter(object -> object.kind() != Kind.SHADOW_TABLE)
+            .map(SchemaObject::stored)
+            .filter(object -> object.type().equals("table") || object.type().equals("view"))
+            .map(StoredDefinition::name)
+            .filter(name -> !name.startsWith(InternalTables.PREFIX));
+    return Stream.concat(stored, Stream.of(SCHEMA_TABLE)).toList();
   }
 
   /** Whether SQLite itself has a function of this lower-case name. */
   public boolean isBuiltIn(String function) throws SQLException {
-    return exists("SELECT 1 FROM pragma_function_list WHERE builtin AND name = ?", function);
-  }
-
-  private boolean exists(String query, String name) throws SQLException {
-    return !rows(query, name).isEmpty();
-  }
-
-  List<List<String>> rows(String query, String name) throws SQLException {
-    List<List<String>> rows = new ArrayList<>();
-    try (PreparedStatement statement = connection.prepareStatement(query)) {
-      statement.setString(1, name);
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT 1 FROM pragma_function_list WHERE builtin AND name = ?")) {
+      statement.setString(1, function);
       try (ResultSet row = statement.executeQuery()) {
-        while (row.next()) {
-          List<String> values = new ArrayList<>();
-          for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-            values.add(row.getString(i));
-          }
-          rows.add(values);
-        }
+        return row.next();
       }
     }
-    return rows;
   }
 }

@@ -3,9 +3,12 @@ package dev.lockstep.sql.catalog;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 
 /**
@@ -16,13 +19,16 @@ import java.util.List;
  * @param view the CREATE VIEW statement, or null if this is not a view
  * @param createTable the CREATE TABLE statement of an ordinary table; null for other objects and
  *     for SQLite's schema table
+ * @param tree the tree of {@code createTable}, or null if SQLite was asked for the columns
  */
 public record CatalogTable(
     String name,
     List<Column> columns,
     String view,
     String createTable,
+    Definition.CreateTable tree,
     boolean strict,
+    boolean withoutRowid,
     boolean virtual) {
   /**
    * A column.
@@ -43,7 +49,19 @@ public record CatalogTable(
       boolean hidden,
       boolean generated,
       int primaryKey,
-      String defaultText) {}
+      String defaultText) {
+
+    /** Quotes a default that is a name, because SQLite takes it for a text. */
+    public static String asExpression(String declared) {
+      Words words = Words.of(declared == null ? "" : declared);
+      boolean isName =
+          words.size() == 1
+              && words.tokens().get(0).isName()
+              && !words.isOneOf(
+                  0, "NULL", "TRUE", "FALSE", "CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME");
+      return isName ? Words.string(words.unquoted(0)) : declared;
+    }
+  }
 
   public CatalogTable {
     columns = List.copyOf(columns);
@@ -57,6 +75,23 @@ public record CatalogTable(
       }
     }
     return null;
+  }
+
+  /** Returns the columns and constraints of an ordinary table, whose definition is not null. */
+  public TableModel model() {
+    return tree == null
+        ? TableModel.of(createTable)
+        : new TableModel(new SourceText(createTable), tree);
+  }
+
+  /** Returns the name of the column that a key of an index is, or null if it is an expression. */
+  String columnOf(Expression sortKey) {
+    Expression value = sortKey.operand(0).bare();
+    // SQLite takes a string here for a name.
+    boolean isName =
+        value.form() == Expression.Form.COLUMN || value.form() == Expression.Form.STRING;
+    Column column = isName ? column(value.name()) : null;
+    return column == null ? null : column.name();
   }
 
   /** Returns the query of a view. Its spans refer to {@link #view}. */

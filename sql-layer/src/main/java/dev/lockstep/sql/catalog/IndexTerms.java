@@ -24,7 +24,7 @@ public final class IndexTerms {
   private final String sql;
   private final IndexKey key;
 
-  private IndexTerms(String sql, IndexKey key) {
+  IndexTerms(String sql, IndexKey key) {
     this.sql = sql;
     this.key = key;
   }
@@ -32,35 +32,27 @@ public final class IndexTerms {
   /** Returns null if an index cannot have these terms. */
   public static @Nullable IndexTerms of(List<String> keys, @Nullable String condition) {
     String where = condition == null ? "" : " WHERE " + condition;
-    return ofUnique("CREATE UNIQUE INDEX i ON t (" + String.join(", ", keys) + ")" + where);
+    try {
+      String sql = "CREATE UNIQUE INDEX i ON t (" + String.join(", ", keys) + ")" + where;
+      return ofUnique(ParsedStatement.of(sql, Dialect.SQLITE));
+    } catch (StatementException e) {
+      return null;
+    }
   }
 
   public static List<IndexTerms> ofUniqueIndexes(Catalog catalog, String table)
       throws SQLException {
-    return catalog.indexesAndTriggers(table).stream()
-        .filter(object -> object.type().equals("INDEX"))
-        .flatMap(index -> Stream.ofNullable(ofUnique(index.sql())))
+    return catalog.indexesOf(table).stream()
+        .flatMap(index -> Stream.ofNullable(ofUnique(index.parsedStored())))
         .toList();
   }
 
-  /** Reads a CREATE INDEX, or returns null. */
-  static @Nullable IndexTerms of(String sql) {
-    return of(sql, false);
-  }
-
-  private static @Nullable IndexTerms ofUnique(String sql) {
-    return of(sql, true);
-  }
-
-  private static @Nullable IndexTerms of(String sql, boolean mustBeUnique) {
-    try {
-      return ParsedStatement.of(sql, Dialect.SQLITE).tree() instanceof Definition.CreateIndex index
-              && (index.unique() || !mustBeUnique)
-          ? new IndexTerms(sql, index.key())
-          : null;
-    } catch (StatementException e) {
-      return null;
-    }
+  private static @Nullable IndexTerms ofUnique(@Nullable ParsedStatement definition) {
+    return definition != null
+            && definition.tree() instanceof Definition.CreateIndex index
+            && index.unique()
+        ? new IndexTerms(definition.sql(), index.key())
+        : null;
   }
 
   /** Returns the SQL of the keys, followed by that of the condition. */

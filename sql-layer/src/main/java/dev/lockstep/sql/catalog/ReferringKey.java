@@ -19,7 +19,7 @@ public record ReferringKey(CatalogTable table, String column) {
         || !SqlNames.lower(table.createTable()).contains("references")) {
       return null;
     }
-    TableModel model = TableModel.of(table.createTable());
+    TableModel model = table.model();
     String key = model.hasAutoincrement() ? null : model.rowidAlias();
     return key != null
             && model.clauses(TableModel.Kind.FOREIGN_KEY).stream()

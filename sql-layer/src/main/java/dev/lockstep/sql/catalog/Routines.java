@@ -5,58 +5,57 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/**
- * The routines and function triggers of one version of the schema. Each is parsed when it is first
- * asked for. Names are compared without case. Not thread-safe.
- */
+/** The routines and function triggers of one {@link Schema}. Names are compared without case. */
 public final class Routines {
 
   /** Begins the names of the SQLite triggers that are derived from BEFORE triggers. */
   public static final String DERIVED_PREFIX = "lockstep_before_";
 
-  private final Map<String, RoutineView> views = new TreeMap<>();
+  /** The routines of each name in lower case. */
+  private final Map<String, List<SchemaObject>> overloads = new TreeMap<>();
 
-  /** The views of the routines of each name in lower case. */
-  private final Map<String, List<RoutineView>> overloads = new TreeMap<>();
+  private final List<SchemaObject> triggerObjects = new ArrayList<>();
 
-  private final Map<String, Routine> parsed = new HashMap<>();
-  private List<FunctionTrigger> triggers;
+  private final Supplier<List<FunctionTrigger>> triggers =
+      Lazy.of(
+          () ->
+              triggerObjects.stream()
+                  .map(SchemaObject::functionTrigger)
+                  .sorted(Comparator.comparing(FunctionTrigger::name))
+                  .toList());
 
-  /** Picks the {@link RoutineView}s out of some stored definitions. */
-  public Routines(List<String> definitions) {
-    definitions.stream()
-        .map(RoutineView::parse)
-        .filter(Objects::nonNull)
-        .forEach(view -> views.put(view.name(), view));
-    for (RoutineView view : views.values()) {
-      if (!view.isTrigger()) {
-        overloads.computeIfAbsent(view.routineName(), name -> new ArrayList<>()).add(view);
+  Routines(List<SchemaObject> objects) {
+    for (SchemaObject object :
+        objects.stream().sorted(Comparator.comparing(each -> each.stored().name())).toList()) {
+      if (object.kind() == SchemaObject.Kind.FUNCTION_TRIGGER) {
+        triggerObjects.add(object);
+      } else {
+        overloads.computeIfAbsent(object.name(), name -> new ArrayList<>()).add(object);
       }
     }
   }
 
   /** Whether there is no routine and no function trigger. */
   public boolean isEmpty() {
-    return views.isEmpty();
+    return overloads.isEmpty() && triggerObjects.isEmpty();
   }
 
   public boolean has(String name) {
-    return !views(name).isEmpty();
+    return !objects(name).isEmpty();
   }
 
   public boolean isOverloaded(String name) {
-    return views(name).size() > 1;
+    return objects(name).size() > 1;
   }
 
   /** Returns the functions and procedures of a name. */
   public List<Routine> named(String name) {
-    return views(name).stream().map(this::routineIn).toList();
+    return objects(name).stream().map(SchemaObject::routine).toList();
   }
 
   /** Returns the routine of a name that has no inputs, as a trigger calls it; or null. */
@@ -64,38 +63,35 @@ public final class Routines {
     return named(name).stream().filter(each -> each.inputs().isEmpty()).findAny().orElse(null);
   }
 
-  private Routine routineIn(RoutineView view) {
-    return parsed.computeIfAbsent(view.name(), key -> view.routine());
-  }
-
   public List<Routine> all() {
-    return overloads.values().stream().flatMap(List::stream).map(this::routineIn).toList();
+    return overloads.values().stream().flatMap(List::stream).map(SchemaObject::routine).toList();
   }
 
-  /** Returns the views of the routines of a name. */
-  public List<RoutineView> views(String name) {
-    return overloads.getOrDefault(SqlNames.lower(name), List.of());
+  /** Returns the objects of the routines of a name. */
+  public List<SchemaObject> objects(String name) {
+    return List.copyOf(overloads.getOrDefault(SqlNames.lower(name), List.of()));
   }
 
-  /** Returns the view of a stored routine. */
-  public RoutineView view(Routine routine) {
-    return views(routine.name()).stream()
-        .filter(view -> routineIn(view).sql().equals(routine.sql()))
+  /** Returns the object of a stored routine. */
+  public SchemaObject objectOf(Routine routine) {
+    return objects(routine.name()).stream()
+        .filter(object -> object.routine().sql().equals(routine.sql()))
         .findAny()
         .orElseThrow();
   }
 
   /** Returns a name that no other routine has. */
   public String specificName(Routine routine) {
-    RoutineView view = view(routine);
-    return view.isOverload()
-        ? view.name().substring(RoutineView.ROUTINE_PREFIX.length())
-        : routine.name();
+    return objectOf(routine).specificName();
   }
 
-  /** Returns the view of a trigger, or null. */
-  public RoutineView view(String table, String trigger) {
-    return views.get(RoutineView.nameOf(table, trigger));
+  /** Returns the object of a function trigger, or null. */
+  public SchemaObject objectOf(String table, String trigger) {
+    return triggerObjects.stream()
+        .filter(object -> ObjectId.ofRelation(table).equals(object.owner()))
+        .filter(object -> SqlNames.same(trigger, object.name()))
+        .findAny()
+        .orElse(null);
   }
 
   /**
@@ -111,15 +107,7 @@ public final class Routines {
 
   /** Returns the triggers of all tables by name, including the disabled ones. */
   public List<FunctionTrigger> triggers() {
-    if (triggers == null) {
-      triggers =
-          views.values().stream()
-              .filter(RoutineView::isTrigger)
-              .map(RoutineView::trigger)
-              .sorted(Comparator.comparing(FunctionTrigger::name))
-              .toList();
-    }
-    return triggers;
+    return triggers.get();
   }
 
   public static boolean isDerivedTrigger(String name) {

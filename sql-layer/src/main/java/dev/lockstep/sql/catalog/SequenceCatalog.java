@@ -1,12 +1,9 @@
 package dev.lockstep.sql.catalog;
 
-import dev.lockstep.sql.runtime.stored.SequenceUpdate;
-import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.SqlParser;
-import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,49 +12,56 @@ import java.util.TreeMap;
 public final class SequenceCatalog {
   private final Map<String, Sequence> sequences = new TreeMap<>(SqlNames.ORDER);
 
-  SequenceCatalog(List<StoredDefinition> tables) {
-    List<TableModel> owners = new ArrayList<>();
-    for (StoredDefinition table : tables) {
-      if (SequenceUpdate.isSequence(table.sql())) {
-        add(new Sequence(table.name(), null, null, false, SequenceNotes.startIn(table.sql())));
-      } else if ((SqlNames.upper(table.sql()).contains("AUTOINCREMENT")
-              || !SequenceNotes.ownedIn(table.sql()).isEmpty())
-          && SqlParser.tryParse(table.sql()) instanceof Definition.CreateTable tree) {
-        owners.add(new TableModel(new SourceText(table.sql()), tree));
+  /** The owned sequences, by the lower-case name of their table and by their own. */
+  private final Map<String, Map<String, Sequence>> byTable = new HashMap<>();
+
+  /**
+   * Takes tables and sequences. Where two could have one name, the order of their names decides.
+   */
+  SequenceCatalog(List<SchemaObject> objects) {
+    List<SchemaObject> tables = new ArrayList<>();
+    for (SchemaObject object : objects) {
+      if (object.kind() == SchemaObject.Kind.SEQUENCE) {
+        add(new Sequence(object.name(), null, null, false, object.start()));
+      } else {
+        tables.add(object);
       }
     }
-    owners.forEach(this::addNoted);
-    // A counter without a note has the name that PostgreSQL would give it.
-    for (TableModel table : owners) {
-      if (table.hasAutoincrement() && counterOf(table.name()) == null) {
-        addCounter(unusedName(table.name(), table.rowidAlias()), table);
+    tables.sort(Comparator.comparing(SchemaObject::name));
+    tables.forEach(this::addOwned);
+    // A counter without a name of its own has the one that PostgreSQL would give it.
+    for (SchemaObject table : tables) {
+      if (table.counterColumn() != null && counterOf(table.name()) == null) {
+        addCounter(unusedName(table.name(), table.counterColumn()), table);
       }
     }
   }
 
-  private void addNoted(TableModel table) {
-    for (Definition.Column column : table.columns()) {
-      for (String name : SequenceNotes.ownedIn(table.text(column.span()))) {
+  private void addOwned(SchemaObject table) {
+    for (Map.Entry<String, List<String>> owned : table.sequencesByColumn().entrySet()) {
+      String column = owned.getKey();
+      for (String name : owned.getValue()) {
         Sequence known = find(name);
         if (known != null && known.table() == null) {
-          add(new Sequence(known.name(), table.name(), column.name(), false, known.start()));
-        } else if (known == null
-            && table.hasAutoincrement()
-            && column.name().equals(table.rowidAlias())) {
+          add(new Sequence(known.name(), table.name(), column, false, known.start()));
+        } else if (known == null && column.equals(table.counterColumn())) {
           addCounter(name, table);
         }
       }
     }
   }
 
-  private void addCounter(String name, TableModel table) {
-    add(
-        new Sequence(
-            name, table.name(), table.rowidAlias(), true, SequenceNotes.startIn(table.sql())));
+  private void addCounter(String name, SchemaObject table) {
+    add(new Sequence(name, table.name(), table.counterColumn(), true, table.start()));
   }
 
   private void add(Sequence sequence) {
     sequences.put(sequence.name(), sequence);
+    if (sequence.table() != null) {
+      byTable
+          .computeIfAbsent(SqlNames.lower(sequence.table()), table -> new TreeMap<>(SqlNames.ORDER))
+          .put(sequence.name(), sequence);
+    }
   }
 
   /** Returns the sequences in the order of their names. */
@@ -71,7 +75,7 @@ public final class SequenceCatalog {
   }
 
   public List<Sequence> ownedBy(String table) {
-    return sequences.values().stream().filter(each -> each.isOwnedBy(table)).toList();
+    return List.copyOf(byTable.getOrDefault(SqlNames.lower(table), Map.of()).values());
   }
 
   /** Returns the sequence that a column owns, or null. */

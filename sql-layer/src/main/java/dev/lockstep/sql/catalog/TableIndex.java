@@ -1,5 +1,10 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,28 +60,53 @@ public record TableIndex(
     return new TableIndex(true, List.of(key), Set.of(), null);
   }
 
-  /**
-   * Returns null for an index that is of no use, such as the empty one for {@code USING gin}.
-   *
-   * @param rows for each key: whether the index is unique and partial, its definition, the column,
-   *     and whether the key descends
-   */
-  static @Nullable TableIndex of(List<List<String>> rows) {
-    List<String> first = rows.get(0);
-    IndexTerms terms = first.get(2) == null ? null : IndexTerms.of(first.get(2));
-    Set<String> condition = terms == null ? Set.of() : terms.conditionColumns();
-    if (first.get(1).equals("1") && condition.isEmpty()) {
+  /** Returns the index of a primary or unique key. Null for the rowid, and for other clauses. */
+  static @Nullable TableIndex ofKey(TableModel.Clause clause, CatalogTable table) {
+    List<Expression> sortKeys;
+    boolean descending = false;
+    if (clause.rule() instanceof Constraint.PrimaryKey key
+        && table.columns().stream().noneMatch(CatalogTable.Column::rowid)) {
+      sortKeys = key.sortKeys();
+      descending = key.descending();
+    } else if (clause.rule() instanceof Constraint.Unique key) {
+      sortKeys = key.sortKeys();
+    } else {
       return null;
     }
     List<Key> keys = new ArrayList<>();
-    for (List<String> row : rows) {
-      boolean descending = row.get(4).equals("1");
-      if (row.get(3) != null) {
-        keys.add(new Key(Set.of(SqlNames.lower(row.get(3))), false, descending));
-      } else {
-        keys.add(new Key(terms == null ? Set.of() : terms.columns(keys.size()), true, descending));
-      }
+    for (int i = 0; i < clause.columns().size(); i++) {
+      Set<String> column = Set.of(SqlNames.lower(clause.columns().get(i)));
+      keys.add(new Key(column, false, sortKeys.isEmpty() ? descending : descends(sortKeys.get(i))));
     }
-    return new TableIndex(first.get(0).equals("1"), keys, condition, terms);
+    return new TableIndex(true, keys, Set.of(), null);
+  }
+
+  /**
+   * Returns null for an index that is of no use, such as the empty one for {@code USING gin}, or
+   * one that has no tree.
+   */
+  static @Nullable TableIndex of(@Nullable ParsedStatement definition, CatalogTable table) {
+    if (definition == null || !(definition.tree() instanceof Definition.CreateIndex index)) {
+      return null;
+    }
+    IndexTerms terms = new IndexTerms(definition.sql(), index.key());
+    Set<String> condition = terms.conditionColumns();
+    if (index.key().where() != null && condition.isEmpty()) {
+      return null;
+    }
+    List<Key> keys = new ArrayList<>();
+    for (Expression sortKey : index.key().sortKeys()) {
+      String column = table.columnOf(sortKey);
+      keys.add(
+          new Key(
+              column == null ? terms.columns(keys.size()) : Set.of(SqlNames.lower(column)),
+              column == null,
+              descends(sortKey)));
+    }
+    return new TableIndex(index.unique(), keys, condition, terms);
+  }
+
+  private static boolean descends(Expression sortKey) {
+    return sortKey.detail() instanceof Detail.Order order && order.descending();
   }
 }

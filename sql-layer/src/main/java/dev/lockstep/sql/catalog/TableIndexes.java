@@ -3,22 +3,16 @@ package dev.lockstep.sql.catalog;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * The indexes of a catalog's tables. They depend on the schema alone, never on statistics, so every
  * node translates a statement alike. Reads fail with an {@link UncheckedSqlException}.
  */
 public final class TableIndexes {
-  private static final String KEYS =
-      "SELECT i.name, i.\"unique\", i.partial, s.sql, k.name, k.\"desc\""
-          + " FROM pragma_index_list(?) i JOIN pragma_index_xinfo(i.name) k ON k.key"
-          + " LEFT JOIN main.sqlite_schema s ON s.type = 'index' AND s.name = i.name"
-          + " ORDER BY i.name, k.seqno";
-
   private record Entry(List<TableIndex> indexes, boolean hasRowid) {}
 
   private final Catalog catalog;
@@ -53,7 +47,7 @@ public final class TableIndexes {
       }
       Entry entry = byTable.get(table.name());
       if (entry == null) {
-        boolean hasRowid = table.column("_rowid_") == null && !catalog.isWithoutRowid(table.name());
+        boolean hasRowid = table.column("_rowid_") == null && !table.withoutRowid();
         entry = new Entry(read(table), hasRowid);
         byTable.put(table.name(), entry);
       }
@@ -70,11 +64,17 @@ public final class TableIndexes {
         indexes.add(TableIndex.ofRowid(column.name()));
       }
     }
-    Map<String, List<List<String>>> keys = new LinkedHashMap<>();
-    for (List<String> row : catalog.rows(KEYS, table.name())) {
-      keys.computeIfAbsent(row.get(0), index -> new ArrayList<>()).add(row.subList(1, row.size()));
+    Map<String, TableIndex> byName = new TreeMap<>();
+    for (TableModel.Clause key : table.model().clauses()) {
+      TableIndex index = TableIndex.ofKey(key, table);
+      if (index != null && !byName.containsValue(index)) {
+        byName.put("sqlite_autoindex_" + table.name() + "_" + (byName.size() + 1), index);
+      }
     }
-    keys.values().stream().map(TableIndex::of).filter(Objects::nonNull).forEach(indexes::add);
+    for (SchemaObject index : catalog.indexesOf(table.name())) {
+      byName.put(index.name(), TableIndex.of(index.parsedStored(), table));
+    }
+    byName.values().stream().filter(Objects::nonNull).forEach(indexes::add);
     return List.copyOf(indexes);
   }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,7 +9,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks SQLite for the columns and properties of one table or view. */
+/**
+ * Asks SQLite for what no definition tells: the columns of a view, a virtual table or a function.
+ * In SQLite's mode, it also reads ordinary tables, so that queries need no parser.
+ */
 final class TableReader {
   /** Values of the {@code hidden} column of pragma_table_xinfo. */
   private static final int HIDDEN = 1;
@@ -23,8 +26,8 @@ final class TableReader {
     this.connection = connection;
   }
 
-  /** Returns null if there is no table or view of this name. */
-  CatalogTable read(String name) throws SQLException {
+  /** Returns null if SQLite finds nothing of this name. The definition may be null. */
+  CatalogTable read(String name, StoredDefinition stored) throws SQLException {
     List<CatalogTable.Column> columns = new ArrayList<>();
     String rowid = rowid(name);
     try (PreparedStatement statement =
@@ -45,46 +48,31 @@ final class TableReader {
                   hidden == HIDDEN,
                   hidden == GENERATED_VIRTUAL || hidden == GENERATED_STORED,
                   row.getInt(5),
-                  asExpression(row.getString(6))));
+                  CatalogTable.Column.asExpression(row.getString(6))));
         }
       }
     }
     if (columns.isEmpty()) {
       return null;
     }
-    String[] declared = declared(name);
+    String type = stored == null ? "" : stored.type();
     try (PreparedStatement statement =
         connection.prepareStatement(
-            "SELECT strict, type = 'virtual' FROM pragma_table_list(?) WHERE schema = 'main'")) {
+            "SELECT strict, type = 'virtual', wr FROM pragma_table_list(?) WHERE schema ="
+                + " 'main'")) {
       statement.setString(1, name);
       try (ResultSet row = statement.executeQuery()) {
         // pragma_table_list has no row for a table-valued function.
         boolean listed = row.next();
         return new CatalogTable(
-            declared[0],
+            stored == null ? name : stored.name(),
             columns,
-            declared[1],
-            listed && !row.getBoolean(2) ? declared[2] : null,
+            type.equals("view") ? stored.sql() : null,
+            listed && type.equals("table") && !row.getBoolean(2) ? stored.sql() : null,
+            null,
             listed && row.getBoolean(1),
+            listed && row.getBoolean(3),
             !listed || row.getBoolean(2));
-      }
-    }
-  }
-
-  /**
-   * Returns three strings: the name as declared, the CREATE VIEW statement or null, and the CREATE
-   * TABLE statement or null.
-   */
-  private String[] declared(String name) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "SELECT name, iif(type = 'view', sql, NULL), iif(type = 'table', sql, NULL) FROM"
-                + " sqlite_schema WHERE name = ? COLLATE NOCASE AND type IN ('table', 'view')")) {
-      statement.setString(1, name);
-      try (ResultSet row = statement.executeQuery()) {
-        return row.next()
-            ? new String[] {row.getString(1), row.getString(2), row.getString(3)}
-            : new String[] {name, null, null};
       }
     }
   }
@@ -106,16 +94,5 @@ final class TableReader {
         return row.next() ? row.getString(1) : null;
       }
     }
-  }
-
-  /** Quotes a default that is a name, because SQLite takes it for a text. */
-  private static String asExpression(String declared) {
-    Words words = Words.of(declared == null ? "" : declared);
-    boolean isName =
-        words.size() == 1
-            && words.tokens().get(0).isName()
-            && !words.isOneOf(
-                0, "NULL", "TRUE", "FALSE", "CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME");
-    return isName ? Words.string(words.unquoted(0)) : declared;
   }
 }

@@ -5,7 +5,6 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
@@ -13,24 +12,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The enums and domains of one version of the schema. Each is stored as a view that returns its
- * CREATE statement. So whatever copies, compares or drops the schema includes the types.
- */
+/** The enums and domains of one {@link Schema}. */
 public final class UserTypes {
-  public static final String VIEW_PREFIX = "lockstep_type_";
-
   private final Map<String, EnumType> enums = new TreeMap<>(SqlNames.ORDER);
   private final Map<String, Domain> domains = new TreeMap<>(SqlNames.ORDER);
 
-  /** Reads the types from the definitions of their views. */
-  UserTypes(List<String> views) {
-    for (String view : views) {
-
+  UserTypes(List<SchemaObject> types) {
+    for (SchemaObject type : types) {
       try {
-        add(ParsedStatement.of(definitionIn(view), Dialect.EXTENDED));
+        ParsedStatement definition = type.parsedWritten();
+        if (definition != null) {
+          add(definition);
+        }
       } catch (StatementException e) {
-        // This is a client's own view, which only has the prefix in its name.
+        // This is a client's own view, which only looks like that of a domain.
       }
     }
   }
@@ -41,25 +36,6 @@ public final class UserTypes {
     } else if (definition.tree() instanceof Definition.CreateDomain create) {
       domains.put(create.name().name(), Domain.of(definition.sql(), create));
     }
-  }
-
-  /** Returns the definition of the view that stores a type. */
-  public static String view(String type, String definition) {
-    return "CREATE VIEW %s AS SELECT %s AS definition"
-        .formatted(SqlNames.quoted(VIEW_PREFIX + type), Words.string(definition));
-  }
-
-  /** Whether a view's stored definition is that of a type. */
-  public static boolean isView(String sql) {
-    return sql.startsWith("CREATE VIEW \"" + VIEW_PREFIX)
-        && sql.contains("\" AS SELECT 'CREATE ")
-        && sql.endsWith("' AS definition");
-  }
-
-  /** Returns the CREATE statement that a type's view stores. */
-  public static String definitionIn(String view) {
-    Words words = Words.of(view);
-    return words.unquoted(words.size() - 3);
   }
 
   public boolean isEmpty() {

@@ -8,7 +8,7 @@ import static dev.lockstep.sql.runtime.stored.AccessTable.TABLE;
 import static dev.lockstep.sql.runtime.stored.AccessTable.UPDATE;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.AccessChange;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.Privilege;
@@ -123,9 +123,9 @@ public final class AccessStatements {
       List<String> warnings = checkSchemas(named.schemas(), catalog);
       return warning(analyze(named.command(), connection, catalog, shape), warnings);
     } else if (tree instanceof AccessCommand.SequenceRights rights) {
-      return new SequenceGrants(connection).of(rights);
+      return new SequenceGrants(catalog).of(rights);
     } else if (tree instanceof AccessCommand.DefaultRights rights) {
-      return new SequenceGrants(connection).of(rights);
+      return new SequenceGrants(catalog).of(rights);
     } else if (tree instanceof DatabaseCommand command) {
       return database(command, shape);
     } else if (tree instanceof AccessCommand.CreateUser create) {
@@ -139,7 +139,7 @@ public final class AccessStatements {
     } else if (tree instanceof AccessCommand.CreateRight right) {
       return createRight(right);
     } else if (tree instanceof AccessCommand.TableRights rights) {
-      return tableRights(rights, connection);
+      return tableRights(rights, catalog);
     }
     return setting((AccessCommand.Setting) tree);
   }
@@ -306,8 +306,7 @@ public final class AccessStatements {
         change(grants, command.hasCreate() ? "CREATE" : "CONNECT", grantees));
   }
 
-  private static AnalyzedStatement tableRights(
-      AccessCommand.TableRights command, Connection connection)
+  private static AnalyzedStatement tableRights(AccessCommand.TableRights command, Catalog catalog)
       throws StatementException, SQLException {
     boolean grants = command.grants();
     List<String> grantees = command.grantees();
@@ -325,10 +324,10 @@ public final class AccessStatements {
     }
     List<String> tables = new ArrayList<>();
     for (ObjectName table : command.tables()) {
-      tables.add(existingTable(table, connection));
+      tables.add(existingTable(table, catalog.connection()));
       if (!grants
           && Privilege.UPDATE.in(rights)
-          && new Catalog(connection).sequences().find(table.name()) != null) {
+          && catalog.sequences().find(table.name()) != null) {
         rights |= Privilege.USAGE.bit();
       }
     }

@@ -9,6 +9,7 @@ import dev.lockstep.sql.facts.rows.RowAccesses;
 import dev.lockstep.sql.facts.rows.Schema;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.facts.rows.TableUse;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.DescribedStatement;
@@ -58,6 +59,7 @@ final class AnalysisConnection implements AutoCloseable {
 
   private final SQLiteConnection connection;
   private final ModeWarnings warnings;
+  private final SchemaReader schemas;
   private CancellationHandler cancellationHandler;
   private ReplacedFunctions functions;
   private ReusableStatement begin;
@@ -75,13 +77,17 @@ final class AnalysisConnection implements AutoCloseable {
   private Schema schema;
   private int compilerSchemaVersion;
 
-  private AnalysisConnection(SQLiteConnection connection, ModeWarnings warnings) {
+  private AnalysisConnection(
+      SQLiteConnection connection, ModeWarnings warnings, SchemaReader schemas) {
     this.warnings = warnings;
+    this.schemas = schemas;
     this.connection = connection;
   }
 
-  static AnalysisConnection open(Path file, ModeWarnings warnings) throws SQLException {
-    AnalysisConnection analysis = new AnalysisConnection(Connections.reader(file), warnings);
+  static AnalysisConnection open(Path file, ModeWarnings warnings, SchemaReader schemas)
+      throws SQLException {
+    AnalysisConnection analysis =
+        new AnalysisConnection(Connections.reader(file), warnings, schemas);
     try {
       StatementContext context = new StatementContext();
       context.begin(0, 0, 0);
@@ -131,7 +137,7 @@ final class AnalysisConnection implements AutoCloseable {
 
   private void useCompilerOf(ClientDialect dialect) throws SQLException {
     if (!compilers.containsKey(dialect)) {
-      compilers.put(dialect, new StatementCompiler(connection, warnings, dialect));
+      compilers.put(dialect, new StatementCompiler(schemas.catalog(connection, dialect), warnings));
     }
     compiler = compilers.get(dialect);
   }

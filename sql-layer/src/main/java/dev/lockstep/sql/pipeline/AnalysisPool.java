@@ -1,6 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlFailure;
@@ -24,6 +25,9 @@ final class AnalysisPool {
 
   /** The one-time warnings of the database, which all connections share. */
   final ModeWarnings warnings = new ModeWarnings();
+
+  /** Shared, so that each object is decoded once for all connections and schema versions. */
+  final SchemaReader schemas = new SchemaReader();
 
   /** The maximum number of connections that may analyse long SQL strings at the same time. */
   private static final int LONG_MAX = 2;
@@ -58,7 +62,7 @@ final class AnalysisPool {
     int schemaVersion;
     try {
       for (int i = 0; i < CONNECTIONS; i++) {
-        opened.add(AnalysisConnection.open(file, warnings));
+        opened.add(AnalysisConnection.open(file, warnings, schemas));
       }
       schemaVersion = opened.get(0).schemaVersion();
     } catch (SQLException | RuntimeException | Error failure) {

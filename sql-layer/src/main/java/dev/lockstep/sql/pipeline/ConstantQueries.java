@@ -84,7 +84,7 @@ final class ConstantQueries implements AutoCloseable {
     return IntStream.range(0, words.size())
             .filter(i -> !words.is(i, SqlToken.Type.STRING))
             .noneMatch(i -> VARYING.matcher(words.unquoted(i)).matches())
-        && new Catalog(empty.connection()).compiles(query.sql());
+        && Catalog.compiles(empty.connection(), query.sql());
   }
 
   private Rows read(AnalyzedStatement query) throws StatementException, SQLException {

@@ -3,7 +3,6 @@ package dev.lockstep.sql.pipeline;
 import dev.lockstep.sql.bind.SchemaViews;
 import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.information.InformationSchema;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
@@ -52,15 +51,14 @@ final class DatabaseMode {
   /** The cached {@link TableDigests}, or null. */
   private Map<String, Integer> tableDigests;
 
-  DatabaseMode(Connection connection, ModeWarnings warnings, ClientDialect dialect)
-      throws SQLException {
-    this.catalog = new Catalog(connection, dialect);
-    this.connection = connection;
+  DatabaseMode(Catalog catalog, ModeWarnings warnings) {
+    this.catalog = catalog;
+    this.connection = catalog.connection();
 
     this.warnings = warnings;
     this.standard = catalog.convertsValues();
     this.translator = new StandardTranslator(catalog);
-    this.definitions = new TypedDefinitions(connection, catalog, translator);
+    this.definitions = new TypedDefinitions(catalog, translator);
   }
 
   ModeWarnings warnings() {
@@ -110,7 +108,7 @@ final class DatabaseMode {
 
   /** Binds and lowers a statement of the standard mode. */
   TranslatedStatement translate(ParsedStatement statement) throws StatementException, SQLException {
-    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
+    InformationSchema views = InformationSchema.of(statement, catalog);
     if (views == null) {
       return translator.translate(statement);
     }
@@ -122,14 +120,14 @@ final class DatabaseMode {
   }
 
   BoundStatement bind(ParsedStatement statement) throws StatementException, SQLException {
-    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
+    InformationSchema views = InformationSchema.of(statement, catalog);
     return translator.bind(statement, views == null ? SchemaViews.NONE : views);
   }
 
   /** See {@link StandardTranslator#chooseOverloads}. */
   List<StoredCall> chooseOverloads(ParsedStatement statement, Map<String, SqlType> variables)
       throws StatementException, SQLException {
-    InformationSchema views = InformationSchema.of(statement, connection, catalog.dialect());
+    InformationSchema views = InformationSchema.of(statement, catalog);
     return translator.chooseOverloads(
         statement, views == null ? SchemaViews.NONE : views, variables);
   }

@@ -11,7 +11,6 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +90,7 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
    * @param sql the statement that contains the query, in SQLite's dialect
    * @throws StatementException if the result rows cannot be traced to table rows
    */
-  RowLock lock(String sql, QueryTree tree, Connection connection)
+  RowLock lock(String sql, QueryTree tree, Catalog catalog)
       throws StatementException, SQLException {
     if (!hasRowsOfSources(tree)) {
       throw Refusal.unsupported("FOR UPDATE of rows that are made of several");
@@ -101,7 +100,7 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
     int itemsEnd = select.outputs().get(select.outputs().size() - 1).span().end();
     Select filter = filterOf(select);
     int sourceEnd = filter.from().get(filter.from().size() - 1).span().end();
-    List<RowLock.Key> keys = LockedTables.keys(tree, tables, connection);
+    List<RowLock.Key> keys = LockedTables.keys(tree, tables, catalog);
     RowLock lock =
         new RowLock(
             whenTaken,
@@ -112,7 +111,7 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
             filter.where() == null ? "" : filter.where().span().in(sql),
             fromFirstToken(sql.substring(filter.span().end(), tree.span().end())),
             null);
-    if (keys.isEmpty() || !new Catalog(connection).compiles(lock.withKeys(Map.of()))) {
+    if (keys.isEmpty() || !catalog.compiles(lock.withKeys(Map.of()))) {
       throw Refusal.unsupported("FOR UPDATE of something else than rows of tables");
     }
     return lock;

@@ -8,7 +8,6 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,12 +54,12 @@ final class LockedTables {
   }
 
   private final QueryTree query;
-  private final Connection connection;
+  private final Catalog catalog;
   private final List<Source> sources = new ArrayList<>();
 
-  private LockedTables(QueryTree query, Connection connection) {
+  private LockedTables(QueryTree query, Catalog catalog) {
     this.query = query;
-    this.connection = connection;
+    this.catalog = catalog;
   }
 
   /**
@@ -68,10 +67,10 @@ final class LockedTables {
    *
    * @param names the aliases, tables or columns after OF; empty for all tables
    */
-  static List<RowLock.Key> keys(QueryTree query, List<String> names, Connection connection)
+  static List<RowLock.Key> keys(QueryTree query, List<String> names, Catalog catalog)
       throws StatementException, SQLException {
 
-    LockedTables tables = new LockedTables(query, connection);
+    LockedTables tables = new LockedTables(query, catalog);
     tables.add(query.selects().get(0).from());
     List<Source> named = new ArrayList<>();
     for (String name : names) {
@@ -91,9 +90,7 @@ final class LockedTables {
     String alias = Words.name(source.alias());
     String expression = source.key(alias + ".");
     String selected = expression;
-    if (!source.hasIntegerKey()
-        && !source.hasColumn("rowid")
-        && !new Catalog(connection).isWithoutRowid(table)) {
+    if (!source.hasIntegerKey() && !source.hasColumn("rowid") && !catalog.isWithoutRowid(table)) {
       // Selecting the key itself could rule out a covering index. The query would then get another
       // plan, and other rows for its LIMIT. Every index has the rowid.
       selected =
@@ -119,7 +116,7 @@ final class LockedTables {
         sources.add(
             new Source(
                 Objects.requireNonNullElse(join.alias(), named.name()),
-                isCommon ? null : InsertTarget.ofTable(connection, named.name())));
+                isCommon ? null : InsertTarget.ofTable(catalog.connection(), named.name())));
       } else {
         sources.add(new Source(Objects.requireNonNullElse(join.alias(), ""), null));
       }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -14,7 +15,6 @@ import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -32,11 +32,11 @@ final class LockingCompiler {
     AnalyzedStatement analyze(String sql) throws StatementException, SQLException;
   }
 
-  private final Connection connection;
+  private final Catalog catalog;
   private final Unlocked unlocked;
 
-  LockingCompiler(Connection connection, Unlocked unlocked) {
-    this.connection = connection;
+  LockingCompiler(Catalog catalog, Unlocked unlocked) {
+    this.catalog = catalog;
     this.unlocked = unlocked;
   }
 
@@ -92,7 +92,7 @@ final class LockingCompiler {
     }
     SubqueryLock subquery = SubqueryLock.of(change, query, request);
     return analyzeWithout(clauses, statement.sql())
-        .map(write -> write.withLock(subquery.lock(write, connection)));
+        .map(write -> write.withLock(subquery.lock(write, catalog)));
   }
 
   /**
@@ -169,7 +169,7 @@ final class LockingCompiler {
     }
     StatementTree.Read compiled =
         (StatementTree.Read) ParsedStatement.of(query.sql(), Dialect.SQLITE).tree();
-    return query.withLock(request.lock(query.sql(), compiled.query(), connection));
+    return query.withLock(request.lock(query.sql(), compiled.query(), catalog));
   }
 
   /** Removes the clauses, together with the blanks and comments around them. */

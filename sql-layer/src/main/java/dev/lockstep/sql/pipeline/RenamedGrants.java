@@ -32,7 +32,7 @@ record RenamedGrants(String from, String to) {
             && words.are(last - 2, "RENAME", "TO");
     return renames
             && schema.isStandard()
-            && new Catalog(schema.schema()).table(words.unquoted(last - 3)) != null
+            && schema.catalog().table(words.unquoted(last - 3)) != null
         ? new RenamedGrants(
             SqlNames.lower(words.unquoted(last - 3)), SqlNames.lower(words.unquoted(last)))
         : null;
@@ -62,7 +62,7 @@ record RenamedGrants(String from, String to) {
   private boolean exist(Connection connection) throws SQLException {
     String sql = "SELECT 1 FROM %s WHERE kind = 'table' AND object = %s AND rights";
     String query = sql.formatted(AccessTable.TABLE, Words.string(from));
-    if (!new Catalog(connection).compiles(query)) {
+    if (!Catalog.compiles(connection, query)) {
       return false;
     }
     try (Statement statement = connection.createStatement();

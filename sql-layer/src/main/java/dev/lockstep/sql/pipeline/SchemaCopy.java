@@ -1,8 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.ClientDialect;
-import dev.lockstep.sql.catalog.UserTypes;
-import dev.lockstep.sql.ddl.mode.ModeWarnings;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.CancellationHandler;
 import dev.lockstep.sql.runtime.connection.Connections;
@@ -111,7 +110,7 @@ final class SchemaCopy implements AutoCloseable {
     return of(
         source,
         "(type = 'table' OR name GLOB '%s*') AND name <> %s"
-            .formatted(UserTypes.VIEW_PREFIX, Words.string(except)),
+            .formatted(TypeView.PREFIX, Words.string(except)),
         List.of(),
         true);
   }
@@ -268,12 +267,8 @@ final class SchemaCopy implements AutoCloseable {
   }
 
   StatementCompiler compiler(ClientDialect dialect) throws SQLException {
-    return compiler(new ModeWarnings(), dialect);
-  }
-
-  StatementCompiler compiler(ModeWarnings warnings, ClientDialect dialect) throws SQLException {
     list();
-    return new StatementCompiler(connection, warnings, dialect);
+    return new StatementCompiler(connection, dialect);
   }
 
   @Override

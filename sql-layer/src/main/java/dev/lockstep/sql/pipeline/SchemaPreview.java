@@ -1,5 +1,8 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -21,12 +24,12 @@ import java.util.stream.Stream;
 final class SchemaPreview {
   private SchemaPreview() {}
 
-  static List<StoredDefinition> objects(Connection schema) throws SQLException {
-    return StoredDefinition.ofTypes(schema, "table", "view", "trigger", "index");
+  static List<StoredDefinition> objects(Schema schema) {
+    return schema.stored("table", "view", "trigger", "index");
   }
 
   /** Returns all objects as the DDL leaves them, or null if that takes a complete copy. */
-  static List<StoredDefinition> objectsAfter(List<AnalyzedStatement> ddl, Connection schema)
+  static List<StoredDefinition> objectsAfter(List<AnalyzedStatement> ddl, Catalog catalog)
       throws SQLException {
     Set<String> names = new HashSet<>();
     for (AnalyzedStatement statement : ddl) {
@@ -36,7 +39,7 @@ final class SchemaPreview {
       }
       words.tokens().forEach(token -> names.add(SqlNames.lower(token.unquoted(words.sql()))));
     }
-    List<StoredDefinition> all = objects(schema);
+    List<StoredDefinition> all = objects(catalog.schema());
     Set<String> tables =
         all.stream()
             .filter(object -> names.contains(SqlNames.lower(object.name())))
@@ -46,7 +49,7 @@ final class SchemaPreview {
         all.stream()
             .collect(
                 Collectors.partitioningBy(each -> tables.contains(SqlNames.lower(each.table()))));
-    List<StoredDefinition> changed = run(ddl, involved.get(true), schema);
+    List<StoredDefinition> changed = run(ddl, involved.get(true), catalog.connection());
     return changed == null
         ? null
         : Stream.concat(involved.get(false).stream(), changed.stream()).toList();
@@ -64,13 +67,13 @@ final class SchemaPreview {
       throws SQLException {
     try (SchemaCopy copy =
         SchemaCopy.ofOnly(schema, objects.stream().map(StoredDefinition::sql).toList())) {
-      if (!objects(copy.connection()).equals(objects)) {
+      if (!objects(new SchemaReader().read(copy.connection())).equals(objects)) {
         return null;
       }
       for (AnalyzedStatement statement : ddl) {
         copy.execute(statement.sql());
       }
-      return objects(copy.connection());
+      return objects(new SchemaReader().read(copy.connection()));
     } catch (SQLException e) {
       if (SqlErrors.classify(e).isStatementError()) {
         return null;

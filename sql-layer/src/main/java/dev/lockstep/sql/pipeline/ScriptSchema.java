@@ -2,9 +2,12 @@ package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.ddl.dependency.Workspace;
-import dev.lockstep.sql.ddl.dependency.WrittenSchema;
+import dev.lockstep.sql.ddl.mode.ModeWarnings;
+import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.facts.determinism.TextRules;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
@@ -15,7 +18,6 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
@@ -49,10 +51,22 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   /** The error that has left the copy half changed, or null. */
   private StatementException failure;
 
-  /** How often statements were added, and how often before the last {@link #storeTexts}. */
+  /** How often statements were added. */
   private int additions;
 
-  private int additionsWithTexts;
+  private final TextChanges texts;
+
+  /** Reads the copy's model. Null until that is needed. */
+  private SchemaReader reader;
+
+  /** The copy's model, or null if it must be listed anew. */
+  private Schema model;
+
+  /** Whether the copy has gained objects since the {@link #model} was read. */
+  private boolean hasGrown;
+
+  /** The version of the texts in the {@link #model}. */
+  private int textsVersion;
 
   /** The reads of the catalog that replaced compilers of the copy have counted. */
   private int earlierCatalogReads;
@@ -62,6 +76,11 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     this.present = present;
     this.cancellation = cancellation;
     this.compiler = present;
+    this.texts = new TextChanges(present.mode().catalog());
+  }
+
+  TextChanges texts() {
+    return texts;
   }
 
   int additions() {
@@ -80,23 +99,6 @@ final class ScriptSchema implements Workspace, AutoCloseable {
       schema();
     }
     return new CallCompiler(compiler);
-  }
-
-  /** Fills the copy's table of written texts, if there is a copy. */
-  void storeTexts(WrittenSchema written) throws StatementException, SQLException {
-    Connection current = schema();
-    if (copy != null && additionsWithTexts != additions) {
-      additionsWithTexts = additions;
-      copy.execute("PRAGMA writable_schema = ON");
-      copy.execute(WrittenTexts.CREATE_TABLE);
-      copy.execute("PRAGMA writable_schema = OFF");
-      for (StoredDefinition object : SchemaPreview.objects(current)) {
-        String text = written.textOf(object);
-        if (text != null) {
-          copy.execute(WrittenTexts.store(object.sql(), text));
-        }
-      }
-    }
   }
 
   /** See {@link Catalog#schemaName}. */
@@ -147,8 +149,10 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   @Override
   public List<StoredDefinition> objects() throws StatementException, SQLException {
     List<StoredDefinition> preview =
-        copy == null && !pending.isEmpty() ? SchemaPreview.objectsAfter(pending, connection) : null;
-    return preview != null ? preview : SchemaPreview.objects(schema());
+        copy == null && !pending.isEmpty()
+            ? SchemaPreview.objectsAfter(pending, present.mode().catalog())
+            : null;
+    return preview != null ? preview : SchemaPreview.objects(model());
   }
 
   @Override
@@ -167,7 +171,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
       return compile(definition);
     }
     try {
-      return new StatementCompiler(schema(), dialect).analyze(definition);
+      return newCompiler(dialect).analyze(definition);
     } catch (StatementException e) {
       throw e.withoutProbe();
     }
@@ -202,13 +206,53 @@ final class ScriptSchema implements Workspace, AutoCloseable {
 
   /** Returns a compiler of its own for the present {@link #schema}, which has cached nothing. */
   StatementCompiler newCompiler() throws StatementException, SQLException {
-    return new StatementCompiler(schema(), present.dialect());
+    return newCompiler(present.dialect());
+  }
+
+  private StatementCompiler newCompiler(ClientDialect dialect)
+      throws StatementException, SQLException {
+    return new StatementCompiler(catalog(dialect), new ModeWarnings());
+  }
+
+  /** Returns a catalog of the present {@link #model}. */
+  Catalog catalog(ClientDialect dialect) throws StatementException, SQLException {
+    Schema now = model();
+    return new Catalog(schema(), dialect, () -> now);
+  }
+
+  @Override
+  public Schema model() throws StatementException, SQLException {
+    catchUp();
+    return copy == null ? present.mode().catalog().schema() : modelOfCopy();
+  }
+
+  private Schema modelOfCopy() throws SQLException {
+    if (model == null || hasGrown || textsVersion != texts.version()) {
+      if (reader == null) {
+        reader = new SchemaReader(present.mode().catalog().schema());
+      }
+      copy.list();
+      model =
+          model == null
+              ? reader.read(copy.connection(), texts.finder())
+              : reader.readAdded(copy.connection(), texts.finder());
+      hasGrown = false;
+      textsVersion = texts.version();
+    }
+    return model;
+  }
+
+  private StatementCompiler compilerOfCopy() throws SQLException {
+    copy.list();
+    return new StatementCompiler(
+        new Catalog(copy.connection(), present.dialect(), this::modelOfCopy),
+        present.mode().warnings());
   }
 
   /** Returns a table of the present {@link #schema} or null, often without building the schema. */
   StoredDefinition table(String name) throws StatementException, SQLException {
     return copy != null
-        ? new Catalog(schema()).definition(name)
+        ? catalog().definition(name)
         : objects().stream()
             .filter(each -> each.type().equals("table") && SqlNames.same(name, each.name()))
             .findAny()
@@ -233,13 +277,16 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     if (failure != null) {
       throw failure;
     }
+    if (copy != null) {
+      compiler.mode().catalog().refresh();
+    }
   }
 
   /** Executes DDL on the copy of the schema, and replaces the compiler if that outdates it. */
   private void define(List<AnalyzedStatement> definition) throws StatementException, SQLException {
     if (copy == null) {
       copy = SchemaCopy.of(connection, cancellation);
-      compiler = copy.compiler(present.mode().warnings(), present.dialect());
+      compiler = compilerOfCopy();
     }
     boolean known = true;
     for (AnalyzedStatement statement : definition) {
@@ -250,9 +297,11 @@ final class ScriptSchema implements Workspace, AutoCloseable {
       }
       known &= compiler.sqlite().knows(shape);
     }
+    hasGrown = true;
     if (!known) {
       earlierCatalogReads += compiler.mode().catalogReads();
-      compiler = copy.compiler(compiler.mode().warnings(), present.dialect());
+      model = null;
+      compiler = compilerOfCopy();
     }
   }
 

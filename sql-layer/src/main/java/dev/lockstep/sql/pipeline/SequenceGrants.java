@@ -10,13 +10,11 @@ import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
-import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.AccessCommand;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +24,11 @@ import java.util.StringJoiner;
  * Translates GRANT and REVOKE on sequences, and default privileges. A sequence is a table, so its
  * rights are stored like a table's. USAGE allows only {@code nextval()}.
  */
-record SequenceGrants(Connection connection) {
+record SequenceGrants(Catalog catalog) {
 
   AnalyzedStatement of(AccessCommand.SequenceRights command)
       throws StatementException, SQLException {
-    SequenceCatalog all = new Catalog(connection).sequences();
+    SequenceCatalog all = catalog.sequences();
     List<String> names = command.sequences().isEmpty() ? stored(all) : new ArrayList<>();
     for (ObjectName name : command.sequences()) {
       Sequence sequence = all.find(name.name());
@@ -85,7 +83,7 @@ record SequenceGrants(Connection connection) {
    * grantee has them on the present objects already.
    */
   AnalyzedStatement of(AccessCommand.DefaultRights command) throws SQLException {
-    List<String> present = stored(new Catalog(connection).sequences());
+    List<String> present = stored(catalog.sequences());
     int rights = mask(command.privileges()) & Privilege.USAGE.bit();
     if (!command.onSequences()) {
       present = tables();
@@ -118,7 +116,7 @@ record SequenceGrants(Connection connection) {
   }
 
   private List<String> tables() throws SQLException {
-    return StoredDefinition.ofTypes(connection, "table", "view").stream()
+    return catalog.schema().stored("table", "view").stream()
         .filter(each -> !SequenceUpdate.isSequence(each.sql()))
         .map(each -> SqlNames.lower(each.name()))
         .filter(name -> !name.startsWith("lockstep_"))

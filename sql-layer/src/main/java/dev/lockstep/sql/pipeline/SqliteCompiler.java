@@ -1,6 +1,8 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.SchemaName;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.facts.bytecode.DateUse;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.facts.bytecode.RecentPrograms;
@@ -15,6 +17,8 @@ import dev.lockstep.sql.facts.determinism.PragmaRules;
 import dev.lockstep.sql.facts.determinism.ReturningRules;
 import dev.lockstep.sql.facts.determinism.TextRules;
 import dev.lockstep.sql.facts.inlining.InliningLimit;
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.sqlitemode.StandardSql;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
@@ -55,6 +59,7 @@ import java.util.Set;
  */
 public final class SqliteCompiler {
   private final Connection connection;
+  private final Schema.Source schema;
   private final Set<Integer> internalRoots = new HashSet<>();
   private final Set<Integer> feedRoots = new HashSet<>();
   private final Set<Integer> statisticsRoots = new HashSet<>();
@@ -68,7 +73,12 @@ public final class SqliteCompiler {
   private final Set<String> virtualNames = new HashSet<>();
 
   public SqliteCompiler(Connection connection) throws SQLException {
+    this(connection, () -> new SchemaReader().read(connection));
+  }
+
+  SqliteCompiler(Connection connection, Schema.Source schema) throws SQLException {
     this.connection = connection;
+    this.schema = schema;
     this.programs = new RecentPrograms(connection);
     this.costs = new StatementCosts(connection);
     this.inlining = new InliningLimit(connection);
@@ -133,7 +143,7 @@ public final class SqliteCompiler {
       return false;
     }
     String name = SqlNames.lower(TextRules.definedName(definition));
-    return !name.equals(SchemaName.VIEW)
+    return !name.equals(SchemaNameView.NAME)
         && !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
   }
 
@@ -144,6 +154,10 @@ public final class SqliteCompiler {
       inlining.addView(TextRules.definedName(definition), definition.sql());
       virtualTables.viewAdded();
     }
+  }
+
+  private Catalog catalog() throws SQLException {
+    return new Catalog(connection, ClientDialect.LOCKSTEP, schema);
   }
 
   BodyTranslations bodies() {
@@ -225,7 +239,7 @@ public final class SqliteCompiler {
    * setting from the log entry.
    */
   AnalyzedStatement guard(AnalyzedStatement delete) throws SQLException {
-    String guarded = StandardSql.guardedTruncation(delete.sql(), connection);
+    String guarded = StandardSql.guardedTruncation(delete.sql(), catalog());
     return guarded == null
         ? delete
         : facts(
@@ -307,7 +321,7 @@ public final class SqliteCompiler {
     checkConflictResolution(program);
     checkColumnNames(shape, program);
     if (shape.kind() == StatementKind.QUERY && program.calls(NextValueFunction.NAME)) {
-      String update = StandardSql.nextValue(shape.sql(), connection);
+      String update = StandardSql.nextValue(shape.sql(), catalog());
       if (update == null) {
         throw NextValueFunction.onlyInWrites();
       }

@@ -418,7 +418,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   public List<Analysis> analyzeBatchOn(Connection connection, List<String> texts)
       throws StatementException, SQLException {
     if (!hasSystemTables(connection)) {
-      StatementCompiler compiler = new StatementCompiler(connection, pool.warnings, dialect);
+      StatementCompiler compiler = compilerOn(connection);
       return TextAnalysis.ofBatch(texts, connection, compiler, Cancellation.ENDLESS);
     }
     // Attached system tables would pass for the user's tables.
@@ -426,6 +426,10 @@ public final class StatementAnalyzer implements AutoCloseable {
       copy.list();
       return analyzeBatchOn(copy.connection(), texts);
     }
+  }
+
+  private StatementCompiler compilerOn(Connection connection) throws SQLException {
+    return new StatementCompiler(pool.schemas.catalog(connection, dialect), pool.warnings);
   }
 
   private static boolean hasSystemTables(Connection connection) throws SQLException {
@@ -447,7 +451,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   public Analysis analyzeIn(SqliteReader reader, String sql)
       throws StatementException, SQLException {
     int schemaVersion = reader.begin();
-    StatementCompiler compiler = new StatementCompiler(reader.connection(), pool.warnings, dialect);
+    StatementCompiler compiler = compilerOn(reader.connection());
     Analysis analysis = TextAnalysis.of(sql, reader.connection(), compiler);
     return analysis.withSchemaVersion(schemaVersion);
   }
@@ -455,7 +459,10 @@ public final class StatementAnalyzer implements AutoCloseable {
   /** Like {@link #describe}, but uses the schema of the reader's snapshot. */
   public DescribedStatement describeIn(SqliteReader reader, String sql, int number)
       throws StatementException, SQLException {
-    try (StatementDescriber describer = new StatementDescriber(reader.connection())) {
+    try (StatementDescriber describer =
+        new StatementDescriber(
+            reader.connection(),
+            pool.schemas.catalog(reader.connection(), ClientDialect.LOCKSTEP))) {
       return describer.describe(analyzeIn(reader, sql), number);
     }
   }

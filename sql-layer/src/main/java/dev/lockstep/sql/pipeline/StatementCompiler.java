@@ -1,8 +1,10 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.facts.determinism.TextRules;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.pipeline.explain.ExplainClause;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -35,17 +37,16 @@ public final class StatementCompiler {
   private boolean hasSystem;
 
   public StatementCompiler(Connection connection, ClientDialect dialect) throws SQLException {
-    this(connection, new ModeWarnings(), dialect);
+    this(new SchemaReader().catalog(connection, dialect), new ModeWarnings());
   }
 
-  StatementCompiler(Connection connection, ModeWarnings warnings, ClientDialect dialect)
-      throws SQLException {
-    this.connection = connection;
-    this.sqlite = new SqliteCompiler(connection);
-    this.mode = new DatabaseMode(connection, warnings, dialect);
+  StatementCompiler(Catalog catalog, ModeWarnings warnings) throws SQLException {
+    this.connection = catalog.connection();
+    this.sqlite = new SqliteCompiler(connection, catalog::schema);
+    this.mode = new DatabaseMode(catalog, warnings);
     DefinitionCompiler definitions = new DefinitionCompiler(this);
     LockingCompiler locks =
-        new LockingCompiler(connection, sql -> analyzeSql(StatementShape.of(sql)).get(0));
+        new LockingCompiler(catalog, sql -> analyzeSql(StatementShape.of(sql)).get(0));
     this.inStandardMode = new StandardModeCompiler(this, definitions, locks);
     this.inSqliteMode = new SqliteModeCompiler(this, definitions, locks);
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.inference.StatementTypes;
 import dev.lockstep.sql.pipeline.inference.TypeInference;
 import dev.lockstep.sql.pipeline.statement.Analysis;
@@ -24,7 +25,7 @@ final class StatementDescriber implements AutoCloseable {
   private SchemaCopy copy;
 
   StatementDescriber(Connection source) throws SQLException {
-    this(source, new Catalog(source));
+    this(source, SchemaReader.catalogOf(source));
   }
 
   StatementDescriber(Connection source, Catalog catalog) {

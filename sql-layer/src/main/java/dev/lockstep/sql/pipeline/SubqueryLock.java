@@ -51,8 +51,8 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
   }
 
   /** Returns a description of the rows that the FOR UPDATE subquery locks. */
-  RowLock lock(AnalyzedStatement write, Connection connection)
-      throws StatementException, SQLException {
+  RowLock lock(AnalyzedStatement write, Catalog catalog) throws StatementException, SQLException {
+    Connection connection = catalog.connection();
     String sql = NumberedText.of(write.sql()).text();
     StatementTree tree = SqlParser.tryParse(sql);
     QueryTree query = find(write, sql, tree);
@@ -63,17 +63,17 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
     String before = sql.substring(0, span.start());
     String subquery = span.in(sql);
     String after = sql.substring(span.end());
-    RowLock lock = request.lock(sql, query, connection);
+    RowLock lock = request.lock(sql, query, catalog);
     if (Program.explain(connection, subquery).calls(NextValueFunction.NAME)) {
       throw Refusal.unsupported(
           "a subquery with FOR UPDATE cannot call nextval(); call it in SET instead");
     }
     // On its own, the subquery would take an outer column in double quotes for a text.
     String strict = withBackticks(subquery);
-    Catalog schema = new Catalog(connection);
+
     if (!strict.equals(subquery)
-        && !schema.compiles(strict)
-        && schema.compiles(before + strict + after)) {
+        && !catalog.compiles(strict)
+        && catalog.compiles(before + strict + after)) {
       throw LockRequest.inSubquery();
     }
     try (PreparedStatement alone = connection.prepareStatement(subquery)) {

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.ddl.handler.Dispatcher;
 import dev.lockstep.sql.ddl.hint.Hints;
@@ -76,7 +75,7 @@ public final class TextAnalysis implements AutoCloseable {
   private void begin() {
     schema = new ScriptSchema(connection, present, cancellation);
     temporary = new TemporarySchema(connection, schema);
-    written = new WrittenSchema(connection, schema);
+    written = new WrittenSchema(schema, schema.texts());
     dispatcher = new Dispatcher(written, schema);
   }
 
@@ -214,11 +213,6 @@ public final class TextAnalysis implements AutoCloseable {
     return schema;
   }
 
-  /** Lets the views of the catalog find the written texts, although the copy has no rows. */
-  void showTextsOnCopy() throws StatementException, SQLException {
-    schema.storeTexts(written);
-  }
-
   /** To undo later statements, the savepoint begins anew and repeats the earlier definitions. */
   Script.Savepoint savepoint() {
     List<String> earlier = List.copyOf(definitions);
@@ -285,7 +279,7 @@ public final class TextAnalysis implements AutoCloseable {
     }
     Hints hints =
         Hints.mayBeIn(piece)
-            ? Hints.of(piece, new Catalog(schema.schema(), present.dialect()))
+            ? Hints.of(piece, schema.catalog(present.dialect()))
             : new Hints(piece, List.of());
     String remainder = hints.remainder();
     try {

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.hint.Hints;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.routine.fold.DerivedTriggers;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
@@ -113,7 +113,7 @@ record TriggerRenewal(ScriptSchema schema) {
         !object.matches("TABLE|VIEW|FUNCTION|ROUTINE")
             || shape.word(shape.tokens().size() - 1).equals("CASCADE");
     Set<String> tables = new HashSet<>();
-    for (StoredDefinition each : StoredDefinition.ofTypes(schema.schema(), "table", "view")) {
+    for (StoredDefinition each : schema.model().stored("table", "view")) {
       // A change of a table or function also renews the views that use it.
       if (each.type().equals("view") || names.contains(SqlNames.lower(each.name()))) {
         tables.add(SqlNames.lower(each.name()));
@@ -155,7 +155,7 @@ record TriggerRenewal(ScriptSchema schema) {
   }
 
   private List<StoredDefinition> triggers(boolean derived) throws StatementException, SQLException {
-    return StoredDefinition.ofTypes(schema.schema(), "trigger").stream()
+    return schema.model().stored("trigger").stream()
         .filter(trigger -> Routines.isDerivedTrigger(trigger.name()) == derived)
         .toList();
   }

@@ -68,7 +68,7 @@ final class UnrolledBlock implements Script {
 
   @Override
   public Rows evaluate(String sql) throws StatementException, SQLException {
-    text.showTextsOnCopy();
+
     List<AnalyzedStatement> translation;
     try {
       translation = text.schema().compile(sql);
@@ -113,7 +113,7 @@ final class UnrolledBlock implements Script {
 
   @Override
   public void run(Routine block) throws StatementException, SQLException {
-    text.showTextsOnCopy();
+
     add(text.schema().calls().block(block));
   }
 

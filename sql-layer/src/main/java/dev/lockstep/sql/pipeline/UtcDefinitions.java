@@ -2,13 +2,13 @@ package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ModeEffects;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.DateCalls;
-import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
@@ -82,9 +82,9 @@ public final class UtcDefinitions {
 
     @Override
     protected void target(StatementTree.Target target) throws SQLException {
-      for (Catalog.SchemaObject trigger : catalog.triggers(target.table())) {
-        if (!Routines.isDerivedTrigger(trigger.name())) {
-          check("the trigger " + trigger.name(), trigger.sql());
+      for (SchemaObject trigger : catalog.triggers(target.table())) {
+        if (trigger.kind() == SchemaObject.Kind.TRIGGER) {
+          check("the trigger " + trigger.name(), trigger);
         }
       }
       super.target(target);
@@ -95,7 +95,7 @@ public final class UtcDefinitions {
       CatalogTable table =
           join.source() instanceof QueryTree.Named named ? catalog.table(named.name()) : null;
       if (table != null && table.view() != null && seen.add(table.name())) {
-        check("the view " + table.name(), table.view());
+        check("the view " + table.name(), catalog.schema().relation(table.name()));
         try {
           query(table.viewQuery());
         } catch (StatementException e) {
@@ -145,26 +145,23 @@ public final class UtcDefinitions {
     Definition.Column written = catalog.writtenColumn(table, column);
     for (Constraint constraint : written == null ? List.<Constraint>of() : written.constraints()) {
       if (constraint.rule() instanceof Constraint.Default given) {
-        return given
-            .value()
-            .span()
-            .in(WrittenTexts.find(compiler.connection(), table.createTable()));
+        return given.value().span().in(catalog.schema().relation(table.name()).definition());
       }
     }
     return column.defaultText();
   }
 
-  private void check(String object, String stored) throws SQLException {
-    if (DateCalls.readsSessionZone(stored)) {
+  private void check(String label, SchemaObject object) throws SQLException {
+    if (object.dialect() == ClientDialect.POSTGRESQL) {
       return;
     }
-    String written = WrittenTexts.find(compiler.connection(), stored);
+
     try {
       Expansion expansion = new Expansion(compiler);
-      ParsedStatement statement = Expansion.parse(written == null ? stored : written);
+      ParsedStatement statement = Expansion.parse(object.definition());
       if (DateCalls.readsSessionZone(
           expansion.lower(new FunctionFolding(catalog, expansion).fold(statement)))) {
-        warnings.add(object + WARNING);
+        warnings.add(label + WARNING);
       }
     } catch (StatementException untranslatable) {
       // The stored text still runs, and nothing is known about it.

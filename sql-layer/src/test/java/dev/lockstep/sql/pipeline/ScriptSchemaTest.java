@@ -46,7 +46,7 @@ class ScriptSchemaTest {
 
       assertThat(script.isCopied()).isEqualTo(copies);
       assertThat(after).isNotEqualTo(before);
-      assertThat(after).containsExactlyInAnyOrderElementsOf(SchemaPreview.objects(script.schema()));
+      assertThat(after).containsExactlyInAnyOrderElementsOf(SchemaPreview.objects(script.model()));
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.lockstep.sql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.standard.StandardTranslator;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
@@ -88,7 +88,7 @@ final class ParserPropertyTest {
   void loweredTextIsGroupedAsTheTreeSays() throws Exception {
     Grammar grammar = new Grammar(Dialect.SQLITE, random);
     TreePrinter withParentheses = new TreePrinter(true);
-    StandardTranslator translator = new StandardTranslator(new Catalog(sqlite));
+    StandardTranslator translator = new StandardTranslator(SchemaReader.catalogOf(sqlite));
     ReplacedFunctions functions =
         ReplacedFunctions.register(
             sqlite, new StatementContext(), ReplacedFunctions.Session.OF_THE_CLIENT);

@@ -82,6 +82,7 @@ final class ArchitectureTest {
       "syntax",
       "syntax.routine",
       "catalog",
+      "legacy.schema",
       "pipeline.inference",
       "pipeline.statement",
       // Binding and lowering.

@@ -2,7 +2,7 @@ package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
-import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.DefaultSchema;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;

@@ -3,7 +3,7 @@ package dev.lockstep.cli.importer.foreign;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpName;
 import dev.lockstep.sql.catalog.Domain;
-import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -40,10 +40,9 @@ final class TypeWriter {
     this.context = context;
     this.probe = probe;
     for (StoredDefinition view : StoredDefinition.ofTypes(target, "view")) {
-      if (UserTypes.isView(view.sql())) {
+      if (TypeView.isView(view.sql())) {
         existing.put(
-            view.name().substring(UserTypes.VIEW_PREFIX.length()),
-            UserTypes.definitionIn(view.sql()));
+            view.name().substring(TypeView.PREFIX.length()), TypeView.definitionIn(view.sql()));
       }
     }
   }
@@ -136,8 +135,8 @@ final class TypeWriter {
     }
     return forStaging
         ? List.of(
-            "DROP VIEW IF EXISTS " + ImportSql.quoted(UserTypes.VIEW_PREFIX + creation.name),
-            UserTypes.view(creation.name, creation.sql))
+            "DROP VIEW IF EXISTS " + ImportSql.quoted(TypeView.PREFIX + creation.name),
+            TypeView.sql(creation.name, creation.sql))
         : List.of("DROP TYPE IF EXISTS " + ImportSql.quoted(creation.name), creation.sql);
   }
 }

@@ -4,7 +4,7 @@ import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.LocalSqlite;
 import dev.lockstep.cli.importer.core.StatementSource;
-import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.sqlitemode.StandardSql;
 import dev.lockstep.sql.runtime.error.SqlError;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -94,7 +94,7 @@ final class ScratchDatabase implements AutoCloseable {
       SqlError error = SqlErrors.classify(e).error();
       List<String> translation =
           error.sqlState().startsWith("42")
-              ? StandardSql.translate(sql, error, new Catalog(connection))
+              ? StandardSql.translate(sql, error, SchemaReader.catalogOf(connection))
               : null;
       // SQLite rejected the statement, so try its translation from standard SQL, if that differs.
       // Give up if the translation has several statements: these may edit sqlite_schema, which

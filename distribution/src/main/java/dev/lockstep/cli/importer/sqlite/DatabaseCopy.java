@@ -13,8 +13,8 @@ import dev.lockstep.cli.importer.core.SourcePosition;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.catalog.Routines;
-import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.source.ExportedTexts;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.SqliteGrouping;
@@ -259,7 +259,7 @@ public final class DatabaseCopy {
       statement.setEscapeProcessing(false);
       statement.execute(
           definition.isType()
-              ? UserTypes.definitionIn(definition.sql())
+              ? TypeView.definitionIn(definition.sql())
               : ExportedFeeds.creation(source, definition.sql()));
     } catch (SQLException e) {
       throw new ImportException(

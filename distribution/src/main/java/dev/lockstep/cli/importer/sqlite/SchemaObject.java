@@ -1,7 +1,7 @@
 package dev.lockstep.cli.importer.sqlite;
 
-import dev.lockstep.sql.catalog.RoutineView;
-import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.legacy.schema.RoutineView;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -73,7 +73,7 @@ public record SchemaObject(String type, String name, String table, String sql, S
       if (definition.isType()) {
         // Enums come first, because domains may use them.
         sorted.add(
-            UserTypes.definitionIn(definition.sql).startsWith("CREATE TYPE") ? 0 : types,
+            TypeView.definitionIn(definition.sql).startsWith("CREATE TYPE") ? 0 : types,
             definition);
         types++;
       } else if (definition.type.equals("view") && RoutineView.parse(definition.sql) == null) {
@@ -106,12 +106,12 @@ public record SchemaObject(String type, String name, String table, String sql, S
 
   /** Whether this is the view that stores an enum or a domain. */
   boolean isType() {
-    return UserTypes.isView(sql);
+    return TypeView.isView(sql);
   }
 
   /** Returns the object's kind and name, as its user knows them. */
   String label() {
-    return isType() ? "type " + name.substring(UserTypes.VIEW_PREFIX.length()) : type + " " + name;
+    return isType() ? "type " + name.substring(TypeView.PREFIX.length()) : type + " " + name;
   }
 
   private boolean isTrigger() {

@@ -4,8 +4,8 @@ import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.sql.catalog.GeneratedNames;
-import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.plan.NotValid;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
@@ -135,8 +135,8 @@ final class StagedTables implements AutoCloseable {
 
   /** Creates an enum or a domain. It has its final name at once, because columns store that. */
   void createType(SchemaObject type) throws SQLException {
-    execute(UserTypes.definitionIn(type.sql()));
-    types.add(0, type.name().substring(UserTypes.VIEW_PREFIX.length()));
+    execute(TypeView.definitionIn(type.sql()));
+    types.add(0, type.name().substring(TypeView.PREFIX.length()));
   }
 
   private void execute(String sql) throws SQLException {

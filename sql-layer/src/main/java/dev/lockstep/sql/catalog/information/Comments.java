@@ -29,7 +29,7 @@ final class Comments {
     Routines routines = schema.catalog().routines();
     RoutineViews views = new RoutineViews(schema.catalog());
     for (Routine routine : routines.all()) {
-      all.add(new Comment(views.oid(routine), "pg_proc", 0, routines.view(routine).comment()));
+      all.add(new Comment(views.oid(routine), "pg_proc", 0, routines.objectOf(routine).comment()));
     }
     all.removeIf(comment -> comment.text() == null);
     return all;

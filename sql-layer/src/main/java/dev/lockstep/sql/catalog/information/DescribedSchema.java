@@ -2,27 +2,21 @@ package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.GeneratedNames;
-import dev.lockstep.sql.catalog.RoutineView;
-import dev.lockstep.sql.catalog.SchemaName;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.catalog.Sequence;
-import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.pipeline.standard.StandardTranslator;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.feed.Feed;
-import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.runtime.stored.TemporaryObjects;
-import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Reads the user's objects from a schema, for one statement. */
 final class DescribedSchema {
-  private final Connection connection;
+  private final Schema model;
   private final Catalog catalog;
   private final Map<String, DescribedTable> tables = new TreeMap<>(SqlNames.ORDER);
 
@@ -41,31 +35,14 @@ final class DescribedSchema {
 
   private List<DescribedConstraint> constraints;
 
-  DescribedSchema(Connection connection, ClientDialect dialect)
-      throws StatementException, SQLException {
-    this.connection = connection;
-    this.catalog = new Catalog(connection, dialect);
-    List<String> temporary = TemporaryObjects.names(connection);
-    for (StoredDefinition each : StoredDefinition.ofTypes(connection, "table", "view")) {
-      if (isOfTheUser(each) && !temporary.contains(SqlNames.lower(each.name()))) {
-        tables.put(
-            each.name(), new DescribedTable(each, WrittenTexts.find(connection, each.sql())));
+  DescribedSchema(Catalog catalog) throws StatementException, SQLException {
+    this.catalog = catalog;
+    this.model = catalog.schema();
+    for (SchemaObject each : model.objects(Kind.TABLE, Kind.VIRTUAL_TABLE, Kind.VIEW)) {
+      if (!model.isTemporary(each)) {
+        tables.put(each.name(), new DescribedTable(each));
       }
     }
-  }
-
-  /** Leaves out the tables and views that stand for something else, and shadow tables. */
-  private boolean isOfTheUser(StoredDefinition object) throws SQLException {
-    if (object.name().startsWith("sqlite_")
-        || object.name().startsWith(UserTypes.VIEW_PREFIX)
-        || object.name().equals(SchemaName.VIEW)
-        || RoutineView.parse(object.sql()) != null
-        || TemporaryObjects.isMarker(object.name())) {
-      return false;
-    }
-    return object.sql().startsWith("CREATE TABLE")
-        ? !SequenceUpdate.isSequence(object.sql()) && catalog.isTable(object.name())
-        : !Feed.isView(object.sql());
   }
 
   /** Returns {@code public}, and its second name if it has one. */
@@ -78,12 +55,12 @@ final class DescribedSchema {
   }
 
   List<StoredDefinition> storedIndexes() throws SQLException {
-    return StoredDefinition.ofTypes(connection, "index");
+    return model.stored("index");
   }
 
   /** Returns a stored object's text as it was written, if that is known. */
   ParsedStatement written(StoredDefinition object) throws StatementException, SQLException {
-    return DescribedTable.parse(WrittenTexts.find(connection, object.sql()), object);
+    return DescribedTable.parse(model.object(object));
   }
 
   /** Returns an index's name as PostgreSQL has it: in lower case, unless it is quoted. */
@@ -208,7 +185,7 @@ final class DescribedSchema {
       if (table != null
           && columns != null
           && !columns.contains("")
-          && WrittenTexts.find(connection, index.sql()) == null) {
+          && model.object(index).writtenText() == null) {
         String name = nameOf(index);
         all.add(
             new DescribedConstraint(table, name, new Constraint.Unique(List.of(), null), columns));

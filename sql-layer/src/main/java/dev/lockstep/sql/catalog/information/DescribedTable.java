@@ -2,6 +2,7 @@ package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -22,13 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A table or view. Its stored form says what exists, and its written text how that is spelled. */
 final class DescribedTable {
-  private static final String COMMENT = " COMMENT ";
+  private final SchemaObject object;
 
   private final StoredDefinition stored;
   private final ParsedStatement written;
@@ -38,17 +37,17 @@ final class DescribedTable {
 
   private final String name;
 
-  /** Takes the written text, or null if there is none. */
-  DescribedTable(StoredDefinition stored, String text) throws StatementException {
-    this.stored = stored;
-    this.written = parse(text, stored);
+  DescribedTable(SchemaObject object) throws StatementException {
+    this.object = object;
+    this.stored = object.stored();
+    this.written = parse(object);
     Words words = Words.of(written.sql());
     for (int i = 0; i < words.size(); i++) {
       if (words.text(i, i + 1).startsWith("\"")) {
         quoted.put(SqlNames.lower(words.unquoted(i)), words.unquoted(i));
       }
     }
-    if (text != null && written.tree() instanceof Definition.CreateTable table) {
+    if (object.writtenText() != null && written.tree() instanceof Definition.CreateTable table) {
       // In role "Role", the quotes are the type's.
       table.columns().stream()
           .filter(column -> !text(column.span()).startsWith("\""))
@@ -60,14 +59,12 @@ final class DescribedTable {
             : SqlNames.lower(stored.name());
   }
 
-  static ParsedStatement parse(String text, StoredDefinition stored) throws StatementException {
-    try {
-      return text == null
-          ? ParsedStatement.of(stored.sql(), Dialect.SQLITE)
-          : ParsedStatement.of(text, Dialect.EXTENDED);
-    } catch (StatementException onlyInSqlitesDialect) {
-      return ParsedStatement.of(stored.sql(), Dialect.SQLITE);
-    }
+  /** Returns the tree of the written text, or else of the stored form. */
+  static ParsedStatement parse(SchemaObject object) throws StatementException {
+    ParsedStatement parsed = object.parsedWritten();
+    parsed = parsed == null ? object.parsedStored() : parsed;
+    // If the parser cannot read either, a second attempt reports why.
+    return parsed == null ? ParsedStatement.of(object.stored().sql(), Dialect.SQLITE) : parsed;
   }
 
   String name() {
@@ -129,23 +126,12 @@ final class DescribedTable {
   }
 
   /**
-   * Returns the text of COMMENT ON, or null. The stored form has it in an SQL comment.
+   * Returns the text of COMMENT ON, or null.
    *
    * @param column null for the table or view itself
    */
   String comment(String column) {
-    String sql = stored.sql();
-    if (!sql.contains(COMMENT) || !(isView() || written.tree() instanceof Definition.CreateTable)) {
-      return null;
-    }
-    String before;
-    if (isView()) {
-      before = column == null ? "/\\*" : "/\\* COLUMN " + Pattern.quote(SqlNames.quoted(column));
-    } else {
-      before = column == null ? "\\( /\\*" : "(?<!\\w)" + Pattern.quote(column) + "[\"`\\]]? /\\*";
-    }
-    Matcher found = Pattern.compile("(?is)" + before + COMMENT + "(.*?) \\*/").matcher(sql);
-    return found.find() ? found.group(1) : null;
+    return column == null ? object.comment() : object.comment(column);
   }
 
   String text(Span span) {
@@ -166,7 +152,7 @@ final class DescribedTable {
     if (!(written.tree() instanceof Definition.CreateTable)) {
       return List.of();
     }
-    ConstraintNames names = new ConstraintNames(TableModel.of(stored.sql()));
+    ConstraintNames names = new ConstraintNames(object.table());
     return names.constraints().stream()
         .map(
             each ->
@@ -196,7 +182,7 @@ final class DescribedTable {
   String condition(String check) {
     TableModel asWritten =
         new TableModel(new SourceText(written.sql()), (Definition.CreateTable) written.tree());
-    for (TableModel table : List.of(asWritten, TableModel.of(stored.sql()))) {
+    for (TableModel table : List.of(asWritten, object.table())) {
       TableModel.Clause clause = new ConstraintNames(table).find(check);
       if (clause != null && clause.rule() instanceof Constraint.Check found) {
         return table.text(found.condition().span());

@@ -2,7 +2,6 @@ package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.bind.SchemaViews;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
@@ -14,7 +13,6 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.function.SetFunction;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,8 +36,7 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
       Pattern.compile("(?i)pg_|reg(class|type|namespace)|format_type|_description|" + NAME);
   private static final Set<String> SEQUENCE_CALLS = Set.of("nextval", "currval", "setval");
 
-  private final Connection connection;
-  private final ClientDialect dialect;
+  private final Catalog catalog;
   private final boolean isStored;
   private final Set<String> names = new TreeSet<>(SqlNames.ORDER);
   private final Set<Expression> lookups = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -55,20 +52,18 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   /** Null until a view or a lookup needs it. */
   private DescribedSchema described;
 
-  private InformationSchema(StatementTree tree, Connection connection, ClientDialect dialect) {
-    this.dialect = dialect;
-    this.connection = connection;
+  private InformationSchema(StatementTree tree, Catalog catalog) {
+    this.catalog = catalog;
     this.isStored = tree instanceof Definition && !(tree instanceof Definition.CreateTableAs);
     statement(tree);
   }
 
   /** Returns the views for one statement, or null if it names none. */
-  public static InformationSchema of(
-      ParsedStatement statement, Connection connection, ClientDialect dialect) {
+  public static InformationSchema of(ParsedStatement statement, Catalog catalog) {
     if (!MENTION.matcher(statement.sql()).find()) {
       return null;
     }
-    InformationSchema found = new InformationSchema(statement.tree(), connection, dialect);
+    InformationSchema found = new InformationSchema(statement.tree(), catalog);
     return found.views.isEmpty() && found.lookups.isEmpty() ? null : found;
   }
 
@@ -87,8 +82,7 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   @Override
   public String queryOf(QueryTree.Named table) throws StatementException, SQLException {
     // A user's table keeps its meaning, even if it is called pg_class.
-    if (!describes(table)
-        || (table.schema() == null && new Catalog(connection).isUsed(table.name()))) {
+    if (!describes(table) || (table.schema() == null && catalog.isUsed(table.name()))) {
       return null;
     }
     String owner = ownerOf(table);
@@ -166,7 +160,7 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
 
   private DescribedSchema schema() throws StatementException, SQLException {
     if (described == null) {
-      described = new DescribedSchema(connection, dialect);
+      described = new DescribedSchema(catalog);
     }
     return described;
   }

@@ -156,7 +156,7 @@ final class RoutineViews {
                     ? declared(routine.returns())
                     : null)
         .flag("returns_set", Routine::returnsSet)
-        .text("remarks", routine -> routines.view(routine).comment());
+        .text("remarks", routine -> routines.objectOf(routine).comment());
   }
 
   private Function<Routine, String> ofResult(Function<DescribedType, String> part) {

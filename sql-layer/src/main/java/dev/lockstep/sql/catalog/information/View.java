@@ -1,6 +1,6 @@
 package dev.lockstep.sql.catalog.information;
 
-import dev.lockstep.sql.catalog.SchemaName;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class View<T> {
   static final String CATALOG = "main";
 
   /** The value of schema columns, until {@link #inSchema} puts in a second name. */
-  static final String SCHEMA = SchemaName.PUBLIC;
+  static final String SCHEMA = Schema.PUBLIC;
 
   private enum Kind {
     CONSTANT,

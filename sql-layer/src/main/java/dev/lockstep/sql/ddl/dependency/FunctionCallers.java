@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -11,7 +11,6 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.ClientTokens;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -80,7 +79,7 @@ public record FunctionCallers(SchemaPatch patch, Routine function) {
   }
 
   private List<StoredDefinition> find() throws StatementException, SQLException {
-    Routines routines = new Catalog(patch.workspace().schema()).routines();
+    Routines routines = patch.workspace().catalog().routines();
     if (!routines.isOverloaded(function.name())) {
       return findByName();
     }
@@ -92,10 +91,10 @@ public record FunctionCallers(SchemaPatch patch, Routine function) {
   }
 
   private List<StoredDefinition> findByName() throws StatementException, SQLException {
-    Connection schema = patch.workspace().schema();
-    Routines routines = new Catalog(schema).routines();
+    Schema schema = patch.workspace().model();
+    Routines routines = schema.routines();
     List<StoredDefinition> callers = new ArrayList<>();
-    for (StoredDefinition object : StoredDefinition.ofTypes(schema, "view", "trigger")) {
+    for (StoredDefinition object : schema.stored("view", "trigger")) {
       String text = patch.texts().find(object);
       if (text != null && calls(text, routines, new HashSet<>())) {
         callers.add(object);

@@ -35,8 +35,7 @@ public final class HiddenRowChecks extends TreeWalker<RuntimeException> {
       throws StatementException, SQLException {
     Overwrite hiding = new Overwrite();
     Overwrite restoring = new Overwrite();
-    for (StoredDefinition object :
-        StoredDefinition.ofTypes(workspace.schema(), "view", "trigger")) {
+    for (StoredDefinition object : workspace.model().stored("view", "trigger")) {
       String hidden = hiddenIn(object.sql(), oldName);
       if (!hidden.equals(object.sql())) {
         hiding.set(object, Words.string(hidden));

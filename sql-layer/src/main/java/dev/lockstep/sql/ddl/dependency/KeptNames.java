@@ -24,7 +24,7 @@ import java.util.Objects;
 public record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
   /** Adds the statements that write these names into their definitions. */
   public void pin() throws StatementException, SQLException {
-    Catalog catalog = new Catalog(workspace.schema());
+    Catalog catalog = workspace.catalog();
     StoredDefinition table = catalog.definition(rename.table());
     if (table == null
         || table.name().startsWith(GeneratedNames.IMPORT_PREFIX)
@@ -33,7 +33,7 @@ public record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
     }
     Overwrite overwrite = new Overwrite();
     pinConstraints(table, overwrite);
-    for (StoredDefinition view : StoredDefinition.ofTypes(workspace.schema(), "view")) {
+    for (StoredDefinition view : workspace.model().stored("view")) {
       if (rename.column() != null && Dependents.uses(view, table.name())) {
         pinLabels(view, overwrite);
       }
@@ -72,7 +72,7 @@ public record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
   }
 
   private String withLabels(String view) throws StatementException, SQLException {
-    return Occurrences.in(view, rename, workspace.schema()).withLabels();
+    return Occurrences.in(view, rename, workspace.catalog()).withLabels();
   }
 
   private void replace(StoredDefinition object, String stored, String text, Overwrite overwrite) {

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
@@ -53,8 +52,7 @@ public final class NewColumn {
         case "trigger" -> Dependents.reliesOn(object, table, column);
         case "view" ->
             Dependents.reliesOn(object, table, column)
-                && !new Catalog(workspace.schema())
-                    .compiles("SELECT 1 FROM " + Words.name(object.name()));
+                && !workspace.catalog().compiles("SELECT 1 FROM " + Words.name(object.name()));
         default -> false;
       };
     } catch (StatementException tooDeepToParse) {

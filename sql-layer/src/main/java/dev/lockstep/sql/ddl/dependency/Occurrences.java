@@ -21,7 +21,6 @@ import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ final class Occurrences extends TreeWalker<SQLException> {
 
   private final Words words;
   private final Rename rename;
-  private final Connection schema;
+  private final Catalog catalog;
   private final Deque<List<Source>> scopes = new ArrayDeque<>();
   private final Deque<String> commonTables = new ArrayDeque<>();
 
@@ -70,15 +69,15 @@ final class Occurrences extends TreeWalker<SQLException> {
   /** The table that the current statement defines or changes. */
   private String subject;
 
-  private Occurrences(String sql, Rename rename, Connection schema) {
+  private Occurrences(String sql, Rename rename, Catalog catalog) {
     this.words = new Words(sql, ClientTokens.of(sql));
     this.rename = rename;
-    this.schema = schema;
+    this.catalog = catalog;
   }
 
-  static Occurrences in(String sql, Rename rename, Connection schema)
+  static Occurrences in(String sql, Rename rename, Catalog catalog)
       throws StatementException, SQLException {
-    Occurrences occurrences = new Occurrences(sql, rename, schema);
+    Occurrences occurrences = new Occurrences(sql, rename, catalog);
     StatementTree tree = SqlTexts.tryParse(sql, Dialect.EXTENDED);
     occurrences.statement(
         tree != null ? tree : new SqlParser(sql, Dialect.SQLITE).parseStatement());
@@ -86,9 +85,9 @@ final class Occurrences extends TreeWalker<SQLException> {
   }
 
   /** Finds a column, or the table if the column is null. */
-  static Occurrences of(String sql, String table, String column, Connection schema)
+  static Occurrences of(String sql, String table, String column, Catalog catalog)
       throws StatementException, SQLException {
-    return in(sql, new Rename(table, column, ""), schema);
+    return in(sql, new Rename(table, column, ""), catalog);
   }
 
   SchemaObjects.Use use() {
@@ -264,7 +263,7 @@ final class Occurrences extends TreeWalker<SQLException> {
   private String columnsOf(List<Source> sources) throws SQLException {
     List<String> columns = new ArrayList<>();
     for (Source source : sources) {
-      for (CatalogTable.Column column : new Catalog(schema).columnsOf(source.table())) {
+      for (CatalogTable.Column column : catalog.columnsOf(source.table())) {
         String name = SqlNames.quoted(column.name());
         if (!column.hidden()) {
           columns.add(
@@ -328,7 +327,7 @@ final class Occurrences extends TreeWalker<SQLException> {
     if (source.table() == null || isRenamed(source.table())) {
       return true;
     }
-    CatalogTable table = new Catalog(schema).table(source.table());
+    CatalogTable table = catalog.table(source.table());
     return table != null && table.column(rename.column()) != null;
   }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.text.Words;
@@ -34,7 +33,7 @@ final class Overwrite {
    */
   void addWithNewVersion(Workspace workspace) throws StatementException, SQLException {
     if (!isEmpty()) {
-      String scratch = Words.name(new Catalog(workspace.schema()).scratchName("rename"));
+      String scratch = Words.name(workspace.catalog().scratchName("rename"));
       workspace.addVerbatim("CREATE TABLE " + scratch + " (unused)");
       workspace.addVerbatim("DROP TABLE " + scratch);
     }

@@ -57,8 +57,7 @@ public final class Recompilation {
    */
   public void dropUsersOf(String table, String column, boolean keepsIndexes)
       throws StatementException, SQLException {
-    List<StoredDefinition> all =
-        StoredDefinition.ofTypes(workspace.schema(), "view", "trigger", "index");
+    List<StoredDefinition> all = workspace.model().stored("view", "trigger", "index");
     for (StoredDefinition object : all) {
       if (object.type().equals("index") ? keepsIndexes : isUnaffectedView(object, table, column)) {
         continue;
@@ -76,13 +75,13 @@ public final class Recompilation {
     return object.type().equals("view")
         && sourceOf(object) == null
         && !SqlTexts.tokens(object.sql()).contains("natural")
-        && new WrittenObjects(workspace.schema(), texts).use(object, table, column)
+        && new WrittenObjects(workspace.catalog(), texts).use(object, table, column)
             == SchemaObjects.Use.NONE;
   }
 
   /** Drops the views that read a view, and the triggers of other objects that use it. */
   public void dropUsersOf(String view) throws StatementException, SQLException {
-    List<StoredDefinition> all = StoredDefinition.ofTypes(workspace.schema(), "view", "trigger");
+    List<StoredDefinition> all = workspace.model().stored("view", "trigger");
     for (StoredDefinition user : all) {
       if (!SqlNames.same(view, user.table()) && Dependents.uses(user, view)) {
         visit(user, all);
@@ -93,10 +92,10 @@ public final class Recompilation {
 
   /** Drops a view and all that use it, and gives it a new name in their texts. */
   void dropForRename(StoredDefinition view, Rename rename) throws StatementException, SQLException {
-    List<StoredDefinition> all = StoredDefinition.ofTypes(workspace.schema(), "view", "trigger");
+    List<StoredDefinition> all = workspace.model().stored("view", "trigger");
     visit(view, all);
     for (Map.Entry<StoredDefinition, String> text : outdated.entrySet()) {
-      text.setValue(Occurrences.in(text.getValue(), rename, workspace.schema()).replaced(false));
+      text.setValue(Occurrences.in(text.getValue(), rename, workspace.catalog()).replaced(false));
     }
     outdated.put(
         view, CreateText.of(outdated.get(view), Dialect.EXTENDED).withName(rename.newName()));
@@ -105,7 +104,7 @@ public final class Recompilation {
 
   /** Drops some views and triggers, and all that use them. */
   public void drop(List<StoredDefinition> objects) throws StatementException, SQLException {
-    List<StoredDefinition> all = StoredDefinition.ofTypes(workspace.schema(), "view", "trigger");
+    List<StoredDefinition> all = workspace.model().stored("view", "trigger");
     for (StoredDefinition object : objects) {
       visit(object, all);
     }
@@ -142,7 +141,7 @@ public final class Recompilation {
 
   /** Drops the triggers of a view, provided that all have a written text. */
   public void dropTriggersOf(String view) throws StatementException, SQLException {
-    for (StoredDefinition trigger : StoredDefinition.ofTypes(workspace.schema(), "trigger")) {
+    for (StoredDefinition trigger : workspace.model().stored("trigger")) {
       if (SqlNames.same(view, trigger.table())) {
         outdated.put(trigger, sourceOf(trigger));
         dropped.add(trigger);

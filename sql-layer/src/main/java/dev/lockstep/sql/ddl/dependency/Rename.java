@@ -60,7 +60,7 @@ public record Rename(String table, String column, String spelling) {
    */
   public String applyTo(String written, StoredDefinition renamed, Workspace workspace)
       throws StatementException, SQLException {
-    Occurrences occurrences = Occurrences.in(written, this, workspace.schema());
+    Occurrences occurrences = Occurrences.in(written, this, workspace.catalog());
     String text = occurrences.replaced(false);
     if (renamed.type().equals("table") || compilesTo(text, renamed, workspace)) {
       return text;

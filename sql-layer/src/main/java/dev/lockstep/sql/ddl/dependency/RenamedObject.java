@@ -19,7 +19,7 @@ import java.util.List;
 public record RenamedObject(Rename rename, TextChanges texts, Workspace workspace) {
   /** Adds the statements, and returns false if the name is not that of an index or view. */
   public boolean run() throws StatementException, SQLException {
-    SchemaObjects schema = new WrittenObjects(workspace.schema(), texts);
+    SchemaObjects schema = new WrittenObjects(workspace.catalog(), texts);
     StoredDefinition index = schema.find("index", rename.table());
     StoredDefinition view = schema.find("view", rename.table());
     if (index != null) {
@@ -35,7 +35,7 @@ public record RenamedObject(Rename rename, TextChanges texts, Workspace workspac
   /** Changes only the index's entry in the schema, so that no row is read. */
   private void renameIndex(StoredDefinition index, SchemaObjects schema)
       throws StatementException, SQLException {
-    for (StoredDefinition user : StoredDefinition.ofTypes(workspace.schema(), "view", "trigger")) {
+    for (StoredDefinition user : workspace.model().stored("view", "trigger")) {
       if (Collections.indexOfSubList(
               SqlTexts.tokens(user.sql()), List.of("indexed", "by", SqlNames.lower(index.name())))
           >= 0) {

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.ddl.source.TableMerge;
 import dev.lockstep.sql.ddl.source.TextChanges;
@@ -60,7 +59,7 @@ public record SchemaPatch(TextChanges texts, Workspace workspace) {
   }
 
   private String scratchName() throws StatementException, SQLException {
-    return Words.name(new Catalog(workspace.schema()).scratchName("patch"));
+    return Words.name(workspace.catalog().scratchName("patch"));
   }
 
   private void set(StoredDefinition object, String stored, String written, Overwrite overwrite)

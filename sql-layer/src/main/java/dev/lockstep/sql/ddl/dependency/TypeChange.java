@@ -1,6 +1,5 @@
 package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.plan.TableDefinition;
@@ -170,7 +169,7 @@ public final class TypeChange {
       throws StatementException, SQLException {
     EditedText source = new EditedText(definition.sql());
     outdated.forEach(each -> source.replace(spanOf(each), each.written()));
-    ColumnType type = TypeNames.resolve(action.type().text(), new Catalog(workspace.schema()));
+    ColumnType type = TypeNames.resolve(action.type().text(), workspace.catalog());
     source.replace(
         column.type().span(),
         " " + (type.custom() == null ? action.type().text() : type.sql()) + " ");

@@ -1,6 +1,8 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.DateCalls;
@@ -17,6 +19,15 @@ public interface Workspace {
    * @throws StatementException if one of them fails even on empty tables
    */
   Connection schema() throws StatementException, SQLException;
+
+  /** Returns the model of the present {@link #schema}, with the written texts so far. */
+  Schema model() throws StatementException, SQLException;
+
+  /** Returns a catalog of the present {@link #model}, for work that no dialect affects. */
+  default Catalog catalog() throws StatementException, SQLException {
+    Schema model = model();
+    return new Catalog(schema(), ClientDialect.LOCKSTEP, () -> model);
+  }
 
   /** Returns the objects of the {@link #schema}, in any order, and often without building it. */
   List<StoredDefinition> objects() throws StatementException, SQLException;

@@ -6,21 +6,15 @@ import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.ddl.split.SchemaObjects;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
 /** One version of a schema, with its written texts. */
-public record WrittenObjects(Connection schema, Catalog catalog, TextChanges texts)
-    implements SchemaObjects {
-  public WrittenObjects(Connection schema, TextChanges texts) throws SQLException {
-    this(schema, new Catalog(schema), texts);
-  }
-
+public record WrittenObjects(Catalog catalog, TextChanges texts) implements SchemaObjects {
   @Override
   public List<StoredDefinition> ofType(String type) throws SQLException {
-    return StoredDefinition.ofTypes(schema, type);
+    return catalog.schema().stored(type);
   }
 
   @Override
@@ -32,7 +26,7 @@ public record WrittenObjects(Connection schema, Catalog catalog, TextChanges tex
   public Use use(StoredDefinition view, String table, String column)
       throws StatementException, SQLException {
     return Dependents.uses(view, table)
-        ? Occurrences.of(text(view), table, column, schema).use()
+        ? Occurrences.of(text(view), table, column, catalog).use()
         : Use.NONE;
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TableMerge;
@@ -15,9 +16,6 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,19 +31,9 @@ public final class WrittenSchema {
   private final Workspace workspace;
   private final TextChanges texts;
 
-  /**
-   * Begins a request.
-   *
-   * @param database has the schema and the texts from before the request
-   */
-  public WrittenSchema(Connection database, Workspace workspace) {
+  public WrittenSchema(Workspace workspace, TextChanges texts) {
     this.workspace = workspace;
-    this.texts = new TextChanges(database);
-  }
-
-  /** Returns an object's written text after the statements so far, or null. */
-  public String textOf(StoredDefinition object) throws SQLException {
-    return texts.find(object);
+    this.texts = texts;
   }
 
   /** Returns the {@code WrittenTexts} updates for the statements since the last call. */
@@ -59,7 +47,7 @@ public final class WrittenSchema {
 
   /** Returns the schema as the statements so far leave it. */
   public SchemaObjects schema() throws StatementException, SQLException {
-    return new WrittenObjects(workspace.schema(), texts);
+    return new WrittenObjects(workspace.catalog(), texts);
   }
 
   /** Adds the switch to the standard mode. The definitions from before it become the texts. */
@@ -97,18 +85,8 @@ public final class WrittenSchema {
   }
 
   private boolean exists(CreateText object) throws StatementException, SQLException {
-    try (PreparedStatement lookup =
-        workspace
-            .schema()
-            .prepareStatement(
-                "SELECT 1 FROM sqlite_schema WHERE name = ? COLLATE NOCASE AND (type = 'trigger') ="
-                    + " ?")) {
-      lookup.setString(1, object.head().name().name());
-      lookup.setBoolean(2, object.kind().equals("TRIGGER"));
-      try (ResultSet row = lookup.executeQuery()) {
-        return row.next();
-      }
-    }
+    ObjectId id = new ObjectId(object.kind().equals("TRIGGER"), object.head().name().name());
+    return workspace.model().object(id) != null;
   }
 
   /** Adds ALTER COLUMN … TYPE, and recompiles what relies on the old type. */

@@ -3,6 +3,8 @@ package dev.lockstep.sql.ddl.handler;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.ForeignKey;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.Dependents;
@@ -140,7 +142,7 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
   /** For the application, the rows stay the same. So no trigger fires, not even by a cascade. */
   private void moveRows(List<TypeStore.Column> columns, String label, String newLabel)
       throws StatementException, SQLException {
-    Set<Catalog.SchemaObject> triggers = new LinkedHashSet<>();
+    Set<SchemaObject> triggers = new LinkedHashSet<>();
     List<TypeStore.Column> independent = new ArrayList<>(columns);
     for (TypeStore.Column column : columns) {
       triggers.addAll(store.catalog().triggers(column.table()));
@@ -164,7 +166,7 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
             newLabel);
       }
     }
-    triggers.forEach(trigger -> workspace.addVerbatim(trigger.sql()));
+    triggers.forEach(trigger -> workspace.addVerbatim(trigger.stored().sql()));
   }
 
   /**
@@ -174,7 +176,7 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
       throws StatementException, SQLException {
     Catalog catalog = store.catalog();
     List<TypeStore.Column> followers = new ArrayList<>();
-    for (Catalog.Reference key : catalog.referencesTo(parent.table())) {
+    for (ForeignKey key : catalog.referencesTo(parent.table())) {
       boolean hasColumn =
           key.parentColumns().isEmpty()
               ? TableModel.of(catalog.definition(parent.table()).sql())

@@ -43,7 +43,7 @@ final class Numbering {
   }
 
   private Catalog catalog() throws StatementException, SQLException {
-    return new Catalog(patch.workspace().schema());
+    return patch.workspace().catalog();
   }
 
   void restart(String table, Alteration.RestartIdentity restart)

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.ddl.dependency.FunctionCallers;
 import dev.lockstep.sql.ddl.dependency.Recompilation;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.Dependents;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -245,7 +245,7 @@ final class RoutineChanges {
   }
 
   private RoutineView viewOf(Routine routine) throws StatementException, SQLException {
-    return store.routines().view(routine);
+    return RoutineView.of(store.routines().objectOf(routine));
   }
 
   private Routine find(Reference reference) throws StatementException, SQLException {

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.ddl.handler;
 
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.ddl.dependency.Rename;
 import dev.lockstep.sql.ddl.mode.Dependents;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
@@ -109,7 +109,7 @@ record RoutineDependencies(RoutineStore store, Definer steps) {
                 ? Words.of(type.text()).replace(new Words.Range(0, 1), RoutineText.name(newName))
                 : type.text();
     for (Routine routine : usersOf(name)) {
-      RoutineView view = store.routines().view(routine);
+      RoutineView view = RoutineView.of(store.routines().objectOf(routine));
       store.put(
           new RoutineView(
               view.name(),

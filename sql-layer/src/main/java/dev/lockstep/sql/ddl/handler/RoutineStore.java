@@ -1,9 +1,9 @@
 package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.dependency.Workspace;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -15,7 +15,7 @@ import java.util.List;
 /** Writes {@link RoutineView}s. */
 record RoutineStore(Workspace workspace) {
   Catalog catalog() throws StatementException, SQLException {
-    return new Catalog(workspace.schema());
+    return workspace.catalog();
   }
 
   Routines routines() throws StatementException, SQLException {
@@ -38,7 +38,7 @@ record RoutineStore(Workspace workspace) {
 
   /** Replaces a trigger, and keeps its comment. */
   void replace(FunctionTrigger old, FunctionTrigger now) throws StatementException, SQLException {
-    RoutineView view = routines().view(old.table(), old.name());
+    RoutineView view = RoutineView.of(routines().objectOf(old.table(), old.name()));
     remove(view);
     put(RoutineView.of(now, view.comment()));
   }

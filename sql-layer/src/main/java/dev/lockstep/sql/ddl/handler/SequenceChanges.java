@@ -4,12 +4,12 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.SequenceNames;
-import dev.lockstep.sql.catalog.SequenceNotes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.ddl.source.TableText;
+import dev.lockstep.sql.legacy.schema.SequenceNotes;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -44,7 +44,7 @@ final class SequenceChanges {
   }
 
   private Catalog catalog() throws StatementException, SQLException {
-    return new Catalog(workspace.schema());
+    return workspace.catalog();
   }
 
   /** Gives a table to each sequence from which a definition's expressions take values. */

@@ -2,8 +2,8 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.information.DescribedType;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;

@@ -222,6 +222,6 @@ final class TableAlterations {
   }
 
   private Catalog catalog() throws StatementException, SQLException {
-    return new Catalog(workspace.schema());
+    return workspace.catalog();
   }
 }

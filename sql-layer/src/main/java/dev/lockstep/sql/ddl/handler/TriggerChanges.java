@@ -2,8 +2,9 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.RoutineView;
+import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -32,7 +33,7 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
       return true;
     }
     RoutineCommand.OnTrigger named = (RoutineCommand.OnTrigger) command;
-    RoutineView view = store.routines().view(named.table(), named.name());
+    RoutineView view = RoutineView.of(store.routines().objectOf(named.table(), named.name()));
     if (view == null) {
       return false;
     } else if (command instanceof RoutineCommand.RenameTrigger rename) {
@@ -72,7 +73,7 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
           Refusal.INVALID_DEFINITION,
           "function " + function.name() + " must return the type trigger");
     }
-    RoutineView old = catalog.routines().view(table.name(), trigger.name());
+    RoutineView old = RoutineView.of(catalog.routines().objectOf(table.name(), trigger.name()));
     if (old == null || !orReplace) {
       requireUnused(table.name(), trigger.name());
     }
@@ -142,7 +143,7 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
               "triggers cannot be disabled unless they execute a function; drop the trigger and"
                   + " create it again");
         }
-      } else if (name != null && store.routines().view(table, name) == null) {
+      } else if (name != null && store.routines().objectOf(table, name) == null) {
         throw Refusal.of(SqlState.UNDEFINED_OBJECT, "no such trigger: " + name + " on " + table);
       }
       if (action.isAll() && !action.enables()) {
@@ -160,7 +161,7 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
 
   /** A client that takes a cascade for disabled would lose rows by it. */
   private void requireNoActions(String table) throws StatementException, SQLException {
-    for (Catalog.Reference key : store.catalog().referencesTo(table)) {
+    for (ForeignKey key : store.catalog().referencesTo(table)) {
       if (!Set.of("NO ACTION", "RESTRICT").containsAll(List.of(key.onDelete(), key.onUpdate()))) {
         throw Refusal.unsupported(
             "DISABLE TRIGGER ALL cannot stop the foreign key actions on "

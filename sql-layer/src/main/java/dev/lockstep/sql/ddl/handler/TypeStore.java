@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.source.SqlTexts;
+import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -65,16 +66,16 @@ record TypeStore(SchemaPatch patch) {
   }
 
   Catalog catalog() throws StatementException, SQLException {
-    return new Catalog(patch.workspace().schema());
+    return patch.workspace().catalog();
   }
 
   void create(String name, String definition) throws StatementException, SQLException {
-    if (catalog().isUsed(UserTypes.VIEW_PREFIX + name) || BUILT_IN.contains(SqlNames.lower(name))) {
+    if (catalog().isUsed(TypeView.PREFIX + name) || BUILT_IN.contains(SqlNames.lower(name))) {
       throw Refusal.of(SqlState.DUPLICATE_OBJECT, "type " + name + " already exists");
     }
     // After a DROP, the analysis of a script reads its catalog again.
     drop(name);
-    String view = UserTypes.view(name, definition);
+    String view = TypeView.sql(name, definition);
     patch.workspace().addVerbatim(view);
     patch.texts().record(view, definition);
   }
@@ -85,8 +86,7 @@ record TypeStore(SchemaPatch patch) {
         .addVerbatim(
             "DROP VIEW %s IF EXISTS %s"
                 .formatted(
-                    FormatGate.mark("CREATE TYPE or DOMAIN"),
-                    Words.name(UserTypes.VIEW_PREFIX + name)));
+                    FormatGate.mark("CREATE TYPE or DOMAIN"), Words.name(TypeView.PREFIX + name)));
     patch.texts().prune();
   }
 
@@ -94,11 +94,11 @@ record TypeStore(SchemaPatch patch) {
   void replace(String name, String newName, String definition)
       throws StatementException, SQLException {
     if (name.equals(newName)) {
-      String view = UserTypes.VIEW_PREFIX + name;
+      String view = TypeView.PREFIX + name;
       patch.doNothing();
       patch.set(
           new StoredDefinition("view", view, view, catalog().table(view).view()),
-          UserTypes.view(name, definition),
+          TypeView.sql(name, definition),
           definition);
       return;
     }

@@ -37,7 +37,7 @@ record ViewColumns(Workspace workspace) {
 
   /** Returns the columns of a view without a list, or none if the query is invalid. */
   private List<String> labelsOf(String query) throws StatementException, SQLException {
-    Catalog catalog = new Catalog(workspace.schema());
+    Catalog catalog = workspace.catalog();
     String unnamed = "CREATE VIEW " + Words.name(catalog.unusedName("$labels")) + " AS " + query;
     try {
       String stored = workspace.compile(unnamed).get(0).sql();

@@ -1,7 +1,8 @@
 package dev.lockstep.sql.ddl.hint;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.SchemaName;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Translates CREATE SCHEMA and DROP SCHEMA, which give the only schema a {@linkplain SchemaName
+ * Translates CREATE SCHEMA and DROP SCHEMA, which give the only schema a {@linkplain SchemaNameView
  * second name} and take it away. Both need an empty database: nothing tells which name an object
  * was created under, so a tool that empties "its" schema would remove those of others too.
  */
@@ -33,7 +34,7 @@ record SchemaNaming(Catalog catalog) {
       return Hints.skip("the schema " + name + " exists already");
     } else if (RESERVED.contains(SqlNames.lower(name)) || SqlNames.lower(name).startsWith("pg_")) {
       throw Refusal.unsupported("the name " + name + " is reserved; give the schema another");
-    } else if (!catalog.schemaName().equals(SchemaName.PUBLIC)) {
+    } else if (!catalog.schemaName().equals(Schema.PUBLIC)) {
       throw further(name, "the schema of this database is " + catalog.schemaName());
     }
     String object = firstObject();
@@ -41,7 +42,7 @@ record SchemaNaming(Catalog catalog) {
       throw further(name, "this database already has " + object + " in public");
     }
     return new Hints(
-        SchemaName.view(name),
+        SchemaNameView.sql(name),
         List.of("the schema " + name + " is another name for public: a database has one schema"));
   }
 
@@ -64,7 +65,7 @@ record SchemaNaming(Catalog catalog) {
     }
     String object = firstObject();
     if (object == null) {
-      return new Hints("DROP VIEW " + SchemaName.VIEW, List.of());
+      return new Hints("DROP VIEW " + SchemaNameView.NAME, List.of());
     }
     String problem = "the schema " + name + " still has " + object;
     throw drop.cascades()
@@ -76,13 +77,13 @@ record SchemaNaming(Catalog catalog) {
   }
 
   private boolean isSecondName(String name) {
-    return SqlNames.same(name, catalog.schemaName()) && !SqlNames.same(name, SchemaName.PUBLIC);
+    return SqlNames.same(name, catalog.schemaName()) && !SqlNames.same(name, Schema.PUBLIC);
   }
 
   /** Returns a table, view, sequence, type or routine, or null if there is none. */
   private String firstObject() throws SQLException {
     return catalog.tableNames().stream()
-        .filter(name -> !name.startsWith("sqlite_") && !name.equals(SchemaName.VIEW))
+        .filter(name -> !name.startsWith("sqlite_") && !name.equals(SchemaNameView.NAME))
         .filter(name -> !HISTORY.contains(SqlNames.lower(name)))
         .map(name -> name.replaceFirst("^lockstep_(type|routine)_", "the $1 "))
         .sorted()

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.ddl.mode;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
@@ -16,15 +16,15 @@ import java.sql.SQLException;
  * through ALTER TABLE or by replacing the table with another of the same name.
  */
 public final class Dependents {
-  private final Connection connection;
+  private final Catalog catalog;
 
-  Dependents(Connection connection) {
-    this.connection = connection;
+  Dependents(Catalog catalog) {
+    this.catalog = catalog;
   }
 
   /** Refuses to drop a table that a view reads, as PostgreSQL does. */
   void checkDrop(String table) throws StatementException, SQLException {
-    for (StoredDefinition view : StoredDefinition.ofTypes(connection, "view")) {
+    for (StoredDefinition view : catalog.schema().stored("view")) {
       if (uses(view, table)) {
         throw refusal("drop table " + table, view.label());
       }
@@ -38,7 +38,7 @@ public final class Dependents {
    * dropping all views and then all tables, each in any order.
    */
   void checkNewName(String name) throws StatementException, SQLException {
-    for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger")) {
+    for (StoredDefinition user : catalog.schema().stored("view", "trigger")) {
       if (uses(user, name)) {
         throw refusal("define " + name + " anew", user.label());
       }
@@ -47,7 +47,7 @@ public final class Dependents {
 
   /** Refuses to change a column's type while a view, trigger or index relies on it. */
   void checkTypeChange(String table, String column) throws StatementException, SQLException {
-    for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger", "index")) {
+    for (StoredDefinition user : catalog.schema().stored("view", "trigger", "index")) {
       if (reliesOn(user, table, column)) {
         throw refusal("change the type of " + table + "." + column, user.label());
       }

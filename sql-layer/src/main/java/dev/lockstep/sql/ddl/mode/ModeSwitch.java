@@ -1,9 +1,9 @@
 package dev.lockstep.sql.ddl.mode;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.ddl.plan.TableDefinition;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.standard.StandardTranslator;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -43,7 +43,7 @@ public final class ModeSwitch {
 
   private ModeSwitch(Connection connection) throws SQLException {
     this.connection = connection;
-    this.translator = StandardTranslator.forStored(new Catalog(connection));
+    this.translator = StandardTranslator.forStored(SchemaReader.catalogOf(connection));
   }
 
   /**
@@ -127,7 +127,7 @@ public final class ModeSwitch {
       return;
     }
     TableDefinition present = new TableDefinition(stored.name(), stored.sql());
-    present.checkSyntax(table.sql(), new Catalog(connection));
+    present.checkSyntax(table.sql(), SchemaReader.catalogOf(connection));
     changes.addAll(present.replacedBy(table.sql()));
     List<String> reports = reports(stored.name(), table);
     for (int first = 0; first < reports.size(); first += TESTS_PER_SCAN) {

@@ -73,7 +73,8 @@ final class TableExpressions {
                   ? null
                   : defaultText(table.sql(), ((Constraint.Default) given.rule()).value())));
     }
-    return new CatalogTable(table.name(), columns, null, table.sql(), strict, false);
+    return new CatalogTable(
+        table.name(), columns, null, table.sql(), table.tree(), strict, !table.hasRowid(), false);
   }
 
   /** Lowers the condition that is a part of this statement. */

@@ -21,7 +21,6 @@ import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.Site.Destination;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +34,11 @@ public final class TypedDefinitions implements ColumnTyping {
   private final StandardTranslator translator;
   private final Dependents dependents;
 
-  public TypedDefinitions(Connection connection, Catalog catalog, StandardTranslator translator) {
+  public TypedDefinitions(Catalog catalog, StandardTranslator translator) {
 
     this.catalog = catalog;
     this.translator = translator;
-    this.dependents = new Dependents(connection);
+    this.dependents = new Dependents(catalog);
   }
 
   /** Refuses to drop a table on whose column types a view relies. */

@@ -101,10 +101,7 @@ final class AddedColumn {
       throws SQLException {
     StoredDefinition definition = catalog.definition(table);
     String quoted = SqlNames.lower(SqlNames.quoted(column));
-    Stream<String> indexes =
-        catalog.indexesAndTriggers(table).stream()
-            .filter(object -> object.type().equals("INDEX"))
-            .map(Catalog.SchemaObject::sql);
+    Stream<String> indexes = catalog.indexesOf(table).stream().map(each -> each.stored().sql());
     return definition != null
         && Stream.concat(Stream.of(definition.sql()), indexes)
             .anyMatch(sql -> SqlNames.lower(sql).indexOf(quoted, sql.indexOf('(')) >= 0);

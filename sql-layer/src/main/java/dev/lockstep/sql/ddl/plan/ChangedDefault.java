@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.FullRows;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
@@ -73,10 +74,10 @@ final class ChangedDefault {
   private static List<String> rewriteRows(String table, String column, Catalog catalog)
       throws SQLException {
     List<String> statements = new ArrayList<>();
-    List<Catalog.SchemaObject> triggers = catalog.triggers(table);
+    List<SchemaObject> triggers = catalog.triggers(table);
     triggers.forEach(trigger -> statements.add(trigger.drop()));
     statements.add("UPDATE %1$s SET %2$s = %2$s".formatted(Words.name(table), Words.name(column)));
-    triggers.forEach(trigger -> statements.add(trigger.sql()));
+    triggers.forEach(trigger -> statements.add(trigger.stored().sql()));
     return statements;
   }
 

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -60,8 +61,11 @@ public final class CompoundDefinition {
     // replace a working view.
     parts.add("CREATE TABLE " + probe + " AS SELECT 1 FROM " + view + " LIMIT 0");
     parts.add("DROP TABLE " + probe);
-    for (Catalog.SchemaObject trigger : catalog.triggers(name.name())) {
-      parts.add(catalog.convertsValues() ? SqliteGrouping.explicit(trigger.sql()) : trigger.sql());
+    for (SchemaObject trigger : catalog.triggers(name.name())) {
+      parts.add(
+          catalog.convertsValues()
+              ? SqliteGrouping.explicit(trigger.stored().sql())
+              : trigger.stored().sql());
     }
     return parts;
   }

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
@@ -124,7 +125,7 @@ final class DroppedConstraint {
   private void requireUnreferenced(List<String> key, boolean primary)
       throws InvalidStatementException, SQLException {
     Predicate<List<String>> needsKey = new ParentKeys(table, catalog).needOf(key, primary);
-    for (Catalog.Reference reference : catalog.referencesTo(present.name())) {
+    for (ForeignKey reference : catalog.referencesTo(present.name())) {
       if (needsKey.test(reference.parentColumns())) {
         throw new InvalidStatementException(
             SqlState.DEPENDENT_OBJECTS_STILL_EXIST.code(),

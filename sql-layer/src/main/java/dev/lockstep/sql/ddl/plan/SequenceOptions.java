@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.SequenceNotes;
+import dev.lockstep.sql.legacy.schema.SequenceNotes;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.UntranslatableException;

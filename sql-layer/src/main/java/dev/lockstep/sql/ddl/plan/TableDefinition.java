@@ -115,7 +115,7 @@ public record TableDefinition(String name, String sql) {
     String known =
         Stream.concat(
                 Stream.of(sql),
-                catalog.indexesAndTriggers(name).stream().map(Catalog.SchemaObject::sql))
+                catalog.indexesAndTriggers(name).stream().map(each -> each.stored().sql()))
             .map(Words::string)
             .collect(Collectors.joining(", "));
     String check = Words.name(catalog.scratchName(name + "_check"));

@@ -2,7 +2,9 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.FullRows;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
@@ -77,7 +79,7 @@ final class TableRebuild {
     if (changed.clause(TableModel.Kind.FOREIGN_KEY, column) != null) {
       children.add(present.name());
     }
-    for (Catalog.Reference reference : catalog.referencesTo(present.name())) {
+    for (ForeignKey reference : catalog.referencesTo(present.name())) {
       if (reference.parentColumns().isEmpty()
           ? changed.clause(TableModel.Kind.PRIMARY_KEY, column) != null
           : reference.parentColumns().stream().anyMatch(name -> SqlNames.same(name, column))) {
@@ -134,7 +136,7 @@ final class TableRebuild {
     String table = present.name();
     String newTable = catalog.scratchName(table + "_new");
     String oldTable = catalog.scratchName(table + "_old");
-    List<Catalog.SchemaObject> attached = catalog.indexesAndTriggers(table);
+    List<SchemaObject> attached = catalog.indexesAndTriggers(table);
     List<String> statements = new ArrayList<>();
     statements.add(withoutForeignKeys(NotValid.withoutChecks(changedSql), newTable));
     statements.addAll(copyTo(Words.name(newTable)));
@@ -145,7 +147,7 @@ final class TableRebuild {
     statements.add(rename(newTable, table, changedSql));
     statements.add("PRAGMA writable_schema = RESET");
     statements.add("DROP TABLE " + Words.name(oldTable));
-    attached.forEach(object -> statements.add(object.sql()));
+    attached.forEach(object -> statements.add(object.stored().sql()));
     return statements;
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.UntranslatableException;
@@ -26,7 +27,7 @@ public final class Truncation {
   public static String guarded(String delete, Catalog catalog) throws SQLException {
     String table = ((StatementTree.Delete) SqlParser.tryParse(delete)).target().table();
     StringBuilder cases = new StringBuilder();
-    for (Catalog.Reference reference : catalog.referencesTo(table)) {
+    for (ForeignKey reference : catalog.referencesTo(table)) {
       String child = reference.child();
       if (!SqlNames.same(child, table)
           && !Set.of("NO ACTION", "RESTRICT").contains(reference.onDelete())) {

@@ -1,7 +1,8 @@
 package dev.lockstep.sql.ddl.source;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
@@ -66,7 +67,7 @@ public final class ExportedTexts {
   /** Reads the texts from the marker view. */
   public static Map<String, String> read(Connection file) throws SQLException {
     Map<String, String> texts = new HashMap<>();
-    if (new Catalog(file).table(SqlMode.MARKER_VIEW).column(COLUMN) == null) {
+    if (SchemaReader.catalogOf(file).table(SqlMode.MARKER_VIEW).column(COLUMN) == null) {
       return texts;
     }
     try (Statement statement = file.createStatement();
@@ -90,8 +91,9 @@ public final class ExportedTexts {
       return Map.of();
     }
     Map<String, String> texts = read(file);
-    List<StoredDefinition> objects = StoredDefinition.ofTypes(file, "view", "trigger");
-    Routines routines = new Routines(objects.stream().map(StoredDefinition::sql).toList());
+    Schema schema = new SchemaReader().read(file);
+    List<StoredDefinition> objects = schema.stored("view", "trigger");
+    Routines routines = schema.routines();
     Map<String, String> callers = new HashMap<>();
     for (StoredDefinition object : objects) {
       Words text = Words.of(texts.getOrDefault(checksum(object), ""));

@@ -1,12 +1,15 @@
 package dev.lockstep.sql.ddl.source;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.type.DeclaredTypes;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.StatementTree;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,23 +22,42 @@ public final class TextChanges {
   /** Limits what {@link #addOlderTables} adds to one log entry. */
   private static final int OLDER_CHARACTERS_MAX = 2_000_000;
 
-  private final Connection database;
+  /** Has the schema and the texts from before the request. */
+  private final Catalog database;
+
   private final Map<String, String> recorded = new HashMap<>();
 
   /** The texts that have no update yet, by stored form. */
   private final Map<String, String> pending = new LinkedHashMap<>();
 
+  private int version;
   private boolean prunes;
   private boolean hasOlderTables;
 
-  public TextChanges(Connection database) {
+  public TextChanges(Catalog database) {
     this.database = database;
   }
 
   /** Returns an object's written text, or null if it has none. */
   public String find(StoredDefinition object) throws SQLException {
+    return find(object, database.schema());
+  }
+
+  /** Returns {@link #find} as a function, which sees later changes too. */
+  public SchemaReader.Texts finder() throws SQLException {
+    Schema before = database.schema();
+    return object -> find(object, before);
+  }
+
+  private String find(StoredDefinition object, Schema before) {
     String text = recorded.get(object.sql());
-    return text != null ? text : WrittenTexts.find(database, object.sql());
+    SchemaObject known = text == null ? before.object(object) : null;
+    return known == null || known.kind().storesItsText() ? text : known.writtenText();
+  }
+
+  /** Returns a number that grows whenever a text is recorded. */
+  public int version() {
+    return version;
   }
 
   /** Records a text, unless it is too long or could not be read again. */
@@ -46,6 +68,7 @@ public final class TextChanges {
       String shown = DeclaredTypes.withShownNames(written, tree);
       recorded.put(stored, shown);
       pending.put(stored, shown);
+      version++;
     }
   }
 
@@ -67,12 +90,12 @@ public final class TextChanges {
 
   /** Derives texts for the existing tables, if the database has never had any. */
   public void addOlderTables() throws SQLException {
-    if (hasOlderTables || WrittenTexts.hasTable(database)) {
+    if (hasOlderTables || database.isUsed(WrittenTexts.TABLE)) {
       return;
     }
     hasOlderTables = true;
     long characters = 0;
-    for (StoredDefinition table : StoredDefinition.ofTypes(database, "table")) {
+    for (StoredDefinition table : database.schema().stored("table")) {
       characters += table.sql().length();
       if (characters <= OLDER_CHARACTERS_MAX) {
         recordDerived(table.sql());

@@ -2,7 +2,9 @@ package dev.lockstep.sql.ddl.split;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.catalog.TableModel.Kind;
@@ -149,8 +151,9 @@ public final class Drops {
   }
 
   private void dropIndexesAndConstraints(TableModel table, String column) throws SQLException {
-    for (Catalog.SchemaObject object : catalog.indexesAndTriggers(table.name())) {
-      if (SqlParser.tryParse(object.sql()) instanceof Definition.CreateIndex index
+    for (SchemaObject object : catalog.indexesOf(table.name())) {
+      if (object.parsedStored() != null
+          && object.parsedStored().tree() instanceof Definition.CreateIndex index
           && index.key().expressions().stream().anyMatch(key -> TableModel.reads(key, column))) {
         steps.add(Step.Drop.of(Definition.ObjectKind.INDEX, object.name()));
       }
@@ -219,7 +222,7 @@ public final class Drops {
       throws StatementException, SQLException {
     for (String name :
         catalog.referencesTo(parent).stream()
-            .map(Catalog.Reference::child)
+            .map(ForeignKey::child)
             .filter(children)
             .distinct()
             .toList()) {

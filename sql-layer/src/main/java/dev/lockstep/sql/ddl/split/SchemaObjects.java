@@ -32,8 +32,7 @@ public interface SchemaObjects {
 
   /** Returns the stored form of an ordinary table, or null if there is none. */
   default TableModel table(String name) throws SQLException {
-    StoredDefinition stored = catalog().definition(name);
-    return stored == null ? null : TableModel.of(stored.sql());
+    return catalog().storedTable(name);
   }
 
   /** Returns the object of this type and name, or null. */

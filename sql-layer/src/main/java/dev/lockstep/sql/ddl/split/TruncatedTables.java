@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.split;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -18,7 +19,7 @@ public final class TruncatedTables {
   private final Catalog catalog;
 
   /** The tables that are still to be emptied, each with the foreign keys that refer to it. */
-  private final Map<String, List<Catalog.Reference>> remaining = new TreeMap<>(SqlNames.ORDER);
+  private final Map<String, List<ForeignKey>> remaining = new TreeMap<>(SqlNames.ORDER);
 
   public TruncatedTables(Catalog catalog) {
     this.catalog = catalog;
@@ -37,7 +38,7 @@ public final class TruncatedTables {
     List<Step> steps = new ArrayList<>();
     while (!remaining.isEmpty()) {
       String table = next();
-      for (Catalog.Reference reference : obstacles(table)) {
+      for (ForeignKey reference : obstacles(table)) {
         String column = nullableColumn(reference);
         if (column != null) {
           steps.add(
@@ -59,7 +60,7 @@ public final class TruncatedTables {
 
   private void include(String table, boolean cascades) throws SQLException {
     if (remaining.putIfAbsent(table, catalog.referencesTo(table)) == null && cascades) {
-      for (Catalog.Reference reference : remaining.get(table)) {
+      for (ForeignKey reference : remaining.get(table)) {
         include(reference.child(), true);
       }
     }
@@ -73,7 +74,7 @@ public final class TruncatedTables {
         return table;
       }
       boolean canBeFreed = true;
-      for (Catalog.Reference reference : obstacles(table)) {
+      for (ForeignKey reference : obstacles(table)) {
         canBeFreed &= nullableColumn(reference) != null;
       }
       best = canBeFreed ? table : best;
@@ -81,14 +82,14 @@ public final class TruncatedTables {
     return best;
   }
 
-  private List<Catalog.Reference> obstacles(String table) {
+  private List<ForeignKey> obstacles(String table) {
     return remaining.get(table).stream()
         .filter(key -> remaining.containsKey(key.child()))
         .filter(key -> !SqlNames.same(table, key.child()) || key.onDelete().equals("RESTRICT"))
         .toList();
   }
 
-  private String nullableColumn(Catalog.Reference reference) throws SQLException {
+  private String nullableColumn(ForeignKey reference) throws SQLException {
     CatalogTable child = catalog.table(reference.child());
     return reference.columns().stream()
         .filter(column -> !child.column(column).notNull())

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.temporary;
 
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.ddl.dependency.Workspace;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ModeEffects;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -185,7 +185,7 @@ public final class TemporarySchema {
   }
 
   private List<StoredDefinition> definitions() throws StatementException, SQLException {
-    return StoredDefinition.ofTypes(workspace.schema(), "table", "view", "trigger");
+    return workspace.model().stored("table", "view", "trigger");
   }
 
   private Set<String> relations() throws StatementException, SQLException {

@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.PlanRequest.TableRead;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
@@ -25,7 +26,7 @@ public final class PlanNames {
 
   public PlanNames(Connection connection, List<TableRead> reads) throws SQLException {
     this.connection = connection;
-    this.catalog = new Catalog(connection);
+    this.catalog = SchemaReader.catalogOf(connection);
     this.reads = reads;
   }
 
@@ -59,7 +60,7 @@ public final class PlanNames {
     }
     List<String> columns =
         index == null ? null : texts("SELECT lower(name) FROM pragma_index_info(?)", index);
-    ConstraintNames names = new ConstraintNames(TableModel.of(table.createTable()));
+    ConstraintNames names = new ConstraintNames(table.model());
     return names.constraints().stream()
         .filter(
             key ->

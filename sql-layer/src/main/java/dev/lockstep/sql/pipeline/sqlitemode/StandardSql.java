@@ -16,7 +16,6 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -141,17 +140,17 @@ public final class StandardSql {
    * @return null for any other statement
    * @throws StatementException if there is no such sequence
    */
-  public static String nextValue(String sql, Connection connection)
+  public static String nextValue(String sql, Catalog catalog)
       throws StatementException, SQLException {
-    return NextValues.asUpdate(sql, SqlParser.tryParse(sql), new Catalog(connection));
+    return NextValues.asUpdate(sql, SqlParser.tryParse(sql), catalog);
   }
 
   /**
    * Adds a check to the DELETE that implements TRUNCATE, so that it fails instead of cascading to
    * other tables. Returns null if no foreign key could make the DELETE cascade.
    */
-  public static String guardedTruncation(String delete, Connection connection) throws SQLException {
-    return Truncation.guarded(delete, new Catalog(connection));
+  public static String guardedTruncation(String delete, Catalog catalog) throws SQLException {
+    return Truncation.guarded(delete, catalog);
   }
 
   /**

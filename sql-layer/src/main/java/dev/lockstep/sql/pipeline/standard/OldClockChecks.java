@@ -24,7 +24,7 @@ final class OldClockChecks {
     if (table.createTable() == null || !mayReadClock(table.createTable())) {
       return false;
     }
-    TableModel model = TableModel.of(table.createTable());
+    TableModel model = table.model();
     List<String> coarse = columnsWithOldDefault(model, table);
     for (TableModel.Clause clause : model.clauses()) {
       if (clause.rule() instanceof Constraint.Check rule) {

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.pipeline.statement;
 
-import dev.lockstep.sql.catalog.RoutineView;
 import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.routine.Routine;
 import java.util.Map;
 
@@ -14,7 +14,7 @@ public final class RoutineRights {
 
   /** Returns what a caller needs for a routine itself, apart from the rights for its statements. */
   public static RequiredRights toCall(Routine routine, Routines routines) {
-    RoutineView view = routines.view(routine);
+    RoutineView view = RoutineView.of(routines.objectOf(routine));
     return view.isEnabled()
         ? RequiredRights.NOTHING
         : new RequiredRights(Map.of(view.name(), Privilege.EXECUTE.bit()), 0);

@@ -2,6 +2,7 @@ package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.lower.analytical.DefaultValues;
 import dev.lockstep.sql.runtime.compute.RaisedError;
@@ -68,11 +69,11 @@ public final class DerivedTriggers {
     return triggers.derived;
   }
 
-  private void derive(CatalogTable table, List<Catalog.Reference> references)
+  private void derive(CatalogTable table, List<ForeignKey> references)
       throws StatementException, SQLException {
     List<String> onDelete = new ArrayList<>(guard(table));
     for (int i = 0; i < references.size(); i++) {
-      Catalog.Reference reference = references.get(i);
+      ForeignKey reference = references.get(i);
       List<String> key = parentKey(table, reference);
       if (key.size() != reference.columns().size()
           || folding.fired(reference.child(), Event.UPDATE, reference.columns()).isEmpty()) {
@@ -127,7 +128,7 @@ public final class DerivedTriggers {
   }
 
   /** Returns the steps that update the children of the row {@code old}. */
-  private List<String> action(CatalogTable parent, Catalog.Reference reference, Event event)
+  private List<String> action(CatalogTable parent, ForeignKey reference, Event event)
       throws SQLException {
     CatalogTable child = catalog.table(reference.child());
     List<String> key = parentKey(parent, reference);
@@ -170,7 +171,7 @@ public final class DerivedTriggers {
     return steps;
   }
 
-  private String folded(String update, CatalogTable parent, Catalog.Reference reference)
+  private String folded(String update, CatalogTable parent, ForeignKey reference)
       throws StatementException, SQLException {
     RowTransform transform =
         folding.transform(reference.child(), Event.UPDATE, reference.columns());
@@ -195,7 +196,7 @@ public final class DerivedTriggers {
         + RaisedError.call(Words.string(e.error().sqlState()), Words.string(e.error().message()));
   }
 
-  private static List<String> parentKey(CatalogTable parent, Catalog.Reference reference) {
+  private static List<String> parentKey(CatalogTable parent, ForeignKey reference) {
     return reference.parentColumns().isEmpty()
         ? parent.columns().stream()
             .filter(column -> column.primaryKey() > 0)

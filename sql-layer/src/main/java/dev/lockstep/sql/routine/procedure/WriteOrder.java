@@ -2,7 +2,6 @@ package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.routine.trigger.Firing;
@@ -123,7 +122,7 @@ final class WriteOrder {
     CatalogTable table = catalog.table(child);
     return table != null
         && table.createTable() != null
-        && TableModel.of(table.createTable()).clauses().stream()
+        && table.model().clauses().stream()
             .anyMatch(
                 clause ->
                     clause.rule() instanceof Constraint.ForeignKey key

@@ -2,6 +2,8 @@ package dev.lockstep.sql.routine.trigger;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ForeignKey;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Definition.Event;
@@ -83,7 +85,7 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
     if (event == Event.INSERT) {
       return changes;
     }
-    for (Catalog.Reference key : catalog.referencesTo(table)) {
+    for (ForeignKey key : catalog.referencesTo(table)) {
       String action = event == Event.DELETE ? key.onDelete() : key.onUpdate();
       if (event == Event.DELETE && action.equals("CASCADE")) {
         changes.add(of(key.child(), Event.DELETE, List.of(), false));
@@ -95,7 +97,7 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
     return changes;
   }
 
-  private List<String> parentColumns(Catalog.Reference key, Catalog catalog) throws SQLException {
+  private List<String> parentColumns(ForeignKey key, Catalog catalog) throws SQLException {
     return key.parentColumns().isEmpty()
         ? catalog.columnsOf(table).stream()
             .filter(column -> column.primaryKey() > 0)
@@ -107,10 +109,11 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
   /** Returns the changes that triggers in SQLite's style make in response. */
   List<TableChange> ofSqliteTriggers(Catalog catalog) throws SQLException {
     List<TableChange> changes = new ArrayList<>();
-    for (Catalog.SchemaObject stored : catalog.triggers(table)) {
+    for (SchemaObject stored : catalog.triggers(table)) {
       // The triggers that are generated for BEFORE functions only anticipate the cascades.
-      if (!stored.name().startsWith("lockstep_before_")
-          && SqlParser.tryParse(stored.sql()) instanceof Definition.CreateTrigger trigger
+      if (stored.kind() == SchemaObject.Kind.TRIGGER
+          && stored.parsedStored() != null
+          && stored.parsedStored().tree() instanceof Definition.CreateTrigger trigger
           && fires(Set.of(trigger.event()), trigger.columns(), catalog)) {
         for (StatementTree step : trigger.body()) {
           for (TableChange each : of(step)) {

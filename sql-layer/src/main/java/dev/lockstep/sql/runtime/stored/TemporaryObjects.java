@@ -37,6 +37,11 @@ public final class TemporaryObjects {
     return name.startsWith(MARKER);
   }
 
+  /** Returns the lower-case name of the object that a marker stands for. */
+  public static String markedBy(String marker) {
+    return marker.substring(MARKER.length());
+  }
+
   public static boolean createsMarker(String sql) {
     return sql.startsWith("CREATE VIEW \"" + MARKER);
   }

@@ -3,7 +3,7 @@ package dev.lockstep.sql.ddl.hint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -68,7 +68,7 @@ final class HintsTest {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (a, b)");
-      return Hints.of(sql, new Catalog(connection));
+      return Hints.of(sql, SchemaReader.catalogOf(connection));
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -90,7 +91,7 @@ final class DefinitionPlannerTest {
 
   @Test
   void catalogIsNotMisledByNames() throws Exception {
-    Catalog catalog = new Catalog(writer.connection());
+    Catalog catalog = SchemaReader.catalogOf(writer.connection());
     assertThat(catalog.dependent("t")).isNull();
     assertThat(catalog.dependent("P")).isEqualTo("v");
     assertThat(catalog.hasInsertTrigger("t")).isFalse();

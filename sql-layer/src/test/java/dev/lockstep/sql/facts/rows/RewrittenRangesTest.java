@@ -2,8 +2,8 @@ package dev.lockstep.sql.facts.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.facts.rows.Database.Call;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.standard.StandardTranslator;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -43,7 +43,8 @@ final class RewrittenRangesTest {
     try (Database database = new Database(file, SCHEMA);
         Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
       database.writer.offerAllFunctions();
-      String rewritten = new StandardTranslator(new Catalog(catalog)).translate(sql).sql();
+      String rewritten =
+          new StandardTranslator(SchemaReader.catalogOf(catalog)).translate(sql).sql();
 
       assertThat(rewritten).isNotEqualTo(sql);
       assertThat(reads(database, rewritten)).hasSameElementsAs(reads(database, sql));
@@ -61,7 +62,7 @@ final class RewrittenRangesTest {
       for (String key : List.of("id", "owner")) {
         String any = sql.formatted(key + " = ANY (?)");
         String rewritten =
-            new StandardTranslator(new Catalog(catalog))
+            new StandardTranslator(SchemaReader.catalogOf(catalog))
                 .translate(ParsedStatement.of(any, Dialect.EXTENDED))
                 .sql();
 
@@ -80,7 +81,8 @@ final class RewrittenRangesTest {
     schema.add("CREATE TABLE payout (id INTEGER PRIMARY KEY REFERENCES account, n INT)");
     try (Database database = new Database(file, schema);
         Connection catalog = DriverManager.getConnection("jdbc:sqlite:" + file)) {
-      String rewritten = new StandardTranslator(new Catalog(catalog)).translate(sql).sql();
+      String rewritten =
+          new StandardTranslator(SchemaReader.catalogOf(catalog)).translate(sql).sql();
 
       assertThat(rewritten).isNotEqualTo(sql);
       assertThat(reads(database, rewritten)).hasSameElementsAs(reads(database, sql));

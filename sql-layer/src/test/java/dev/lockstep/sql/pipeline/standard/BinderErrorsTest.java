@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -109,7 +109,7 @@ final class BinderErrorsTest {
     return catchThrowableOfType(
         StatementException.class,
         () ->
-            new StandardTranslator(new Catalog(connection))
+            new StandardTranslator(SchemaReader.catalogOf(connection))
                 .translate(ParsedStatement.of(sql, Dialect.EXTENDED)));
   }
 

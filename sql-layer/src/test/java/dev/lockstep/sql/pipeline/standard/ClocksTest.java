@@ -2,7 +2,7 @@ package dev.lockstep.sql.pipeline.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -80,7 +80,8 @@ final class ClocksTest {
   }
 
   private String at(long millis, String sql) throws Exception {
-    StandardTranslator translator = new StandardTranslator(new Catalog(writer.connection()));
+    StandardTranslator translator =
+        new StandardTranslator(SchemaReader.catalogOf(writer.connection()));
     writer.beginStatement(millis, 0, 0);
     try (ResultSet row =
         writer

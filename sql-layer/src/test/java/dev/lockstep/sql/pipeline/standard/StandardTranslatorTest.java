@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
@@ -363,7 +364,7 @@ final class StandardTranslatorTest {
 
   @Test
   void intersectInStoredTextIsRefusedWhereItsPrecedenceMatters() throws SQLException {
-    StandardTranslator translator = new StandardTranslator(new Catalog(connection));
+    StandardTranslator translator = new StandardTranslator(SchemaReader.catalogOf(connection));
 
     assertThatThrownBy(() -> translator.translate("SELECT 1 UNION SELECT 2 INTERSECT SELECT 2"))
         .hasMessageContaining("0AL01");
@@ -514,7 +515,7 @@ final class StandardTranslatorTest {
 
   @Test
   void definitionsNeedNoFunctionsWherePossible() throws Exception {
-    Catalog catalog = new Catalog(connection);
+    Catalog catalog = SchemaReader.catalogOf(connection);
     StandardTranslator translator = new StandardTranslator(catalog);
     CatalogTable table = catalog.table("t");
 
@@ -546,7 +547,7 @@ final class StandardTranslatorTest {
   }
 
   private TranslatedStatement rewrite(String sql) throws StatementException, SQLException {
-    return new StandardTranslator(new Catalog(connection))
+    return new StandardTranslator(SchemaReader.catalogOf(connection))
         .translate(ParsedStatement.of(sql, Dialect.EXTENDED));
   }
 

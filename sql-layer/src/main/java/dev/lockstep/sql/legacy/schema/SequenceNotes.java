@@ -1,9 +1,14 @@
-package dev.lockstep.sql.catalog;
+package dev.lockstep.sql.legacy.schema;
 
+import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.syntax.Definition;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,6 +39,18 @@ public final class SequenceNotes {
         .results()
         .map(note -> URLDecoder.decode(note.group(1), StandardCharsets.UTF_8))
         .toList();
+  }
+
+  /** Returns the names in the notes of each column that has any. */
+  static Map<String, List<String>> ownedByColumns(TableModel table) {
+    Map<String, List<String>> owned = new LinkedHashMap<>();
+    for (Definition.Column column : table.columns()) {
+      List<String> names = ownedIn(table.text(column.span()));
+      if (!names.isEmpty()) {
+        owned.put(column.name(), names);
+      }
+    }
+    return Collections.unmodifiableMap(owned);
   }
 
   static long startIn(String sql) {

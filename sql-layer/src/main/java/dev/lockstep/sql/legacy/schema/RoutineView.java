@@ -1,5 +1,6 @@
-package dev.lockstep.sql.catalog;
+package dev.lockstep.sql.legacy.schema;
 
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
@@ -9,6 +10,9 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The view that stores a routine or a function trigger. As a part of the schema, it is replicated
@@ -18,13 +22,15 @@ import java.util.TreeSet;
  * @param comment that of COMMENT ON, or null
  * @param isEnabled whether a trigger fires, or whether every user may call a routine
  */
-public record RoutineView(String name, String definition, String comment, boolean isEnabled) {
+public record RoutineView(
+    String name, String definition, @Nullable String comment, boolean isEnabled) {
   public static final String ROUTINE_PREFIX = "lockstep_routine_";
   public static final String TRIGGER_PREFIX = "lockstep_trigger_";
 
   private static final String MARK = FormatGate.mark("a stored routine");
   private static final String OVERLOAD_MARK = FormatGate.mark(5, "an overloaded routine");
   private static final int TOKENS = 24;
+  private static final Pattern TABLE_LENGTH = Pattern.compile(TRIGGER_PREFIX + "(\\d{1,9})_");
 
   public static String nameOf(String routine) {
     return ROUTINE_PREFIX + SqlNames.lower(routine);
@@ -40,13 +46,21 @@ public record RoutineView(String name, String definition, String comment, boolea
     return SqlNames.lower(TRIGGER_PREFIX + table.length() + "_" + table + "_" + trigger);
   }
 
-  public static RoutineView of(FunctionTrigger trigger, String comment) {
+  public static RoutineView of(FunctionTrigger trigger, @Nullable String comment) {
     return new RoutineView(
         nameOf(trigger.table(), trigger.name()), trigger.sql(), comment, trigger.isEnabled());
   }
 
+  /** Returns the view that stores a routine or a function trigger. Null stays null. */
+  public static @Nullable RoutineView of(@Nullable SchemaObject object) {
+    return object == null
+        ? null
+        : new RoutineView(
+            object.stored().name(), object.definition(), object.comment(), object.isEnabled());
+  }
+
   /** Reads a stored definition. Returns null if it is that of any other object. */
-  public static RoutineView parse(String sql) {
+  public static @Nullable RoutineView parse(String sql) {
     if (!sql.startsWith("CREATE VIEW \"" + ROUTINE_PREFIX)
         && !sql.startsWith("CREATE VIEW \"" + TRIGGER_PREFIX)) {
       return null;
@@ -89,7 +103,7 @@ public record RoutineView(String name, String definition, String comment, boolea
             isEnabled ? 1 : 0);
   }
 
-  public RoutineView withComment(String text) {
+  public RoutineView withComment(@Nullable String text) {
     return new RoutineView(name, definition, text, isEnabled);
   }
 
@@ -104,6 +118,13 @@ public record RoutineView(String name, String definition, String comment, boolea
   /** Whether the routine was created beside another of its name. Older formats cannot find it. */
   public boolean isOverload() {
     return !isTrigger() && !name.equals(nameOf(routineName()));
+  }
+
+  /** Returns the lower-case name of a trigger's table, or null if the view's name lacks it. */
+  @Nullable String tableName() {
+    Matcher length = TABLE_LENGTH.matcher(name);
+    int end = length.lookingAt() ? length.end() + Integer.parseInt(length.group(1)) : -1;
+    return end < 0 || end > name.length() ? null : name.substring(length.end(), end);
   }
 
   /** Whether this view has a name that the routine could have got. */

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.catalog;
+package dev.lockstep.sql.legacy.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,159 @@
+package dev.lockstep.sql.catalog;
+
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * One version of a database's objects. It is immutable and thread-safe, and needs no connection.
+ * Names are compared without case, and lists are in the order of the objects' creation.
+ */
+public final class Schema {
+  /** The name of a database's only schema. */
+  public static final String PUBLIC = "public";
+
+  public static final Schema EMPTY = new Schema(List.of());
+
+  /** The kinds of object that a definition can name. */
+  private static final Set<Kind> NAMED =
+      Set.of(Kind.TABLE, Kind.VIRTUAL_TABLE, Kind.VIEW, Kind.SEQUENCE, Kind.ROUTINE, Kind.TYPE);
+
+  /** Supplies a schema when it is needed. */
+  public interface Source {
+    Schema read() throws SQLException;
+  }
+
+  private final List<SchemaObject> objects;
+  private final Map<ObjectId, SchemaObject> byId;
+  private final Supplier<Map<ObjectId, List<SchemaObject>>> byOwner = Lazy.of(this::groupByOwner);
+  private final Supplier<Set<String>> temporaryNames = Lazy.of(this::findTemporaryNames);
+  private final Supplier<String> name = Lazy.of(this::findName);
+  private final Supplier<UserTypes> types = Lazy.of(() -> new UserTypes(objects(Kind.TYPE)));
+  private final Supplier<Routines> routines =
+      Lazy.of(() -> new Routines(objects(Kind.ROUTINE, Kind.FUNCTION_TRIGGER)));
+  private final Supplier<SequenceCatalog> sequences =
+      Lazy.of(() -> new SequenceCatalog(objects(Kind.TABLE, Kind.SEQUENCE)));
+
+  public Schema(List<SchemaObject> objects) {
+    this.objects = List.copyOf(objects);
+    this.byId = new HashMap<>(objects.size() * 2);
+    objects.forEach(object -> byId.put(object.id(), object));
+  }
+
+  /** Returns {@code public}, or the second name that a migration has given to it. */
+  public String name() {
+    return name.get();
+  }
+
+  private String findName() {
+    return objects(Kind.SCHEMA_NAME).stream().map(SchemaObject::name).findAny().orElse(PUBLIC);
+  }
+
+  public List<SchemaObject> objects() {
+    return objects;
+  }
+
+  public List<SchemaObject> objects(Kind... kinds) {
+    List<Kind> wanted = List.of(kinds);
+    return objects.stream().filter(object -> wanted.contains(object.kind())).toList();
+  }
+
+  /** Returns an object, or null. */
+  public SchemaObject object(ObjectId id) {
+    return byId.get(id);
+  }
+
+  /** Returns what SQLite stores as a table, view or index of this name, or null. */
+  public SchemaObject relation(String storedName) {
+    return byId.get(ObjectId.ofRelation(storedName));
+  }
+
+  /** Returns the object that has this stored form, or null. */
+  public SchemaObject object(StoredDefinition stored) {
+    SchemaObject object = byId.get(new ObjectId(stored.type().equals("trigger"), stored.name()));
+    return object != null && object.stored().sql().equals(stored.sql()) ? object : null;
+  }
+
+  /**
+   * Returns what SQLite stores under the given types, such as {@code "view"}, except for internal
+   * objects. Plans need this to change SQLite's schema.
+   */
+  public List<StoredDefinition> stored(String... types) {
+    List<String> wanted = List.of(types);
+    return objects.stream()
+        .filter(object -> object.kind() != Kind.INTERNAL)
+        .map(SchemaObject::stored)
+        .filter(stored -> wanted.contains(stored.type()))
+        .toList();
+  }
+
+  /** Returns the indexes and triggers of a table or view. */
+  public List<SchemaObject> ownedBy(ObjectId owner) {
+    return byOwner.get().getOrDefault(owner, List.of());
+  }
+
+  private Map<ObjectId, List<SchemaObject>> groupByOwner() {
+    return objects.stream()
+        .filter(object -> object.owner() != null)
+        .collect(Collectors.groupingBy(SchemaObject::owner, Collectors.toUnmodifiableList()));
+  }
+
+  /** Returns the objects that an object may depend on, by its {@link SchemaObject#usedNames}. */
+  public List<SchemaObject> dependenciesOf(SchemaObject user) {
+    return objects.stream().filter(used -> dependsOn(user, used)).toList();
+  }
+
+  /** Returns the objects that may depend on an object. */
+  public List<SchemaObject> dependentsOf(SchemaObject used) {
+    return objects.stream().filter(user -> dependsOn(user, used)).toList();
+  }
+
+  private static boolean dependsOn(SchemaObject user, SchemaObject used) {
+    return NAMED.contains(used.kind())
+        && !user.id().equals(used.id())
+        && user.usedNames().contains(SqlNames.lower(used.name()));
+  }
+
+  public boolean isTemporary(SchemaObject object) {
+    return temporaryNames.get().contains(SqlNames.lower(object.stored().table()));
+  }
+
+  private Set<String> findTemporaryNames() {
+    return objects(Kind.TEMPORARY_MARKER).stream()
+        .map(SchemaObject::name)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  public UserTypes types() {
+    return types.get();
+  }
+
+  public Routines routines() {
+    return routines.get();
+  }
+
+  /** Returns all sequences, including the counters of tables. */
+  public SequenceCatalog sequences() {
+    return sequences.get();
+  }
+
+  /** Like {@link #sequences}, but may leave out the counters of other tables. */
+  public SequenceCatalog sequencesAround(String table) {
+    List<SchemaObject> near = new ArrayList<>(objects(Kind.TABLE, Kind.SEQUENCE));
+    ObjectId id = ObjectId.ofRelation(table);
+    near.removeIf(
+        object ->
+            object.kind() == Kind.TABLE
+                && !object.id().equals(id)
+                && object.sequencesByColumn().isEmpty());
+    return new SequenceCatalog(near);
+  }
+}

@@ -1,0 +1,143 @@
+package dev.lockstep.sql.legacy.schema;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds a {@link Schema} from SQLite's schema table. Reading only lists the definitions; each is
+ * decoded when somebody asks about it. An unchanged object is taken over from the schema that was
+ * read before, with all that has been decoded of it. Thread-safe.
+ */
+public final class SchemaReader {
+  /** The indexes of keys have no definition. With the alias, a node gives the stored forms. */
+  private static final String DEFINITIONS =
+      "SELECT type, name, tbl_name, sql FROM main.sqlite_schema AS stored_schema"
+          + " WHERE sql IS NOT NULL ORDER BY rowid";
+
+  private static final String SHADOW_TABLES =
+      "SELECT name FROM temp.pragma_table_list WHERE schema = 'main' AND type = 'shadow'";
+
+  /** Gives the user's text for a stored form, or null. */
+  public interface Texts {
+    @Nullable String of(StoredDefinition stored);
+  }
+
+  /** The latest result. It only saves work, so it need not be of the latest version. */
+  private volatile Schema previous;
+
+  public SchemaReader() {
+    this(Schema.EMPTY);
+  }
+
+  public SchemaReader(Schema previous) {
+    this.previous = previous;
+  }
+
+  /** Returns a catalog that shares nothing with others, for work that no dialect affects. */
+  public static Catalog catalogOf(Connection connection) throws SQLException {
+    return new SchemaReader().catalog(connection, ClientDialect.LOCKSTEP);
+  }
+
+  public Catalog catalog(Connection connection, ClientDialect dialect) throws SQLException {
+    return new Catalog(connection, dialect, () -> read(connection));
+  }
+
+  /** Reads the schema that a connection sees, with the written texts that the database keeps. */
+  public Schema read(Connection connection) throws SQLException {
+    Map<String, String> texts = writtenTexts(connection);
+    return read(connection, stored -> texts.get(stored.sql()));
+  }
+
+  public Schema read(Connection connection, Texts texts) throws SQLException {
+    List<StoredDefinition> definitions = definitions(connection, 0);
+    Set<String> shadowTables = new HashSet<>();
+    if (definitions.stream().anyMatch(DecodedObject::isVirtualTable)) {
+      try (Statement statement = connection.createStatement();
+          ResultSet row = statement.executeQuery(SHADOW_TABLES)) {
+        while (row.next()) {
+          shadowTables.add(row.getString(1));
+        }
+      }
+    }
+    return schemaOf(definitions, shadowTables, texts);
+  }
+
+  /**
+   * Like {@link #read(Connection, Texts)}, if the connection has only gained objects since this
+   * reader has read it, and no virtual or shadow table. Lists only the new objects.
+   */
+  public Schema readAdded(Connection connection, Texts texts) throws SQLException {
+    List<StoredDefinition> definitions = new ArrayList<>();
+    Set<String> shadowTables = new HashSet<>();
+    for (SchemaObject object : previous.objects()) {
+      definitions.add(object.stored());
+      if (object.kind() == SchemaObject.Kind.SHADOW_TABLE) {
+        shadowTables.add(object.name());
+      }
+    }
+    definitions.addAll(definitions(connection, definitions.size()));
+    return schemaOf(definitions, shadowTables, texts);
+  }
+
+  private Schema schemaOf(
+      List<StoredDefinition> definitions, Set<String> shadowTables, Texts texts) {
+    Schema known = previous;
+    List<SchemaObject> objects = new ArrayList<>(definitions.size());
+    for (StoredDefinition stored : definitions) {
+      String text = texts.of(stored);
+      boolean isShadow = stored.type().equals("table") && shadowTables.contains(stored.name());
+      objects.add(
+          known.object(stored) instanceof DecodedObject same && same.isOf(stored, text, isShadow)
+              ? same
+              : new DecodedObject(stored, text, isShadow));
+    }
+    Schema schema = objects.equals(known.objects()) ? known : new Schema(objects);
+    previous = schema;
+    return schema;
+  }
+
+  private static List<StoredDefinition> definitions(Connection connection, int skipped)
+      throws SQLException {
+    List<StoredDefinition> definitions = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                DEFINITIONS + (skipped == 0 ? "" : " LIMIT -1 OFFSET " + skipped))) {
+      while (row.next()) {
+        definitions.add(
+            new StoredDefinition(
+                row.getString(1), row.getString(2), row.getString(3), row.getString(4)));
+      }
+    }
+    return definitions;
+  }
+
+  private static Map<String, String> writtenTexts(Connection connection) throws SQLException {
+    Map<String, String> texts = new HashMap<>();
+    if (WrittenTexts.hasTable(connection)) {
+      try (Statement statement = connection.createStatement();
+          ResultSet row =
+              statement.executeQuery("SELECT stored, written FROM main." + WrittenTexts.TABLE)) {
+        while (row.next()) {
+          texts.put(row.getString(1), row.getString(2));
+        }
+      }
+    }
+    return texts;
+  }
+}
