@@ -22,6 +22,11 @@ final class ArrayLiteral {
   private static final Pattern BRACES = Pattern.compile("(?s)\\s*+\\{\\s*+(.*)}\\s*+");
   private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
 
+  /** An array that has its text already. */
+  interface Source {
+    String literal() throws SQLException;
+  }
+
   private ArrayLiteral() {}
 
   /** Whether the value is an SQL array or a Java array. A {@code byte[]} is a single value. */
@@ -34,7 +39,7 @@ final class ArrayLiteral {
 
   /** Returns the text for a value that {@linkplain #isArray is an array}. */
   static String format(Object value, MomentFormat moments) throws SQLException {
-    if (value instanceof LockstepArray own) {
+    if (value instanceof Source own) {
       return own.literal();
     }
     Object elements = value instanceof java.sql.Array foreign ? foreign.getArray() : value;

@@ -54,7 +54,7 @@ final class BatchRun {
     this.connection = connection;
     this.sender = sender;
     this.cancelled = cancelled;
-    this.inTransaction = connection.isTransactional();
+    this.inTransaction = connection.transactions().isTransactional();
   }
 
   /** Returns the requests that succeeded. Valid after a failure too. */
@@ -229,12 +229,12 @@ final class BatchRun {
   }
 
   private void tryTransaction(BatchParts parts) throws SQLException {
-    connection.control(TransactionControl.BEGIN);
+    connection.transactions().control(TransactionControl.BEGIN);
     try {
       for (List<StatementCall> part : parts.all()) {
         run(part, true);
       }
-      connection.control(TransactionControl.COMMIT);
+      connection.transactions().control(TransactionControl.COMMIT);
     } catch (SQLException e) {
       counted = 0;
       executions.clear();
@@ -245,8 +245,8 @@ final class BatchRun {
 
   private void rollback(SQLException failure) throws SQLException {
     try {
-      if (connection.isTransactional()) {
-        connection.control(TransactionControl.ROLLBACK);
+      if (connection.transactions().isTransactional()) {
+        connection.transactions().control(TransactionControl.ROLLBACK);
       }
     } catch (SQLException e) {
       // A rollback fails only if the connection is closed, which also ends the transaction.

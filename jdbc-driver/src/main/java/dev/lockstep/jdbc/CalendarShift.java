@@ -32,7 +32,7 @@ final class CalendarShift {
   }
 
   /** Returns the zero-based positions of a text's TIMESTAMPTZ parameters. Asks a node once. */
-  static BitSet zonedMarkers(LockstepConnection connection, String sql) {
+  static BitSet zonedMarkers(OwningConnection connection, String sql) {
     String key = connection.settings().url() + " " + sql;
     BitSet zoned = ZONED_MARKERS.get(key);
     if (zoned == null) {
@@ -42,11 +42,11 @@ final class CalendarShift {
     return zoned;
   }
 
-  private static BitSet describe(LockstepConnection connection, String sql) {
+  private static BitSet describe(OwningConnection connection, String sql) {
     BitSet zoned = new BitSet();
     try {
       List<ValueInfo> types =
-          connection.client().describe(sql, 0, connection.isReadOnlyMode()).parameters();
+          connection.client().describe(sql, 0, connection.transactions().isReadOnly()).parameters();
       for (int i = 0; i < types.size(); i++) {
         zoned.set(
             i, StandardTypes.of(types.get(i).type()).jdbcType() == Types.TIMESTAMP_WITH_TIMEZONE);

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.Values;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * A view of one column of a result set's current row. Each result set reuses a single cell, so that
@@ -12,7 +13,7 @@ import java.util.List;
  */
 final class Cell {
   private final List<Column> columns;
-  private final ColumnFacts facts;
+  private final IntFunction<String> namesInTable;
   private RowReader row;
   private int index;
   private DeclaredType type;
@@ -21,11 +22,11 @@ final class Cell {
   /**
    * Creates a cell.
    *
-   * @param facts the result's column metadata, for finding the real name of an aliased column
+   * @param namesInTable finds the real name of an aliased column, by its index
    */
-  Cell(List<Column> columns, ColumnFacts facts) {
+  Cell(List<Column> columns, IntFunction<String> namesInTable) {
     this.columns = columns;
-    this.facts = facts;
+    this.namesInTable = namesInTable;
   }
 
   Cell at(RowReader newRow, int newIndex, DeclaredType newType) {
@@ -90,7 +91,7 @@ final class Cell {
    * a}.
    */
   String nameInTable() {
-    return facts.nameInTable(index);
+    return namesInTable.apply(index);
   }
 
   /** Returns the value for error messages, truncated if it is long. */

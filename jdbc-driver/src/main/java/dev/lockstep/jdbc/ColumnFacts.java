@@ -12,7 +12,7 @@ import java.util.List;
  * The metadata is fetched from the cluster on first use and then cached.
  */
 final class ColumnFacts {
-  private final LockstepConnection connection;
+  private final OwningConnection connection;
   private final String sql;
   private final int statement;
   private final List<Column> columns;
@@ -36,7 +36,7 @@ final class ColumnFacts {
    * @param statement the zero-based index of the statement in the text
    * @param columns the result's columns
    */
-  ColumnFacts(LockstepConnection connection, String sql, int statement, List<Column> columns) {
+  ColumnFacts(OwningConnection connection, String sql, int statement, List<Column> columns) {
     this.connection = connection;
     this.sql = sql;
     this.statement = statement;
@@ -45,7 +45,7 @@ final class ColumnFacts {
   }
 
   /** Creates the metadata from column descriptions that have already been fetched from a node. */
-  ColumnFacts(LockstepConnection connection, String sql, List<DescribedColumn> described) {
+  ColumnFacts(OwningConnection connection, String sql, List<DescribedColumn> described) {
     this(connection, sql, 0, described.stream().map(DescribedColumn::column).toList());
     this.described = described;
   }

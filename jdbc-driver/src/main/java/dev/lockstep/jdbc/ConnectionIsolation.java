@@ -20,13 +20,13 @@ import java.util.Optional;
  * except for the getters.
  */
 final class ConnectionIsolation {
-  static final String SETTING = "transaction_isolation";
-  static final String DEFAULT_SETTING = "default_transaction_isolation";
+  static final String SETTING = FirstSettings.ISOLATION;
+  static final String DEFAULT_SETTING = FirstSettings.DEFAULT_ISOLATION;
 
   private static final String READ_ONLY = "transaction_read_only";
   private static final String DEFAULT_READ_ONLY = "default_transaction_read_only";
 
-  private final LockstepConnection connection;
+  private final SessionTransactions transactions;
   private final ClusterClient client;
 
   /** Keeps the session's level and access mode as settings, so that a rollback undoes a change. */
@@ -42,11 +42,11 @@ final class ConnectionIsolation {
   private Boolean isTransactionReadOnly;
 
   ConnectionIsolation(
-      LockstepConnection connection,
+      SessionTransactions transactions,
       ClusterClient client,
       ConnectionSession session,
       Optional<Isolation> property) {
-    this.connection = connection;
+    this.transactions = transactions;
     this.client = client;
     this.session = session;
     this.isFixed = property.isEmpty();
@@ -154,7 +154,7 @@ final class ConnectionIsolation {
       case SHOW_SESSION ->
           Execution.ofText(request, statement.label(), granted(ofSession()).sqlName());
       case BEGIN -> {
-        connection.control(TransactionControl.BEGIN);
+        transactions.control(TransactionControl.BEGIN);
         ofTransaction = Objects.requireNonNullElse(statement.level(), wanted());
         isTransactionReadOnly = statement.readOnly();
         yield Execution.ofNothing(request);
@@ -177,14 +177,14 @@ final class ConnectionIsolation {
     }
     if (statement.setsLevel()) {
       setOfSession(
-          Objects.requireNonNullElse(statement.level(), initial), connection.isTransactional());
+          Objects.requireNonNullElse(statement.level(), initial), transactions.isTransactional());
     }
     if (statement.readOnly() != null) {
       session.set(
           DEFAULT_READ_ONLY,
           statement.readOnly() ? "on" : null,
           false,
-          connection.isTransactional());
+          transactions.isTransactional());
     }
   }
 
@@ -194,8 +194,8 @@ final class ConnectionIsolation {
             ? Objects.requireNonNullElse(statement.level(), ofSession())
             : wanted();
     boolean readOnly = Objects.requireNonNullElse(statement.readOnly(), isReadOnly());
-    if (!connection.isTransactional()) {
-      connection.warn(
+    if (!transactions.isTransactional()) {
+      transactions.warn(
           new SQLWarning(
               "SET TRANSACTION has no effect outside a transaction",
               DriverSqlState.NO_TRANSACTION.code()));

@@ -5,15 +5,12 @@ import dev.lockstep.jdbc.client.AdvisoryLocks;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
-import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.ZoneNames;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -52,29 +49,6 @@ final class ConnectionSession {
     this.client = client;
     this.locks = client.advisoryLocks();
     this.firstZone = firstZone;
-  }
-
-  /**
-   * Adds the settings of a new session that a node cannot know to the properties of a greeting.
-   *
-   * @param zone the session's first zone, or null if it has none
-   */
-  static void greet(Map<String, String> properties, ConnectionSettings settings, ZoneId zone) {
-    Map<String, String> first = new HashMap<>();
-    if (!settings.get(ConnectionProperty.APPLICATION_NAME).isEmpty()) {
-      first.put("application_name", settings.get(ConnectionProperty.APPLICATION_NAME));
-    }
-    if (zone != null) {
-      first.put(SessionSettings.TIME_ZONE, ZoneNames.of(zone));
-    }
-    if (!settings.searchPath().isEmpty()) {
-      first.put("search_path", settings.searchPath());
-    }
-    if (settings.get(ConnectionProperty.ISOLATION).orElse(null) == Isolation.READ_COMMITTED) {
-      first.put(ConnectionIsolation.SETTING, Isolation.READ_COMMITTED.sqlName());
-      first.put(ConnectionIsolation.DEFAULT_SETTING, Isolation.READ_COMMITTED.sqlName());
-    }
-    first.forEach((name, value) -> properties.put(SessionSettings.PROPERTY_PREFIX + name, value));
   }
 
   /** Makes the present settings those of a new connection. */

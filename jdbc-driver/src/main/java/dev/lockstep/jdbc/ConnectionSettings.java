@@ -260,7 +260,7 @@ final class ConnectionSettings {
     if (!application.isEmpty()) {
       properties.put(ConnectionProperty.APPLICATION_NAME.name(), application);
     }
-    ConnectionSession.greet(properties, this, isPostgresql() ? ZoneId.systemDefault() : null);
+    FirstSettings.addTo(properties, this, isPostgresql() ? ZoneId.systemDefault() : null);
     ZoneOffsets zone = zoneOffsets();
     if (zone != null) {
       properties.put(ZoneOffsets.PROPERTY, zone.toText());

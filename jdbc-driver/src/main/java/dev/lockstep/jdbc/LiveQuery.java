@@ -94,7 +94,7 @@ public final class LiveQuery implements AutoCloseable {
       return null;
     }
     LockstepResultSet own = result.unwrap(LockstepResultSet.class);
-    RowStream rows = own.rows;
+    RowStream rows = own.rows();
     return new RawResult(
         own.ownStatement().lockstepConnection(),
         StatementResult.ofRows(

@@ -29,8 +29,8 @@ import java.util.UUID;
  * An SQL array in memory. Its elements are converted like the values of a column, and stay readable
  * after the connection is closed.
  */
-final class LockstepArray implements Array {
-  private final LockstepConnection connection;
+final class LockstepArray implements Array, ArrayLiteral.Source {
+  private final OwningConnection connection;
   private final MomentFormat moments;
   private final DeclaredType elementType;
   private final List<Column> columns;
@@ -38,7 +38,7 @@ final class LockstepArray implements Array {
   /** The array's text; null after {@link #free}. */
   private String literal;
 
-  LockstepArray(LockstepConnection connection, String elementTypeName, String literal) {
+  LockstepArray(OwningConnection connection, String elementTypeName, String literal) {
     this(
         connection,
         connection.isPostgresql()
@@ -49,7 +49,7 @@ final class LockstepArray implements Array {
   }
 
   private LockstepArray(
-      LockstepConnection connection, MomentFormat moments, String elementTypeName, String literal) {
+      OwningConnection connection, MomentFormat moments, String elementTypeName, String literal) {
     this.connection = connection;
     this.moments = moments;
     this.elementType = StandardTypes.of(elementTypeName);
@@ -59,7 +59,7 @@ final class LockstepArray implements Array {
   }
 
   /** Returns an array of the given elements. Instants in an array of dates become their days. */
-  static LockstepArray of(LockstepConnection connection, String elementTypeName, Object[] elements)
+  static LockstepArray of(OwningConnection connection, String elementTypeName, Object[] elements)
       throws SQLException {
     Object[] converted =
         StandardTypes.of(elementTypeName).jdbcType() == Types.DATE
@@ -82,7 +82,8 @@ final class LockstepArray implements Array {
     }
   }
 
-  String literal() throws SQLException {
+  @Override
+  public String literal() throws SQLException {
     if (literal == null) {
       throw DriverSqlState.OBJECT_CLOSED.exception("the array was freed");
     }
@@ -143,7 +144,7 @@ final class LockstepArray implements Array {
     for (Object[] row : rows) {
       row[1] = row[1] == null ? null : stored((String) row[1]);
     }
-    return new ConnectionMetaDataSource(connection).resultOf(columns, rows);
+    return connection.resultOf(columns, rows);
   }
 
   @Override
@@ -175,7 +176,7 @@ final class LockstepArray implements Array {
             : MethodType.methodType(component).wrap().returnType();
     Object array = java.lang.reflect.Array.newInstance(component, rows.size());
     RowReader row = new RowReader(RowBatch.of(rows), columns.size());
-    Cell cell = new Cell(columns, new ColumnFacts(null, null, 0, columns));
+    Cell cell = new Cell(columns, index -> columns.get(index).label());
     for (int i = 0; row.next(); i++) {
       cell.at(row, 1, elementType);
       Object value =

@@ -5,13 +5,11 @@ import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
 import dev.lockstep.jdbc.client.ReplicaOptions;
 import dev.lockstep.jdbc.error.DriverSqlState;
-import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.metadata.LockstepDatabaseMetaData;
 import dev.lockstep.jdbc.metadata.PostgresMetaData;
 import dev.lockstep.jdbc.spi.LocalReplica;
-import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.GeneratedKeys;
-import dev.lockstep.protocol.SqlModes;
 import java.sql.Array;
 import java.sql.Blob;
 import java.sql.CallableStatement;
@@ -26,6 +24,7 @@ import java.sql.SQLWarning;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Executor;
@@ -34,54 +33,27 @@ import java.util.concurrent.Executor;
  * A connection to a database of the cluster rather than to one node, so it survives the loss of a
  * leader. Not thread-safe, except for {@link #close}, {@link #abort} and the getters.
  */
-final class LockstepConnection extends UnsupportedConnection implements SelfWrapper {
-  /** The name of a database's only schema. */
-  static final String SCHEMA = "main";
-
-  /**
-   * The maximum number of attempts for a statement that keeps failing because other clients change
-   * the schema concurrently.
-   */
-  private static final int ATTEMPTS_MAX = 1_000;
+final class LockstepConnection extends UnsupportedConnection
+    implements OwningConnection, SelfWrapper {
 
   private final ConnectionSettings settings;
   private final ClusterClient client;
 
   private final MomentFormat moments;
-  private final boolean readsFollowers;
-  private final ConnectionSession session;
-  private final SessionRunner sessionRunner;
-  private final ExplicitTransaction explicit;
-  private final ConnectionIsolation isolation;
-  private final FailedStatement failed;
+  private final SessionTransactions transactions;
+  private final ConnectionWarnings warnings = new ConnectionWarnings();
   private final Savepoints savepoints = new Savepoints(this);
   private final LazySideConnection side = new LazySideConnection(this);
   private final ConnectionSchema schema = new ConnectionSchema(this);
   private final ClientInfo clientInfo;
-  private volatile boolean autoCommit = true;
-  private volatile boolean readOnly;
-  private SQLWarning warnings;
-
-  /** Whether {@link #warnings} tells of a commit after a failure. One such warning is enough. */
-  private boolean hasWarnedOfCommit;
-
-  /** The error of the latest failed commit, which belongs to a transaction that is over. */
-  private SQLException commitFailure;
 
   LockstepConnection(ConnectionSettings settings, ClusterClient client) {
     this.settings = settings;
     this.client = client;
 
     this.moments = settings.momentFormat();
-    this.session =
-        new ConnectionSession(client, settings.isPostgresql() ? ZoneId.systemDefault() : null);
-    this.sessionRunner = new SessionRunner(this, client, session);
-    this.explicit = new ExplicitTransaction(client, session);
-    this.failed = new FailedStatement(client, session, settings);
-    this.isolation =
-        new ConnectionIsolation(this, client, session, settings.get(ConnectionProperty.ISOLATION));
-    this.readOnly = settings.get(ConnectionProperty.READ_ONLY);
-    this.readsFollowers = settings.get(ConnectionProperty.TARGET_SERVER_TYPE) != ReadTarget.PRIMARY;
+    this.transactions =
+        new SessionTransactions(settings, client, warnings, savepoints::transactionEnded);
     this.clientInfo = new ClientInfo(this);
     for (String ignored : settings.warnings()) {
       warn(new SQLWarning(ignored, DriverSqlState.WARNING_IGNORED.code()));
@@ -113,31 +85,25 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     }
   }
 
-  /**
-   * Returns whether the database was in the standard SQL mode as of this connection's last request.
-   */
-  boolean isStandardMode() {
+  @Override
+  public boolean isStandardMode() {
     return client.welcome().standardMode();
   }
 
-  /** Whether the connection has {@code dialect=postgresql}. */
-  boolean isPostgresql() {
+  @Override
+  public boolean isPostgresql() {
     return settings.isPostgresql();
   }
 
-  ClusterClient client() {
+  @Override
+  public ClusterClient client() {
     return client;
   }
 
   /** Restores the connection's initial state before a pool hands it to the next user. */
   void reset() throws SQLException {
     checkOpen();
-    explicit.forget();
-    endTransaction(false, () -> session.end(false, client::rollback));
-    session.discard();
-    client.setForeignKeys(true);
-    autoCommit = true;
-    readOnly = settings.get(ConnectionProperty.READ_ONLY);
+    transactions.reset();
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
     clientInfo.reset();
     schema.reset();
@@ -150,19 +116,20 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
         statement.execute(sql);
       }
     }
-    session.keepAsDefaults();
+    transactions.session().keepAsDefaults();
   }
 
-  /** Returns the zone that SET TIME ZONE changes, or null without the dialect of PostgreSQL. */
-  ZoneId sessionZone() {
-    return session.zone();
+  @Override
+  public ZoneId sessionZone() {
+    return transactions.session().zone();
   }
 
   ConnectionIsolation isolation() {
-    return isolation;
+    return transactions.isolation();
   }
 
-  ConnectionSettings settings() {
+  @Override
+  public ConnectionSettings settings() {
     return settings;
   }
 
@@ -170,12 +137,13 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
     return new Escapes.Context(moments, settings.database(), settings.get(ConnectionProperty.USER));
   }
 
-  MomentFormat moments() {
+  @Override
+  public MomentFormat moments() {
     return moments;
   }
 
-  /** Returns whether a decimal that its column cannot hold is rounded instead of rejected. */
-  boolean roundsDecimals() {
+  @Override
+  public boolean roundsDecimals() {
     return settings.get(ConnectionProperty.DECIMALS);
   }
 
@@ -184,7 +152,12 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   }
 
   boolean isReadOnlyMode() {
-    return readOnly;
+    return transactions.isReadOnly();
+  }
+
+  @Override
+  public ResultSet resultOf(List<Column> columns, List<Object[]> rows) {
+    return new ConnectionMetaDataSource(this).resultOf(columns, rows);
   }
 
   // ---- statements
@@ -192,168 +165,17 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   /** Runs a statement's request in the current transaction, or in autocommit mode. */
   Execution execute(ExecutionRequest request) throws SQLException {
     checkOpen();
-    failed.check(request);
-    TransactionControl control =
-        request.calls().size() == 1 ? TransactionControl.of(request.calls().get(0).sql()) : null;
-    Execution ofIsolation = isRepeatedBegin(control) ? null : isolation.execute(request);
-    if (ofIsolation != null) {
-      return ofIsolation;
-    }
-    if (control != null) {
-      return control(control, request);
-    }
-    if (!failed.hasAborted()) {
-      // In an aborted transaction, only a text that begins with its end gets this far.
-      explicit.checkNotLost();
-    }
-    client.advisoryLocks().confirm(request.timeoutMillis());
-    Execution ofSession = sessionRunner.execute(request);
-    if (ofSession != null) {
-      return ofSession;
-    }
-    return request.calls().size() == 1
-        ? ForeignKeysPragma.execute(client, request, this::send)
-        : send(request);
+    return transactions.execute(request);
   }
 
-  /** Sends a request to the cluster, with the session's settings. */
-  Execution send(ExecutionRequest plain) throws SQLException {
-    ExecutionRequest request = isolation.appliedTo(sessionRunner.withSettings(plain));
-    boolean follower = readOnly && readsFollowers;
-    client.setIsolation(isolation.wanted());
-    try {
-      for (int attempt = 1; ; attempt++) {
-        try {
-          if (!isTransactional()) {
-            return client.execute(request, follower);
-          }
-          Execution step = client.executeStep(request, follower);
-          session.executed(request.calls().get(0).sql());
-          failed.executed(request, step);
-          return step;
-        } catch (SQLException e) {
-          if (!SqlModes.SCHEMA_CHANGED.equals(e.getSQLState()) || attempt == ATTEMPTS_MAX) {
-            throw e;
-          }
-        }
-      }
-    } finally {
-      explicit.executed();
-      session.followConflict();
-    }
+  @Override
+  public SessionTransactions transactions() {
+    return transactions;
   }
 
-  /** Lets the error of an application's statement take its effect on the open transaction. */
-  void statementFailed(SQLException error) {
-    if (isTransactional() && !error.equals(commitFailure)) {
-      failed.record(error);
-    }
-  }
-
-  /** Returns a number that identifies the open transaction, or -1 in autocommit mode. */
-  long transaction() {
-    return isTransactional() ? failed.transaction() : -1;
-  }
-
-  private Execution control(TransactionControl control, ExecutionRequest request)
-      throws SQLException {
-    if (request.expectation() == Expectation.ROWS) {
-      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
-    }
-    if (control == TransactionControl.COMMIT && !isTransactional()) {
-      // COMMIT without a transaction is only a warning. Scripts for other databases often end with
-      // COMMIT, and autocommit has already committed their work.
-      warn(
-          new SQLWarning(
-              "there is no transaction to commit", DriverSqlState.NO_TRANSACTION.code()));
-    } else if (isPostgresql()) {
-      controlAsPostgres(control);
-    } else {
-      control(control);
-    }
-    return Execution.ofNothing(request);
-  }
-
-  private boolean isRepeatedBegin(TransactionControl control) {
-    return control == TransactionControl.BEGIN
-        && isPostgresql()
-        && (explicit.isOpen() || client.isInTransaction());
-  }
-
-  /** In PostgreSQL, a BEGIN, COMMIT or ROLLBACK that has nothing to do is no error. */
-  private void controlAsPostgres(TransactionControl control) throws SQLException {
-    if (isRepeatedBegin(control)) {
-      warn(
-          new SQLWarning(
-              "there is already a transaction in progress",
-              DriverSqlState.WRONG_TRANSACTION_STATE.code()));
-    } else if (control == TransactionControl.BEGIN || explicit.isOpen()) {
-      control(control);
-    } else if (autoCommit) {
-      warn(
-          new SQLWarning(
-              "there is no transaction in progress", DriverSqlState.NO_TRANSACTION.code()));
-    } else if (control == TransactionControl.COMMIT) {
-      commit();
-    } else {
-      rollback();
-    }
-  }
-
-  /** Returns whether the connection reports a database product name other than SQLite. */
-  boolean passesForAnother() {
+  @Override
+  public boolean passesForAnother() {
     return !settings.get(ConnectionProperty.DATABASE_PRODUCT_NAME).equals("SQLite");
-  }
-
-  /**
-   * Returns whether the next statement will run in a transaction, because autocommit is off or the
-   * application has executed BEGIN.
-   */
-  boolean isTransactional() {
-    return !autoCommit || explicit.isOpen();
-  }
-
-  /** Executes a BEGIN, COMMIT or ROLLBACK statement. */
-  void control(TransactionControl control) throws SQLException {
-    if (control == TransactionControl.BEGIN) {
-      explicit.control(control, !autoCommit);
-    } else {
-      endTransaction(
-          control == TransactionControl.COMMIT, () -> explicit.control(control, !autoCommit));
-    }
-  }
-
-  /**
-   * Ends the transaction. An aborted transaction is always rolled back.
-   *
-   * @throws SQLException 25P02 if that rollback has discarded changes that were to be committed
-   */
-  private void endTransaction(boolean commits, ConnectionSession.Ending ending)
-      throws SQLException {
-    boolean rollsBackInstead = commits && failed.hasAborted();
-    SQLException refusal = rollsBackInstead ? failed.refusedCommit() : null;
-    SQLWarning warning = commits && !hasWarnedOfCommit ? failed.warningOfCommit() : null;
-    savepoints.transactionEnded();
-    isolation.transactionEnded();
-    failed.transactionEnded();
-    try {
-      if (rollsBackInstead) {
-        explicit.forget();
-        session.end(false, client::rollback);
-      } else {
-        ending.run();
-      }
-      if (refusal != null) {
-        throw refusal;
-      }
-    } catch (SQLException e) {
-      commitFailure = e;
-      throw e;
-    }
-    if (warning != null) {
-      warn(warning);
-      hasWarnedOfCommit = true;
-    }
   }
 
   @Override
@@ -444,38 +266,25 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public boolean getAutoCommit() throws SQLException {
     checkOpen();
-    return autoCommit;
+    return transactions.isAutoCommit();
   }
 
   @Override
   public void setAutoCommit(boolean enable) throws SQLException {
     checkOpen();
-    boolean wasAborted = failed.hasAborted();
-    try {
-      if (enable && !autoCommit) {
-        commit();
-      } else if (!enable && autoCommit && explicit.isOpen()) {
-        control(TransactionControl.COMMIT);
-      }
-    } finally {
-      // With pgjdbc the mode changes after an aborted transaction too, and callers rely on that.
-      if (wasAborted) {
-        autoCommit = enable;
-      }
-    }
-    autoCommit = enable;
+    transactions.setAutoCommit(enable);
   }
 
   @Override
   public void commit() throws SQLException {
     checkManual("commit");
-    endTransaction(true, () -> session.end(true, client::commit));
+    transactions.commit();
   }
 
   @Override
   public void rollback() throws SQLException {
     checkManual("roll back");
-    endTransaction(false, () -> session.end(false, client::rollback));
+    transactions.rollback();
   }
 
   @Override
@@ -510,7 +319,7 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
 
   private void checkManual(String what) throws SQLException {
     checkOpen();
-    if (autoCommit) {
+    if (transactions.isAutoCommit()) {
       throw DriverSqlState.NO_TRANSACTION.exception("cannot " + what + " in autocommit mode");
     }
   }
@@ -526,29 +335,29 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public boolean isReadOnly() throws SQLException {
     checkOpen();
-    return readOnly;
+    return transactions.isReadOnly();
   }
 
   @Override
   public void setReadOnly(boolean enable) throws SQLException {
-    if (enable != readOnly) {
+    if (enable != transactions.isReadOnly()) {
       checkNoTransaction("the read-only mode");
     }
     checkOpen();
-    readOnly = enable;
+    transactions.setReadOnly(enable);
   }
 
   @Override
   public int getTransactionIsolation() throws SQLException {
     checkOpen();
-    return isolation.jdbcLevel();
+    return isolation().jdbcLevel();
   }
 
   /** Accepts every level, but has an effect only with the property {@code isolation}. */
   @Override
   public void setTransactionIsolation(int level) throws SQLException {
     checkNoTransaction("the isolation level");
-    isolation.setJdbcLevel(level);
+    isolation().setJdbcLevel(level);
   }
 
   @Override
@@ -732,22 +541,17 @@ final class LockstepConnection extends UnsupportedConnection implements SelfWrap
   @Override
   public SQLWarning getWarnings() throws SQLException {
     checkOpen();
-    return warnings;
+    return warnings.first();
   }
 
   @Override
   public void clearWarnings() throws SQLException {
     checkOpen();
-    warnings = null;
-    hasWarnedOfCommit = false;
+    warnings.clear();
   }
 
   void warn(SQLWarning warning) {
-    if (warnings == null) {
-      warnings = warning;
-    } else if (warnings != warning) {
-      warnings.setNextWarning(warning);
-    }
+    warnings.add(warning);
   }
 
   private void checkOpen() throws SQLException {

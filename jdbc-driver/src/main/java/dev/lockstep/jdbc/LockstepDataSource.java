@@ -22,7 +22,7 @@ import javax.sql.PooledConnectionBuilder;
  *
  * <p>Also provides {@link PooledConnection}s for pools that use them.
  */
-public final class LockstepDataSource implements DataSource, ConnectionPoolDataSource, SelfWrapper {
+public final class LockstepDataSource implements DataSource, ConnectionPoolDataSource {
   private static final String DEFAULT_SERVER = "localhost";
 
   private final Properties properties = new Properties();
@@ -307,5 +307,15 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
   @Override
   public Logger getParentLogger() {
     return DriverLog.LOGGER;
+  }
+
+  @Override
+  public <T> T unwrap(Class<T> type) throws SQLException {
+    return SelfWrapper.cast(this, type);
+  }
+
+  @Override
+  public boolean isWrapperFor(Class<?> type) {
+    return type != null && type.isInstance(this);
   }
 }

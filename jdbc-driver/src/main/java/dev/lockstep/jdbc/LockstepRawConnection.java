@@ -112,7 +112,7 @@ final class LockstepRawConnection implements RawConnection {
 
   @Override
   public boolean isInTransaction() {
-    return connection.isTransactional();
+    return connection.transactions().isTransactional();
   }
 
   @Override

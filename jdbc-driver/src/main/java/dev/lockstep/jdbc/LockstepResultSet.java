@@ -37,7 +37,7 @@ sealed class LockstepResultSet extends UpdatableResultSet implements SelfWrapper
     permits PostgresResultSet {
   private static final int UUID_LENGTH = 36;
 
-  private final LockstepStatement statement;
+  private final OwningStatement statement;
   private final MomentFormat moments;
   final ResultLayout layout;
   private final Cell cell;
@@ -49,7 +49,7 @@ sealed class LockstepResultSet extends UpdatableResultSet implements SelfWrapper
   private volatile boolean closed;
 
   LockstepResultSet(
-      LockstepStatement statement, RowStream rows, int fetchSize, MomentFormat moments) {
+      OwningStatement statement, RowStream rows, int fetchSize, MomentFormat moments) {
     this(
         statement,
         rows,
@@ -68,7 +68,7 @@ sealed class LockstepResultSet extends UpdatableResultSet implements SelfWrapper
    * @param editor applies row changes; null for a read-only result
    */
   LockstepResultSet(
-      LockstepStatement statement,
+      OwningStatement statement,
       RowStream rows,
       int fetchSize,
       MomentFormat moments,
@@ -79,7 +79,7 @@ sealed class LockstepResultSet extends UpdatableResultSet implements SelfWrapper
     this.statement = statement;
     this.moments = moments;
     this.facts = facts;
-    this.cell = new Cell(rows.columns(), facts);
+    this.cell = new Cell(rows.columns(), facts::nameInTable);
     this.fieldSize = statement == null ? FieldSize.UNLIMITED : statement.fieldSize();
     this.layout =
         statement == null
@@ -538,7 +538,11 @@ sealed class LockstepResultSet extends UpdatableResultSet implements SelfWrapper
     return statement == null ? null : statement.seen();
   }
 
-  LockstepStatement ownStatement() {
+  RowStream rows() {
+    return rows;
+  }
+
+  OwningStatement ownStatement() {
     return statement;
   }
 

@@ -158,7 +158,7 @@ sealed class LockstepResultSetMetaData implements ResultSetMetaData, SelfWrapper
   /** Returns "main", or an empty string if the column is an expression. */
   @Override
   public String getSchemaName(int column) throws SQLException {
-    return getTableName(column).isEmpty() ? "" : LockstepConnection.SCHEMA;
+    return getTableName(column).isEmpty() ? "" : OwningConnection.SCHEMA;
   }
 
   @Override

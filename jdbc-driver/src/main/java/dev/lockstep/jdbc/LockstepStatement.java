@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 
 /** A JDBC statement. Not thread-safe, except for {@link #cancel} and {@link #close}. */
-class LockstepStatement implements Statement, SelfWrapper {
+class LockstepStatement implements OwningStatement, SelfWrapper {
   /** The longest query timeout that fits the protocol's {@code int} of milliseconds. */
   private static final int TIMEOUT_SECONDS_MAX = Integer.MAX_VALUE / 1000;
 
@@ -167,7 +167,7 @@ class LockstepStatement implements Statement, SelfWrapper {
       return send(calls, expectation, keys);
     } catch (SQLException e) {
       if (!recoversFrom(e)) {
-        connection.statementFailed(e);
+        connection.transactions().statementFailed(e);
       }
       throw e;
     }
@@ -287,7 +287,7 @@ class LockstepStatement implements Statement, SelfWrapper {
     try {
       return connection.client().runFor(this, () -> run.execute(calls, keys));
     } catch (SQLException e) {
-      connection.statementFailed(e);
+      connection.transactions().statementFailed(e);
       throw e;
     } finally {
       results = new Results(this, run.executions());
@@ -371,13 +371,13 @@ class LockstepStatement implements Statement, SelfWrapper {
     return DependentColumns.resolved(columns, new Class<?>[0]);
   }
 
-  /** Returns the layout for a result of this statement. */
-  ResultLayout layoutOf(List<Column> columns) {
+  @Override
+  public ResultLayout layoutOf(List<Column> columns) {
     return new ResultLayout(columns, connection.isStandardMode());
   }
 
-  /** Called when a result set of this statement closes, to implement {@code closeOnCompletion}. */
-  final void resultClosed(LockstepResultSet result) throws SQLException {
+  @Override
+  public final void resultClosed(LockstepResultSet result) throws SQLException {
     if (closeOnCompletion && !closed && results.areAllClosed(result)) {
       close();
     }
@@ -415,7 +415,8 @@ class LockstepStatement implements Statement, SelfWrapper {
     return closed || connection.isClosed();
   }
 
-  final boolean isConnectionClosed() {
+  @Override
+  public final boolean isConnectionClosed() {
     return connection.isClosed();
   }
 
@@ -444,12 +445,13 @@ class LockstepStatement implements Statement, SelfWrapper {
     proxy = statement;
   }
 
-  /** Returns the statement that the application holds: the pool's proxy, or else this object. */
-  final Statement seen() {
+  @Override
+  public final Statement seen() {
     return proxy == null ? this : proxy;
   }
 
-  final LockstepConnection lockstepConnection() {
+  @Override
+  public final LockstepConnection lockstepConnection() {
     return connection;
   }
 
@@ -515,7 +517,7 @@ class LockstepStatement implements Statement, SelfWrapper {
   @Override
   public String enquoteIdentifier(String identifier, boolean alwaysQuote) throws SQLException {
     if (identifier.indexOf('"') < 0 || identifier.indexOf('\0') >= 0) {
-      return Statement.super.enquoteIdentifier(identifier, alwaysQuote);
+      return OwningStatement.super.enquoteIdentifier(identifier, alwaysQuote);
     }
     int last = identifier.length() - 1;
     boolean quoted =
@@ -542,7 +544,8 @@ class LockstepStatement implements Statement, SelfWrapper {
     fieldBytesMax = nonNegative(max, "field size");
   }
 
-  final FieldSize fieldSize() {
+  @Override
+  public final FieldSize fieldSize() {
     return new FieldSize(fieldBytesMax, connection.isStandardMode());
   }
 
@@ -562,13 +565,7 @@ class LockstepStatement implements Statement, SelfWrapper {
   @Override
   public void setFetchDirection(int direction) throws SQLException {
     checkOpen();
-    checkDirection(direction);
-  }
-
-  static void checkDirection(int direction) throws SQLException {
-    if (direction < ResultSet.FETCH_FORWARD || direction > ResultSet.FETCH_UNKNOWN) {
-      throw DriverSqlState.INVALID_ARGUMENT.exception("unknown direction " + direction);
-    }
+    NavigableResultSet.checkDirection(direction);
   }
 
   /** Makes this statement's result sets scrollable. */

@@ -45,7 +45,7 @@ final class LongPoll {
    * connection, so that a connection pool can track and close the statement.
    */
   LongPoll(Connection connection, String sql) throws SQLException {
-    if (connection.unwrap(LockstepConnection.class).isTransactional()) {
+    if (connection.unwrap(LockstepConnection.class).transactions().isTransactional()) {
       throw DriverSqlState.WRONG_TRANSACTION_STATE.exception(
           "a transaction cannot wait for changes: use a connection in autocommit mode");
     }

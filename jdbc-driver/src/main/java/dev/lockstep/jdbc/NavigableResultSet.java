@@ -232,7 +232,7 @@ abstract class NavigableResultSet extends UnsupportedResultSet {
     if (kept == null && direction != FETCH_FORWARD) {
       throw DriverSqlState.NO_CURRENT_ROW.exception("the result is read forward only");
     }
-    LockstepStatement.checkDirection(direction);
+    checkDirection(direction);
   }
 
   @Override
@@ -248,5 +248,11 @@ abstract class NavigableResultSet extends UnsupportedResultSet {
       throw DriverSqlState.INVALID_ARGUMENT.exception("negative fetch size " + rowsAtOnce);
     }
     fetchSize = rowsAtOnce;
+  }
+
+  static void checkDirection(int direction) throws SQLException {
+    if (direction < FETCH_FORWARD || direction > FETCH_UNKNOWN) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception("unknown direction " + direction);
+    }
   }
 }

@@ -147,7 +147,7 @@ final class PooledHandle implements InvocationHandler {
             // Make the result set's getStatement() return a proxy too. This handle need not track
             // that statement in order to close it, because a metadata result holds no server
             // resources.
-            lent(rows.ownStatement());
+            lent((LockstepStatement) rows.ownStatement());
           }
           return result;
         });

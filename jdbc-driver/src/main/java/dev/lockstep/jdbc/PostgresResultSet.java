@@ -32,7 +32,7 @@ final class PostgresResultSet extends LockstepResultSet {
   private boolean hasLookedUp;
 
   PostgresResultSet(
-      LockstepStatement statement,
+      OwningStatement statement,
       RowStream rows,
       int fetchSize,
       ColumnFacts facts,

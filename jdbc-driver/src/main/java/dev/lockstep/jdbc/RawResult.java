@@ -30,14 +30,14 @@ public final class RawResult implements AutoCloseable {
 
   private final String warning;
 
-  private final LockstepConnection connection;
+  private final OwningConnection connection;
 
   /** The columns' types, and a view of one value; null until a text is asked for. */
   private ResultLayout layout;
 
   private Cell cell;
 
-  RawResult(LockstepConnection connection, StatementResult result, RowStream rows, String warning) {
+  RawResult(OwningConnection connection, StatementResult result, RowStream rows, String warning) {
     this.connection = connection;
     this.warning = warning;
     this.result = result;
@@ -88,7 +88,9 @@ public final class RawResult implements AutoCloseable {
   public String postgresText(int index) throws SQLException {
     if (layout == null) {
       layout = new ResultLayout(rows.columns(), connection.isStandardMode());
-      cell = new Cell(rows.columns(), new ColumnFacts(connection, null, 0, rows.columns()));
+      cell =
+          new Cell(
+              rows.columns(), new ColumnFacts(connection, null, 0, rows.columns())::nameInTable);
     }
     cell.at(rows.row(), index, layout.type(index));
     Kind kind = layout.postgresType(index).kind();

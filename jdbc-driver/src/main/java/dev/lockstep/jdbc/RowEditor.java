@@ -36,7 +36,7 @@ final class RowEditor {
           + " pragma_table_xinfo(t.name, 'main') x"
           + " WHERE t.schema = 'main' AND t.name = ? COLLATE NOCASE ORDER BY x.cid";
 
-  private final LockstepConnection connection;
+  private final OwningConnection connection;
   private final String sql;
   private final List<Column> columns;
 
@@ -65,7 +65,7 @@ final class RowEditor {
   }
 
   /** Creates an editor for the result of the query {@code sql}, which has these columns. */
-  RowEditor(LockstepConnection connection, String sql, List<Column> columns) {
+  RowEditor(OwningConnection connection, String sql, List<Column> columns) {
     this.connection = connection;
     this.sql = sql;
     this.columns = columns;

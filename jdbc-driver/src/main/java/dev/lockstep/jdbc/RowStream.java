@@ -22,10 +22,10 @@ final class RowStream {
   private final RowBatch first;
   private RowBatch batch;
   private int batchNumber;
-  private final LockstepStatement statement;
+  private final OwningStatement statement;
   private final BooleanSupplier cancelled;
 
-  /** The transaction in which the query ran; see {@link LockstepConnection#transaction}. */
+  /** The transaction in which the query ran; see {@link OwningConnection#transaction}. */
   private final long transaction;
 
   private RowReader current;
@@ -33,7 +33,7 @@ final class RowStream {
   private Cursor cursor;
 
   /** Creates a stream on which {@code Statement.cancel()} ends only a fetch that is under way. */
-  RowStream(RowSet rows, Cursor cursor, LockstepStatement statement) {
+  RowStream(RowSet rows, Cursor cursor, OwningStatement statement) {
     this(rows, cursor, statement, () -> false);
   }
 
@@ -44,7 +44,7 @@ final class RowStream {
    * @param statement the statement that ran the query; may be null if no rows remain
    * @param cancelled tells whether the statement was cancelled; checked before each fetch
    */
-  RowStream(RowSet rows, Cursor cursor, LockstepStatement statement, BooleanSupplier cancelled) {
+  RowStream(RowSet rows, Cursor cursor, OwningStatement statement, BooleanSupplier cancelled) {
     this.columns = rows.columns();
     this.first = rows.batch();
     this.batch = first;
@@ -52,7 +52,8 @@ final class RowStream {
     this.cursor = cursor;
     this.statement = statement;
     this.cancelled = cancelled;
-    this.transaction = cursor == null ? -1 : statement.lockstepConnection().transaction();
+    this.transaction =
+        cursor == null ? -1 : statement.lockstepConnection().transactions().transaction();
   }
 
   List<Column> columns() {
@@ -108,8 +109,8 @@ final class RowStream {
       return client().runFor(statement, () -> client().fetch(cursor, fetchSize));
     } catch (SQLException e) {
       // A result can outlive its transaction, and must not abort a later one.
-      if (transaction == statement.lockstepConnection().transaction()) {
-        statement.lockstepConnection().statementFailed(e);
+      if (transaction == statement.lockstepConnection().transactions().transaction()) {
+        statement.lockstepConnection().transactions().statementFailed(e);
       }
       throw e;
     }

@@ -53,7 +53,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     }
     int name = from + 1;
     if (isName(tokens, name) && name + 1 < tokens.size() && tokens.get(name + 1).is(".")) {
-      if (!tokens.get(name).text().equalsIgnoreCase(LockstepConnection.SCHEMA)) {
+      if (!tokens.get(name).text().equalsIgnoreCase(OwningConnection.SCHEMA)) {
         return refused("its query does not select from a table of the database");
       }
       name += 2;

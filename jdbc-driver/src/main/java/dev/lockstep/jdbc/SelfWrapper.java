@@ -8,10 +8,15 @@ import java.sql.Wrapper;
 interface SelfWrapper extends Wrapper {
   @Override
   default <T> T unwrap(Class<T> type) throws SQLException {
-    if (type == null || !type.isInstance(this)) {
-      throw DriverSqlState.INVALID_ARGUMENT.exception(getClass().getName() + " is no " + type);
+    return cast(this, type);
+  }
+
+  /** Returns an object as a type, or fails as {@link #unwrap} must. */
+  static <T> T cast(Object self, Class<T> type) throws SQLException {
+    if (type == null || !type.isInstance(self)) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(self.getClass().getName() + " is no " + type);
     }
-    return type.cast(this);
+    return type.cast(self);
   }
 
   @Override

@@ -46,12 +46,12 @@ final class SessionRunner {
   /** Makes the rest of a transaction at READ COMMITTED certified, since a lock can expire. */
   private static final StatementCall CERTIFY = new StatementCall("SELECT 1 FOR SHARE");
 
-  private final LockstepConnection connection;
+  private final SessionTransactions transactions;
   private final ClusterClient client;
   private final ConnectionSession session;
 
-  SessionRunner(LockstepConnection connection, ClusterClient client, ConnectionSession session) {
-    this.connection = connection;
+  SessionRunner(SessionTransactions transactions, ClusterClient client, ConnectionSession session) {
+    this.transactions = transactions;
     this.client = client;
     this.session = session;
   }
@@ -66,7 +66,7 @@ final class SessionRunner {
   Execution execute(ExecutionRequest request) throws SQLException {
     for (StatementCall call : request.calls()) {
       if (!SqlTraits.of(call.sql()).mayChangeSession()
-          || !connection.isStandardMode()
+          || !client.welcome().standardMode()
           || client.welcome().version() < SessionSettings.VERSION) {
         continue;
       }
@@ -82,8 +82,8 @@ final class SessionRunner {
         return executeScript(request, pieces);
       } else if (!isBatch
           && pieces.size() > 1
-          && connection.isPostgresql()
-          && SessionScript.controlsTransactions(pieces, connection.isTransactional())) {
+          && transactions.isPostgresql()
+          && SessionScript.controlsTransactions(pieces, transactions.isTransactional())) {
         return executeScript(request, pieces);
       }
     }
@@ -108,7 +108,7 @@ final class SessionRunner {
   /** Whether the driver gives the setting its effect. A node judges the others. */
   private boolean isOwn(String name) {
     return SettingScopes.isCustom(name)
-        || (connection.isPostgresql() && OF_THE_DIALECT.contains(name));
+        || (transactions.isPostgresql() && OF_THE_DIALECT.contains(name));
   }
 
   /**
@@ -124,8 +124,8 @@ final class SessionRunner {
     try {
       for (int i = 0; i < calls.size(); i++) {
         TransactionControl control = pieces.get(i).control();
-        if (control == null && !connection.isTransactional()) {
-          connection.control(TransactionControl.BEGIN);
+        if (control == null && !transactions.isTransactional()) {
+          transactions.control(TransactionControl.BEGIN);
           isImplicit = true;
         }
         boolean takesOver = isImplicit && control == TransactionControl.BEGIN;
@@ -134,7 +134,7 @@ final class SessionRunner {
         executions.add(
             takesOver
                 ? Execution.ofNothing(request)
-                : connection.execute(request.with(Expectation.ANY, calls.get(i))));
+                : transactions.execute(request.with(Expectation.ANY, calls.get(i))));
         hasBegun |= control == null || control == TransactionControl.BEGIN;
       }
       checkResults(request, Execution.concat(executions).countResultSets());
@@ -143,7 +143,7 @@ final class SessionRunner {
       throw e;
     }
     if (isImplicit) {
-      connection.control(TransactionControl.COMMIT);
+      transactions.control(TransactionControl.COMMIT);
     }
     return Execution.concat(executions);
   }
@@ -151,8 +151,8 @@ final class SessionRunner {
   private void undo(SQLException reason, boolean isImplicit, boolean hasBegun) {
     try {
       if (isImplicit) {
-        connection.control(TransactionControl.ROLLBACK);
-      } else if (hasBegun && connection.isTransactional()) {
+        transactions.control(TransactionControl.ROLLBACK);
+      } else if (hasBegun && transactions.isTransactional()) {
         // A text is atomic, so an open transaction must not commit its earlier parts.
         client.requireRollback(reason);
       }
@@ -194,8 +194,8 @@ final class SessionRunner {
     if (statement instanceof Assignment set) {
       return assign(request, set);
     } else if (!((SessionStatement.ResetAll) statement).discards()) {
-      session.resetAll(connection.isTransactional());
-    } else if (connection.isTransactional()) {
+      session.resetAll(transactions.isTransactional());
+    } else if (transactions.isTransactional()) {
       throw DriverSqlState.WRONG_TRANSACTION_STATE.exception(
           "DISCARD ALL cannot run inside a transaction block");
     } else {
@@ -211,10 +211,10 @@ final class SessionRunner {
             : set.value();
     boolean isReset = value == null && session.changed().get(set.name()) != null;
     Execution execution =
-        isOwn(set.name()) || isReset ? Execution.ofNothing(request) : connection.send(request);
+        isOwn(set.name()) || isReset ? Execution.ofNothing(request) : transactions.send(request);
     keep(set.name(), value, set.isLocal());
-    if (set.isLocal() && !connection.isTransactional()) {
-      connection.warn(
+    if (set.isLocal() && !transactions.isTransactional()) {
+      transactions.warn(
           new SQLWarning(
               "SET LOCAL can only be used in transaction blocks",
               DriverSqlState.NO_TRANSACTION.code()));
@@ -230,7 +230,7 @@ final class SessionRunner {
       throw DriverSqlState.INVALID_ARGUMENT.exception("the setting " + name + " cannot be changed");
     }
     String shown = value == null ? session.defaultOf(name) : canonical(name, value);
-    session.set(name, shown, isLocal, connection.isTransactional());
+    session.set(name, shown, isLocal, transactions.isTransactional());
     return shown;
   }
 
@@ -267,7 +267,7 @@ final class SessionRunner {
         columns.add(call.column());
       }
     } finally {
-      if (!connection.isTransactional()) {
+      if (!transactions.isTransactional()) {
         client.advisoryLocks().releaseSince(0);
       }
     }
@@ -275,7 +275,7 @@ final class SessionRunner {
   }
 
   private Object[] query(ExecutionRequest request, StatementCall query) throws SQLException {
-    return connection.send(request.with(Expectation.ROWS, query)).firstRow();
+    return transactions.send(request.with(Expectation.ROWS, query)).firstRow();
   }
 
   private Object setConfig(ExecutionRequest request, Object[] arguments, List<String> warnings)
@@ -289,7 +289,7 @@ final class SessionRunner {
     if (!isOwn(name)) {
       String literal = value == null ? "DEFAULT" : "'" + value.replace("'", "''") + "'";
       StatementCall set = new StatementCall("SET " + name + " TO " + literal);
-      warnings.add(connection.send(request.with(Expectation.ANY, set)).warning());
+      warnings.add(transactions.send(request.with(Expectation.ANY, set)).warning());
     }
     String shown = keep(name, value, Objects.equals(arguments[2], 1L));
     if (shown != null || SettingScopes.isCustom(name)) {
@@ -334,7 +334,7 @@ final class SessionRunner {
     AdvisoryLocks locks = client.advisoryLocks();
     // A transaction that begins under a lock of the session is certified anyway.
     boolean certifies =
-        endsWithTransaction ? connection.isTransactional() : client.isInTransaction();
+        endsWithTransaction ? transactions.isTransactional() : client.isInTransaction();
     if (!locks.lock(key, endsWithTransaction, waitMillis, withSettings(request).timeoutMillis())) {
       return false;
     }
