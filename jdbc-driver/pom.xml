@@ -186,7 +186,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <!-- What the module exports. -->
-              <excludePackageNames>dev.lockstep.jdbc.cache,dev.lockstep.jdbc.client,dev.lockstep.jdbc.error,dev.lockstep.jdbc.link,dev.lockstep.jdbc.metadata</excludePackageNames>
+              <excludePackageNames>dev.lockstep.jdbc.cache,dev.lockstep.jdbc.client,dev.lockstep.jdbc.config,dev.lockstep.jdbc.error,dev.lockstep.jdbc.link,dev.lockstep.jdbc.metadata,dev.lockstep.jdbc.result,dev.lockstep.jdbc.session,dev.lockstep.jdbc.text,dev.lockstep.jdbc.value</excludePackageNames>
             </configuration>
           </plugin>
         </plugins>

@@ -98,14 +98,14 @@ final class LongTextPropertyTest {
 
   @Property(tries = TRIES)
   void parametersOfTheDriver(@ForAll("statements") RepeatedText text) throws Exception {
-    check(text, sql -> CLASSES.call("jdbc.SqlText", "countParameters", sql));
+    check(text, sql -> CLASSES.call("jdbc.text.SqlText", "countParameters", sql));
   }
 
   @Property(tries = TRIES)
   void escapesOfJdbc(@ForAll("statements") RepeatedText text) throws Exception {
-    Object moments = CLASSES.call("jdbc.MomentFormat", "text", ZoneOffset.UTC);
-    Object context = CLASSES.make("jdbc.Escapes$Context", moments, "shop", "ann");
-    check(text, sql -> CLASSES.call("jdbc.Escapes", "replacedIn", sql, context));
+    Object moments = CLASSES.call("jdbc.value.MomentFormat", "text", ZoneOffset.UTC);
+    Object context = CLASSES.make("jdbc.text.Escapes$Context", moments, "shop", "ann");
+    check(text, sql -> CLASSES.call("jdbc.text.Escapes", "replacedIn", sql, context));
   }
 
   /** What a node reads of a statement to find types. */
@@ -116,9 +116,9 @@ final class LongTextPropertyTest {
 
   @Property(tries = TRIES)
   void whatTheDriverSeesInAStatement(@ForAll("statements") RepeatedText text) throws Exception {
-    check(text, sql -> CLASSES.call("jdbc.TransactionControl", "of", sql));
-    check(text, sql -> CLASSES.call("jdbc.ForeignKeysText", "of", sql));
-    check(text, sql -> CLASSES.call("jdbc.SelectedTable", "of", sql));
+    check(text, sql -> CLASSES.call("jdbc.text.TransactionControl", "of", sql));
+    check(text, sql -> CLASSES.call("jdbc.text.ForeignKeysText", "of", sql));
+    check(text, sql -> CLASSES.call("jdbc.result.SelectedTable", "of", sql));
   }
 
   @Property(tries = TRIES)
@@ -130,12 +130,12 @@ final class LongTextPropertyTest {
 
   @Property(tries = TRIES)
   void datesAndTimes(@ForAll("moments") RepeatedText text) throws Exception {
-    check(text, moment -> CLASSES.call("jdbc.Moment", "of", moment));
+    check(text, moment -> CLASSES.call("jdbc.value.Moment", "of", moment));
     check(text, moment -> CLASSES.make("sql.runtime.function.ZoneModifiers", moment, false, null));
   }
 
   @Property(tries = TRIES)
   void urlsOfConnections(@ForAll("urls") RepeatedText text) throws Exception {
-    check(text, url -> CLASSES.call("jdbc.ConnectionUrl", "parse", url, new Properties()));
+    check(text, url -> CLASSES.call("jdbc.config.ConnectionUrl", "parse", url, new Properties()));
   }
 }

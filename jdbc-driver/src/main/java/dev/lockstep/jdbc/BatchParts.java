@@ -19,7 +19,7 @@ import java.util.List;
  * node version. The exception is a single batch entry that exceeds the byte limit: that entry
  * becomes a part of its own.
  */
-final class BatchParts {
+public final class BatchParts {
   /**
    * The number of bytes reserved for a request's header. Excludes the statements and the names of
    * generated-key columns.
@@ -40,7 +40,7 @@ final class BatchParts {
   private int bytes;
   private long bytesOfAll;
 
-  /** The part of {@link #bytesOfAll} that only repeats a {@link TypedBatch}'s text. */
+  /** The part of {@link #bytesOfAll} that only repeats a {@code TypedBatch}'s text. */
   private long bytesRepeated;
 
   private BatchParts(GeneratedKeys keys) {
@@ -55,7 +55,7 @@ final class BatchParts {
    *
    * @throws SQLException 54000 if a single batch entry exceeds the maximum message size
    */
-  static BatchParts of(List<StatementCall> calls, GeneratedKeys keys) throws SQLException {
+  public static BatchParts of(List<StatementCall> calls, GeneratedKeys keys) throws SQLException {
     BatchParts cut = new BatchParts(keys);
     if (cut.isCertainlyOne(calls)) {
       cut.parts.add(calls);
@@ -72,7 +72,7 @@ final class BatchParts {
     return cut;
   }
 
-  List<List<StatementCall>> all() {
+  public List<List<StatementCall>> all() {
     return parts;
   }
 
@@ -80,7 +80,7 @@ final class BatchParts {
    * Returns whether the whole batch fits one message by size, ignoring the limits on statement and
    * row counts. A prepared statement's text counts once, however often its types change.
    */
-  boolean wouldFitOneMessage() {
+  public boolean wouldFitOneMessage() {
     return bytesOfAll - bytesRepeated <= bytesMax;
   }
 

@@ -2,9 +2,12 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.client.Execution;
+import dev.lockstep.jdbc.config.ConnectionProperty;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
+import dev.lockstep.jdbc.text.ForeignKeysText;
+import dev.lockstep.jdbc.text.TransactionControl;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;

@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.jdbc.metadata.RoutineCatalog;
 import dev.lockstep.jdbc.metadata.RoutineCatalog.Parameter;
+import dev.lockstep.jdbc.text.CallText;
 import java.sql.ParameterMetaData;
 import java.sql.SQLException;
 import java.util.List;

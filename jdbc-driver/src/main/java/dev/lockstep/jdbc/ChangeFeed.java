@@ -1,6 +1,9 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.text.SqlText;
+import dev.lockstep.jdbc.value.Moment;
+import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.RowBatch;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,6 +1,11 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.result.LockstepArray;
+import dev.lockstep.jdbc.result.LockstepResultSet;
+import dev.lockstep.jdbc.result.RowStream;
+import dev.lockstep.jdbc.text.SqlText;
+import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementResult.RowSet;

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.config.ConnectionProperty;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLClientInfoException;
 import java.sql.SQLException;

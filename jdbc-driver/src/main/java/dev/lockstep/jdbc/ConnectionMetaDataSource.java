@@ -1,5 +1,9 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.config.ConnectionProperty;
+import dev.lockstep.jdbc.config.ConnectionSettings;
+import dev.lockstep.jdbc.config.ConnectionUrl;
+import dev.lockstep.jdbc.config.DriverVersion;
 import dev.lockstep.jdbc.metadata.MetaDataSource;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.GeneratedKeys;

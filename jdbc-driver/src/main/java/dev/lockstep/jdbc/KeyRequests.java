@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
+import dev.lockstep.jdbc.text.SqlText;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage.Described;

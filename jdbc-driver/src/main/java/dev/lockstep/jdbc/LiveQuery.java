@@ -2,6 +2,9 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
+import dev.lockstep.jdbc.result.LockstepResultSet;
+import dev.lockstep.jdbc.result.RowStream;
+import dev.lockstep.jdbc.text.SqlText;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.RowsDigest;
 import dev.lockstep.protocol.StatementResult;

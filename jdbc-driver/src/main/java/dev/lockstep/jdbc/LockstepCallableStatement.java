@@ -1,8 +1,10 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.CallText.Argument;
-import dev.lockstep.jdbc.CallText.Form;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.text.CallText;
+import dev.lockstep.jdbc.text.CallText.Argument;
+import dev.lockstep.jdbc.text.CallText.Form;
+import dev.lockstep.jdbc.text.SqlText;
 import java.sql.ParameterMetaData;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;

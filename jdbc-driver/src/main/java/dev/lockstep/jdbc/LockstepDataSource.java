@@ -1,8 +1,11 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.config.ConnectionProperty;
+import dev.lockstep.jdbc.config.ConnectionUrl;
 import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.NodeAddress;
+import dev.lockstep.jdbc.result.SelfWrapper;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.ConnectionBuilder;

@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.jdbc.metadata.StandardTypes;
+import dev.lockstep.jdbc.result.SelfWrapper;
 import dev.lockstep.protocol.ValueInfo;
 import java.sql.ParameterMetaData;
 import java.sql.SQLException;

@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.text.SqlText;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 

@@ -5,6 +5,20 @@ import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
 import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.result.ColumnFacts;
+import dev.lockstep.jdbc.result.DependentColumns;
+import dev.lockstep.jdbc.result.LockstepResultSet;
+import dev.lockstep.jdbc.result.NavigableResultSet;
+import dev.lockstep.jdbc.result.OwningStatement;
+import dev.lockstep.jdbc.result.PostgresResultSet;
+import dev.lockstep.jdbc.result.RowEditor;
+import dev.lockstep.jdbc.result.RowStream;
+import dev.lockstep.jdbc.result.SelfWrapper;
+import dev.lockstep.jdbc.text.Escapes;
+import dev.lockstep.jdbc.text.ReturnedKeys;
+import dev.lockstep.jdbc.text.UnnumberedColumn;
+import dev.lockstep.jdbc.value.FieldSize;
+import dev.lockstep.jdbc.value.Parameters;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
@@ -175,7 +189,7 @@ class LockstepStatement implements OwningStatement, SelfWrapper {
 
   /**
    * Returns whether the driver itself handles this error of an execution, by trying another text.
-   * Such an error does not count as a {@link FailedStatement}.
+   * Such an error does not count as a {@code FailedStatement}.
    */
   boolean recoversFrom(SQLException error) {
     return false;

@@ -1,5 +1,15 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.result.CalendarShift;
+import dev.lockstep.jdbc.result.LockstepArray;
+import dev.lockstep.jdbc.text.ArgumentCasts;
+import dev.lockstep.jdbc.value.BoundTypes;
+import dev.lockstep.jdbc.value.Instants;
+import dev.lockstep.jdbc.value.Moment;
+import dev.lockstep.jdbc.value.MomentFormat;
+import dev.lockstep.jdbc.value.Parameters;
+import dev.lockstep.jdbc.value.PostgresMoments;
+import dev.lockstep.jdbc.value.TypedParameters;
 import dev.lockstep.protocol.BoundType;
 import java.io.InputStream;
 import java.io.Reader;

@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.result.LockstepResultSet;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -2,6 +2,12 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.metadata.PostgresType.Kind;
+import dev.lockstep.jdbc.result.ColumnFacts;
+import dev.lockstep.jdbc.result.OwningConnection;
+import dev.lockstep.jdbc.result.RowStream;
+import dev.lockstep.jdbc.value.Cell;
+import dev.lockstep.jdbc.value.FieldSize;
+import dev.lockstep.jdbc.value.PostgresText;
 import dev.lockstep.protocol.StatementResult;
 import java.sql.SQLException;
 import java.time.ZoneId;

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.config.ConnectionProperty;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.SqlModes;
 import java.sql.ResultSet;

@@ -1,6 +1,9 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.ReplicaOptions;
+import dev.lockstep.jdbc.config.ConnectionProperty;
+import dev.lockstep.jdbc.config.ConnectionSettings;
+import dev.lockstep.jdbc.config.ServiceProviders;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,9 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.Execution;
+import dev.lockstep.jdbc.result.LockstepResultSet;
+import dev.lockstep.jdbc.result.RowStream;
+import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;

@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.result.UnsupportedResultSet;
 import java.sql.PreparedStatement;
 import java.sql.Ref;
 import java.sql.ResultSet;

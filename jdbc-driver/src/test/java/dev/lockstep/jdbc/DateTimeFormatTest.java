@@ -3,6 +3,10 @@ package dev.lockstep.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.jdbc.config.ConnectionSettings;
+import dev.lockstep.jdbc.config.ConnectionUrl;
+import dev.lockstep.jdbc.value.MomentFormat;
+import dev.lockstep.jdbc.value.Parameters;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Date;

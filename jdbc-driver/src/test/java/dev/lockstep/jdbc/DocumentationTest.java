@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.jdbc.config.ConnectionProperty;
 import dev.lockstep.jdbc.metadata.DeclaredType;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.jdbc.config.DriverVersion;
 import dev.lockstep.jdbc.fake.FakeCluster;
 import java.io.DataInputStream;
 import java.io.IOException;

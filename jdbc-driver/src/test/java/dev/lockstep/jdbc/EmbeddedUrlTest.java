@@ -3,6 +3,9 @@ package dev.lockstep.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.jdbc.config.ConnectionProperty;
+import dev.lockstep.jdbc.config.ConnectionSettings;
+import dev.lockstep.jdbc.config.ConnectionUrl;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;

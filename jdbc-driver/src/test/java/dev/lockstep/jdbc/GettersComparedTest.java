@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.jdbc.GetterRule.Difference;
+import dev.lockstep.jdbc.value.MomentFormat;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

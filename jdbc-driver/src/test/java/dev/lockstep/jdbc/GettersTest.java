@@ -3,6 +3,9 @@ package dev.lockstep.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.jdbc.result.LockstepResultSet;
+import dev.lockstep.jdbc.result.RowStream;
+import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementResult.RowSet;

@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.jdbc.value.MemoryBlob;
+import dev.lockstep.jdbc.value.MemoryClob;
+import dev.lockstep.jdbc.value.MomentFormat;
+import dev.lockstep.jdbc.value.Parameters;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.math.BigDecimal;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.jdbc.config.ConnectionUrl;
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.protocol.TransactionRequest.Rollback;

@@ -2,6 +2,10 @@ package dev.lockstep.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.jdbc.value.DateTimeForm;
+import dev.lockstep.jdbc.value.MemoryClob;
+import dev.lockstep.jdbc.value.MomentFormat;
+import dev.lockstep.jdbc.value.Parameters;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;

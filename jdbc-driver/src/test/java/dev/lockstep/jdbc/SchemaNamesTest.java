@@ -2,8 +2,12 @@ package dev.lockstep.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.jdbc.config.DriverVersion;
 import dev.lockstep.jdbc.metadata.LockstepDatabaseMetaData;
 import dev.lockstep.jdbc.metadata.MetaDataSource;
+import dev.lockstep.jdbc.result.LockstepResultSet;
+import dev.lockstep.jdbc.result.RowStream;
+import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementResult.RowSet;
@@ -19,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** By which names tools may ask for the one schema, and that they get nothing by others. */
-final class SchemaNamesTest {
+public final class SchemaNamesTest {
   private final DatabaseMetaData metaData = new LockstepDatabaseMetaData(new NoDatabase());
 
   @ParameterizedTest
@@ -67,7 +71,7 @@ final class SchemaNamesTest {
   }
 
   /** Has no connection: whatever asks the database fails. */
-  static final class NoDatabase implements MetaDataSource {
+  public static final class NoDatabase implements MetaDataSource {
     @Override
     public int defaultIsolation() {
       return Connection.TRANSACTION_SERIALIZABLE;

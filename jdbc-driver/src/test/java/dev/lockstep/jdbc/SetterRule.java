@@ -1,5 +1,10 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.value.MemoryBlob;
+import dev.lockstep.jdbc.value.MemoryClob;
+import dev.lockstep.jdbc.value.Moment;
+import dev.lockstep.jdbc.value.MomentFormat;
+import dev.lockstep.jdbc.value.Parameters;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.JDBCType;

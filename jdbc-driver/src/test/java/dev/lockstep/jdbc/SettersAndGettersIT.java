@@ -3,6 +3,8 @@ package dev.lockstep.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.jdbc.fake.FakeCluster;
+import dev.lockstep.jdbc.value.Moment;
+import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ValueInfo;

@@ -1,5 +1,9 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.result.LockstepResultSet;
+import dev.lockstep.jdbc.result.RowStream;
+import dev.lockstep.jdbc.value.LongDecimal;
+import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementResult.RowSet;

@@ -1,0 +1,2 @@
+/** A connection's configuration: its URL and its properties. */
+package dev.lockstep.jdbc.config;

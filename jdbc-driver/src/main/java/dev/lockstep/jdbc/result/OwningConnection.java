@@ -1,0 +1,43 @@
+package dev.lockstep.jdbc.result;
+
+import dev.lockstep.jdbc.client.ClusterClient;
+import dev.lockstep.jdbc.config.ConnectionSettings;
+import dev.lockstep.jdbc.session.SessionTransactions;
+import dev.lockstep.jdbc.value.MomentFormat;
+import dev.lockstep.protocol.Column;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.time.ZoneId;
+import java.util.List;
+
+/** What a result or an array needs of the connection that it came from. */
+public interface OwningConnection extends Connection {
+  /** The name of a database's only schema. */
+  String SCHEMA = "main";
+
+  ConnectionSettings settings();
+
+  ClusterClient client();
+
+  SessionTransactions transactions();
+
+  MomentFormat moments();
+
+  /** Whether the database was in the standard SQL mode as of the connection's last request. */
+  boolean isStandardMode();
+
+  /** Whether the connection has {@code dialect=postgresql}. */
+  boolean isPostgresql();
+
+  /** Returns the zone that SET TIME ZONE changes, or null without the dialect of PostgreSQL. */
+  ZoneId sessionZone();
+
+  /** Whether a decimal that its column cannot hold is rounded instead of rejected. */
+  boolean roundsDecimals();
+
+  /** Whether the connection reports a database product name other than SQLite. */
+  boolean passesForAnother();
+
+  /** Returns a result of rows that are in memory. */
+  ResultSet resultOf(List<Column> columns, List<Object[]> rows);
+}

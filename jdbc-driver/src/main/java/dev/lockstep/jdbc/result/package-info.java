@@ -1,0 +1,2 @@
+/** Result sets and arrays, with their metadata. */
+package dev.lockstep.jdbc.result;

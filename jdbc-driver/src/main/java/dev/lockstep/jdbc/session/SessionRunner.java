@@ -1,0 +1,355 @@
+package dev.lockstep.jdbc.session;
+
+import dev.lockstep.jdbc.cache.SqlTraits;
+import dev.lockstep.jdbc.client.AdvisoryLocks;
+import dev.lockstep.jdbc.client.ClusterClient;
+import dev.lockstep.jdbc.client.Execution;
+import dev.lockstep.jdbc.client.ExecutionRequest;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.session.SessionScript.Piece;
+import dev.lockstep.jdbc.session.SessionStatement.Assignment;
+import dev.lockstep.jdbc.session.SessionStatement.Call;
+import dev.lockstep.jdbc.session.SessionStatement.Function;
+import dev.lockstep.jdbc.text.SqlText;
+import dev.lockstep.jdbc.text.TransactionControl;
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.SessionSettings;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.Timeouts;
+import dev.lockstep.protocol.ZoneNames;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Executes a connection's {@link SessionStatement}s, also within scripts. Not thread-safe. */
+final class SessionRunner {
+
+  private static final String STATEMENT_TIMEOUT = "statement_timeout";
+
+  /** The settings that have an effect in the dialect of PostgreSQL, besides the custom ones. */
+  private static final Set<String> OF_THE_DIALECT =
+      Set.of(SessionSettings.TIME_ZONE, SessionSettings.LOCK_TIMEOUT, STATEMENT_TIMEOUT);
+
+  /** The settings whose value stays as it is when a node accepts a SET. */
+  private static final Pattern CONSTANT =
+      Pattern.compile(
+          "client_encoding|datestyle|standard_conforming_strings|timezone|\\w+_timeout|\\w*transaction_(isolation|read_only)");
+
+  private static final Pattern NAME =
+      Pattern.compile("[\\p{L}_][\\p{L}\\w$]*(\\.[\\p{L}_][\\p{L}\\w$]*)*");
+
+  /** Makes the rest of a transaction at READ COMMITTED certified, since a lock can expire. */
+  private static final StatementCall CERTIFY = new StatementCall("SELECT 1 FOR SHARE");
+
+  private final SessionTransactions transactions;
+  private final ClusterClient client;
+  private final ConnectionSession session;
+
+  SessionRunner(SessionTransactions transactions, ClusterClient client, ConnectionSession session) {
+    this.transactions = transactions;
+    this.client = client;
+    this.session = session;
+  }
+
+  /** Returns the request with the session's settings, and within its statement timeout. */
+  ExecutionRequest withSettings(ExecutionRequest request) {
+    SessionSettings settings = session.changed();
+    return request.with(settings).within(Timeouts.millis(settings.get(STATEMENT_TIMEOUT)));
+  }
+
+  /** Executes a request that changes the session. Returns null for any other request. */
+  Execution execute(ExecutionRequest request) throws SQLException {
+    for (StatementCall call : request.calls()) {
+      if (!SqlTraits.of(call.sql()).mayChangeSession()
+          || !client.welcome().standardMode()
+          || client.welcome().version() < SessionSettings.VERSION) {
+        continue;
+      }
+      List<Piece> pieces = SessionScript.piecesOf(call.sql());
+      boolean isBatch = request.calls().size() > 1 || call.parameterRows().size() > 1;
+      if (!isBatch && pieces.size() == 1 && pieces.get(0).statement() != null) {
+        return execute(request, pieces.get(0).statement());
+      } else if (pieces.stream().anyMatch(piece -> hasEffect(piece.statement()))) {
+        if (isBatch) {
+          throw DriverSqlState.NOT_SUPPORTED.exception(
+              "a batch cannot change a setting or an advisory lock; execute that statement alone");
+        }
+        return executeScript(request, pieces);
+      } else if (!isBatch
+          && pieces.size() > 1
+          && transactions.isPostgresql()
+          && SessionScript.controlsTransactions(pieces, transactions.isTransactional())) {
+        return executeScript(request, pieces);
+      }
+    }
+    return null;
+  }
+
+  /** Without an effect, a script stays one request, and the node skips the statement. */
+  private boolean hasEffect(SessionStatement statement) {
+    if (statement instanceof Assignment set) {
+      boolean isNoTimeout = set.name().endsWith("_timeout") && Timeouts.millis(set.value()) == 0;
+      return session.changed().get(set.name()) != null
+          || SettingScopes.isCustom(set.name())
+          || (isOwn(set.name()) && !isNoTimeout);
+    } else if (statement instanceof SessionStatement.Calls select) {
+      // Every dump of PostgreSQL begins with such a call.
+      return select.calls().size() > 1
+          || !select.calls().get(0).arguments().equals(List.of("'search_path'", "''", "false"));
+    }
+    return statement != null;
+  }
+
+  /** Whether the driver gives the setting its effect. A node judges the others. */
+  private boolean isOwn(String name) {
+    return SettingScopes.isCustom(name)
+        || (transactions.isPostgresql() && OF_THE_DIALECT.contains(name));
+  }
+
+  /**
+   * Runs the pieces in order. As in PostgreSQL, those outside a transaction form an implicit one,
+   * which a COMMIT or ROLLBACK ends and a BEGIN takes over.
+   */
+  private Execution executeScript(ExecutionRequest request, List<Piece> pieces)
+      throws SQLException {
+    List<StatementCall> calls = shareOut(request, pieces.stream().map(Piece::sql).toList());
+    List<Execution> executions = new ArrayList<>();
+    boolean isImplicit = false;
+    boolean hasBegun = false;
+    try {
+      for (int i = 0; i < calls.size(); i++) {
+        TransactionControl control = pieces.get(i).control();
+        if (control == null && !transactions.isTransactional()) {
+          transactions.control(TransactionControl.BEGIN);
+          isImplicit = true;
+        }
+        boolean takesOver = isImplicit && control == TransactionControl.BEGIN;
+        isImplicit &= control == null;
+        hasBegun &= control == null || control == TransactionControl.BEGIN;
+        executions.add(
+            takesOver
+                ? Execution.ofNothing(request)
+                : transactions.execute(request.with(Expectation.ANY, calls.get(i))));
+        hasBegun |= control == null || control == TransactionControl.BEGIN;
+      }
+      checkResults(request, Execution.concat(executions).countResultSets());
+    } catch (SQLException e) {
+      undo(e, isImplicit, hasBegun);
+      throw e;
+    }
+    if (isImplicit) {
+      transactions.control(TransactionControl.COMMIT);
+    }
+    return Execution.concat(executions);
+  }
+
+  private void undo(SQLException reason, boolean isImplicit, boolean hasBegun) {
+    try {
+      if (isImplicit) {
+        transactions.control(TransactionControl.ROLLBACK);
+      } else if (hasBegun && transactions.isTransactional()) {
+        // A text is atomic, so an open transaction must not commit its earlier parts.
+        client.requireRollback(reason);
+      }
+    } catch (SQLException e) {
+      reason.addSuppressed(e);
+    }
+  }
+
+  private static List<StatementCall> shareOut(ExecutionRequest request, List<String> parts)
+      throws SQLException {
+    List<StatementCall> calls = SessionScript.shareOut(request.calls().get(0), parts);
+    if (calls == null) {
+      throw DriverSqlState.PARAMETER_MISSING.exception(
+          "each parameter of a text that changes the session needs its own ? and value");
+    }
+    return calls;
+  }
+
+  private static void checkResults(ExecutionRequest request, long resultSets) throws SQLException {
+    if (request.expectation() == Expectation.COUNT && resultSets > 0) {
+      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception(
+          "A result was returned when none was expected.");
+    } else if (request.expectation() == Expectation.ROWS && resultSets != 1) {
+      throw DriverSqlState.WRONG_KIND_OF_RESULT.exception(
+          resultSets == 0
+              ? "No results were returned by the query."
+              : "Multiple ResultSets were returned by the query.");
+    }
+  }
+
+  private Execution execute(ExecutionRequest request, SessionStatement statement)
+      throws SQLException {
+    client.checkTransactionNotEnded();
+    if (statement instanceof SessionStatement.Calls select) {
+      checkResults(request, 1);
+      return select(request, select.calls());
+    }
+    checkResults(request, 0);
+    if (statement instanceof Assignment set) {
+      return assign(request, set);
+    } else if (!((SessionStatement.ResetAll) statement).discards()) {
+      session.resetAll(transactions.isTransactional());
+    } else if (transactions.isTransactional()) {
+      throw DriverSqlState.WRONG_TRANSACTION_STATE.exception(
+          "DISCARD ALL cannot run inside a transaction block");
+    } else {
+      session.discard();
+    }
+    return Execution.ofNothing(request);
+  }
+
+  private Execution assign(ExecutionRequest request, Assignment set) throws SQLException {
+    String value =
+        set.isEscaped()
+            ? (String) query(request, new StatementCall("SELECT " + set.value()))[0]
+            : set.value();
+    boolean isReset = value == null && session.changed().get(set.name()) != null;
+    Execution execution =
+        isOwn(set.name()) || isReset ? Execution.ofNothing(request) : transactions.send(request);
+    keep(set.name(), value, set.isLocal());
+    if (set.isLocal() && !transactions.isTransactional()) {
+      transactions.warn(
+          new SQLWarning(
+              "SET LOCAL can only be used in transaction blocks",
+              DriverSqlState.NO_TRANSACTION.code()));
+    }
+    return execution;
+  }
+
+  /** Keeps a value, and returns it as SHOW gives it. */
+  private String keep(String name, String value, boolean isLocal) throws SQLException {
+    if (value != null && !isOwn(name) && CONSTANT.matcher(name).matches()) {
+      return value;
+    } else if (name.startsWith("lockstep.")) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception("the setting " + name + " cannot be changed");
+    }
+    String shown = value == null ? session.defaultOf(name) : canonical(name, value);
+    session.set(name, shown, isLocal, transactions.isTransactional());
+    return shown;
+  }
+
+  private static String canonical(String name, String value) throws SQLException {
+    String shown =
+        switch (name) {
+          case SessionSettings.TIME_ZONE -> ZoneNames.canonical(value);
+          case SessionSettings.LOCK_TIMEOUT, STATEMENT_TIMEOUT -> Timeouts.canonical(value);
+          default -> value;
+        };
+    if (shown == null) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "invalid value for parameter \"" + name + "\": \"" + value + "\"");
+    }
+    return shown;
+  }
+
+  private Execution select(ExecutionRequest request, List<Call> calls) throws SQLException {
+    List<StatementCall> queries =
+        shareOut(request, calls.stream().map(SessionArguments::query).toList());
+    List<Column> columns = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    Object[] row = new Object[calls.size()];
+    try {
+      for (int i = 0; i < row.length; i++) {
+        Call call = calls.get(i);
+        Object[] known = SessionArguments.known(call, queries.get(i).parameterRows().get(0));
+        Object[] arguments = known != null ? known : query(request, queries.get(i));
+        Object result =
+            call.function() == Function.SET_CONFIG
+                ? setConfig(request, arguments, warnings)
+                : lock(request, call.function(), arguments, warnings);
+        row[i] = call.cell(result);
+        columns.add(call.column());
+      }
+    } finally {
+      if (!transactions.isTransactional()) {
+        client.advisoryLocks().releaseSince(0);
+      }
+    }
+    return Execution.ofRow(request, columns, row, String.join("; ", warnings));
+  }
+
+  private Object[] query(ExecutionRequest request, StatementCall query) throws SQLException {
+    return transactions.send(request.with(Expectation.ROWS, query)).firstRow();
+  }
+
+  private Object setConfig(ExecutionRequest request, Object[] arguments, List<String> warnings)
+      throws SQLException {
+    if (!(arguments[0] instanceof String written) || !NAME.matcher(written).matches()) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "invalid configuration parameter name \"" + arguments[0] + "\"");
+    }
+    String name = SqlText.folded(written);
+    String value = (String) arguments[1];
+    if (!isOwn(name)) {
+      String literal = value == null ? "DEFAULT" : "'" + value.replace("'", "''") + "'";
+      StatementCall set = new StatementCall("SET " + name + " TO " + literal);
+      warnings.add(transactions.send(request.with(Expectation.ANY, set)).warning());
+    }
+    String shown = keep(name, value, Objects.equals(arguments[2], 1L));
+    if (shown != null || SettingScopes.isCustom(name)) {
+      return Objects.requireNonNullElse(shown, "");
+    }
+    return query(request, new StatementCall("SELECT current_setting('" + name + "', TRUE)"))[0];
+  }
+
+  /** Returns a boolean, or an empty text for no result. A key that is NULL gives null. */
+  private Object lock(
+      ExecutionRequest request, Function function, Object[] arguments, List<String> warnings)
+      throws SQLException {
+    if (Arrays.asList(arguments).contains(null)) {
+      return null;
+    }
+    String key = Arrays.stream(arguments).map(String::valueOf).collect(Collectors.joining(","));
+    AdvisoryLocks locks = client.advisoryLocks();
+    if (function == Function.PG_ADVISORY_UNLOCK_ALL) {
+      locks.unlockAll();
+      return "";
+    } else if (function == Function.PG_ADVISORY_UNLOCK) {
+      boolean wasHeld = locks.unlock(key);
+      if (!wasHeld) {
+        warnings.add("you don't own a lock of type ExclusiveLock");
+      }
+      return wasHeld;
+    } else if (function.returnsBoolean()) {
+      return take(request, key, function == Function.PG_TRY_ADVISORY_XACT_LOCK, 0);
+    }
+    int limit = session.changed().lockTimeoutMillis();
+    int waitMillis = limit == 0 ? AdvisoryLocks.NO_LIMIT : limit;
+    if (!take(request, key, function == Function.PG_ADVISORY_XACT_LOCK, waitMillis)) {
+      throw DriverSqlState.LOCK_NOT_AVAILABLE.exception(
+          "canceling statement due to lock timeout: another session has the advisory lock " + key);
+    }
+    return "";
+  }
+
+  private boolean take(
+      ExecutionRequest request, String key, boolean endsWithTransaction, int waitMillis)
+      throws SQLException {
+    AdvisoryLocks locks = client.advisoryLocks();
+    // A transaction that begins under a lock of the session is certified anyway.
+    boolean certifies =
+        endsWithTransaction ? transactions.isTransactional() : client.isInTransaction();
+    if (!locks.lock(key, endsWithTransaction, waitMillis, withSettings(request).timeoutMillis())) {
+      return false;
+    }
+    try {
+      if (certifies) {
+        query(request, CERTIFY);
+      }
+      return true;
+    } catch (SQLException e) {
+      if (!endsWithTransaction && !client.isClosed()) {
+        locks.unlock(key);
+      }
+      throw e;
+    }
+  }
+}

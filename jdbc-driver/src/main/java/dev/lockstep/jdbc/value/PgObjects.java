@@ -1,0 +1,66 @@
+package dev.lockstep.jdbc.value;
+
+import dev.lockstep.jdbc.error.DriverSqlState;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+
+/**
+ * Makes and reads pgjdbc's {@code PGobject} and {@code PGInterval} by reflection. Programs for
+ * PostgreSQL use them for JSON, enums and intervals.
+ */
+public record PgObjects(
+    Constructor<?> object, Constructor<?> interval, Method setType, Method setValue) {
+  private static final String OBJECT = "org.postgresql.util.PGobject";
+  private static final String INTERVAL = "org.postgresql.util.PGInterval";
+  private static final PgObjects BESIDE_DRIVER = in(PgObjects.class.getClassLoader());
+
+  /** Returns null if the application lacks the classes. */
+  public static PgObjects find() {
+    ClassLoader application = Thread.currentThread().getContextClassLoader();
+    PgObjects own = application == PgObjects.class.getClassLoader() ? null : in(application);
+    return own == null ? BESIDE_DRIVER : own;
+  }
+
+  /** Returns null if the loader lacks the classes. */
+  public static PgObjects in(ClassLoader loader) {
+    try {
+      Class<?> object = Class.forName(OBJECT, false, loader);
+      return new PgObjects(
+          object.getConstructor(),
+          Class.forName(INTERVAL, false, loader).getConstructor(),
+          object.getMethod("setType", String.class),
+          object.getMethod("setValue", String.class));
+    } catch (ReflectiveOperationException missing) {
+      return null;
+    }
+  }
+
+  /** Whether the class is {@code PGobject} or extends it. */
+  public static boolean includes(Class<?> type) {
+    return type != null && (type.getName().equals(OBJECT) || includes(type.getSuperclass()));
+  }
+
+  static String textOf(Object value) throws SQLException {
+    try {
+      Class<?> type = value.getClass();
+      while (!type.getName().equals(OBJECT)) {
+        type = type.getSuperclass();
+      }
+      return (String) type.getMethod("getValue").invoke(value);
+    } catch (ReflectiveOperationException e) {
+      throw DriverSqlState.INVALID_CAST.exception("the PGobject cannot be read", e);
+    }
+  }
+
+  public Object create(String type, String text) throws SQLException {
+    try {
+      Object value = (type.equals("interval") ? interval : object).newInstance();
+      setType.invoke(value, type);
+      setValue.invoke(value, text);
+      return value;
+    } catch (ReflectiveOperationException e) {
+      throw DriverSqlState.INVALID_CAST.exception("the value cannot be read as a PGobject", e);
+    }
+  }
+}
