@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.ConnectionBuilder;
 import java.sql.SQLException;
 import java.sql.ShardingKeyBuilder;
+import java.sql.Wrapper;
 import java.util.Properties;
 import java.util.logging.Logger;
 import javax.sql.ConnectionPoolDataSource;
@@ -25,7 +26,7 @@ import javax.sql.PooledConnectionBuilder;
  *
  * <p>Also provides {@link PooledConnection}s for pools that use them.
  */
-public final class LockstepDataSource implements DataSource, ConnectionPoolDataSource {
+public final class LockstepDataSource implements DataSource, ConnectionPoolDataSource, Wrapper {
   private static final String DEFAULT_SERVER = "localhost";
 
   private final Properties properties = new Properties();
