@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.Connection;
@@ -23,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The CREATE statements of the tables and indexes that a replica copies. A table of the feed is
- * copied if the user may read it, and its changes identify their rows.
+ * copied if the user may read it, its changes identify their rows, and this version knows its
+ * types.
  *
  * @param withTriggers the lower-case names of the tables that have triggers
  */
@@ -44,17 +46,26 @@ record FeedSchema(
    */
   static FeedSchema read(Connection node, String feed) throws SQLException {
     Set<String> fed = readFedTables(node, feed);
+    // In the order table, index, trigger, a node would take this for a replica of 0.4.0.
     List<StoredDefinition> definitions =
-        StoredDefinition.ofTypes(node, "table", "index", "trigger").stream()
+        StoredDefinition.ofTypes(node, "index", "table", "trigger").stream()
             .filter(definition -> fed.contains(SqlNames.lower(definition.table())))
             .toList();
     Set<String> withTriggers = tableNames(ofType(definitions, "trigger"));
+    Set<String> withLaterTypes =
+        tableNames(
+            definitions.stream().filter(each -> StoredTypeName.mentionsLaterType(each.sql())));
     List<StoredDefinition> tables = new ArrayList<>();
     for (StoredDefinition table : ofType(definitions, "table").toList()) {
       if (!identifiesRows(table, withTriggers)) {
         LOG.warn(
             "nodes answer for table {} of feed {}, because it has no primary key, but a trigger or"
                 + " a column _rowid_",
+            table.name(),
+            feed);
+      } else if (withLaterTypes.contains(SqlNames.lower(table.name()))) {
+        LOG.warn(
+            "nodes answer for table {} of feed {}, because it has a type of a later version",
             table.name(),
             feed);
       } else if (mayRead(node, table.name())) {

@@ -197,14 +197,17 @@ final class ExpressionParser {
   }
 
   private Expression symbolic(Expression left, int precedenceMin) throws StatementException {
-    for (Operator operator :
-        tokens.isStandardMode() ? Precedence.OF_STANDARD_MODE : Precedence.OPERATORS) {
+    List<Operator> operators =
+        tokens.isStandardMode()
+            ? Precedence.OF_STANDARD_MODE
+            : tokens.isDump() ? Precedence.OF_DUMPS : Precedence.OPERATORS;
+    for (Operator operator : operators) {
       if (tokens.atOperator(operator.symbol())) {
         int length = operator.symbol().length();
         boolean isQuantified =
             tokens.isExtended()
                 && (operator.form() == Form.COMPARISON
-                    || (operator.form() == Form.OPERATOR && tokens.isStandardMode()))
+                    || (operator.takesArrays() && tokens.isStandardMode()))
                 && isQuantifier(length);
         int level =
             isQuantified && !followsPostgres() ? MEMBERSHIP : operator.levelIn(tokens.dialect);
@@ -216,7 +219,8 @@ final class ExpressionParser {
 
         Expression right =
             isQuantified ? quantified() : expression(rightLevel(operator.form(), level));
-        return node(operator.form(), left.span().start(), operator.symbol(), left, right);
+        Form form = isQuantified && operator.takesArrays() ? Form.OPERATOR : operator.form();
+        return node(form, left.span().start(), operator.symbol(), left, right);
       }
     }
     return null;

@@ -39,6 +39,11 @@ public final class Precedence {
       this(symbol, form, level, level);
     }
 
+    /** Whether the standard mode lets ANY or ALL follow, although this is no comparison. */
+    boolean takesArrays() {
+      return form == Form.OPERATOR || symbol.equals("<<") || symbol.equals(">>");
+    }
+
     /**
      * In a translated statement of SQLite's mode, {@code ||} binds like {@code *}, and {@code <}
      * like {@code =}.
@@ -92,19 +97,22 @@ public final class Precedence {
 
   /** Adds the operators that only the standard mode has. JDBC doubles their question marks. */
   static final List<Operator> OF_STANDARD_MODE =
-      Stream.concat(
-              Stream.of("^ && <@ #- @@ @?? @? ??| ??& ?? ?| ?& ?".split(" "))
-                  .map(
-                      symbol ->
-                          new Operator(
-                              symbol,
-                              Form.OPERATOR,
-                              ABSENT,
-                              symbol.equals("^") ? CONCATENATION : BITS)),
-              OPERATORS.stream())
-          .toList();
+      with("^ && <<= >>= <@ #- @@ @?? @? ??| ??& ?? ?| ?& ?");
+
+  /** Adds those of them that an import hands on to its target. */
+  static final List<Operator> OF_DUMPS = with("&& <<= >>=");
 
   private Precedence() {}
+
+  private static List<Operator> with(String symbols) {
+    Stream<Operator> added =
+        Stream.of(symbols.split(" "))
+            .map(
+                symbol ->
+                    new Operator(
+                        symbol, Form.OPERATOR, ABSENT, symbol.equals("^") ? CONCATENATION : BITS));
+    return Stream.concat(added, OPERATORS.stream()).toList();
+  }
 
   /**
    * Whether SQLite would group an operator and one of its operands otherwise than the tree does.

@@ -2,6 +2,7 @@ package dev.lockstep.sql.syntax;
 
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
@@ -48,10 +49,19 @@ final class StandardOperandParser {
       case "N", "E", "U", "_UTF8", "_UTF16", "_LATIN1" -> prefixedString();
       case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
           typedLiteral();
-      case "BYTEA", "JSONB" -> tokens.isStandardMode() ? typedLiteral() : null;
+
       case "INTERVAL" -> interval();
       case "NEXT", "NEXTVAL" -> nextValue();
-      default -> tokens.peek(1).equals("(") ? call() : null;
+      default -> {
+        if (tokens.peek(1).equals("(")) {
+          yield call();
+        }
+        yield tokens.isStandardMode()
+                && tokens.type(1) == SqlToken.Type.STRING
+                && TypeRegistry.named(tokens.peek()) != null
+            ? typedLiteral()
+            : null;
+      }
     };
   }
 

@@ -9,6 +9,7 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.runtime.value.TypeKey;
 import dev.lockstep.sql.runtime.value.TypeRegistry;
+import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.SqlParser;
@@ -47,12 +48,33 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
     return NAMES.stream().anyMatch(SqlNames.lower(sql)::contains) || mentionsTypes();
   }
 
-  /** A dump lists the companions, which their table has already brought. */
+  /**
+   * Drops the companions that are in the way of a definition. A dump lists those that their table
+   * has already brought, and a column that changes its type needs another key.
+   */
   void makeRoomFor(StatementTree definition) throws StatementException, SQLException {
     if (definition instanceof Definition.CreateIndex index
         && index.head().name() != null
         && GeneratedNames.isCompanionIndex(index.head().name().name())) {
       steps.define("DROP INDEX IF EXISTS " + Words.name(index.head().name().name()));
+    } else if (definition instanceof Definition.AlterTable alter) {
+      for (Alteration action : alter.actions()) {
+        if (action instanceof Alteration.SetType set) {
+          dropCompanionsOf(alter.name().name(), set.column());
+        }
+      }
+    }
+  }
+
+  private void dropCompanionsOf(String table, String column)
+      throws StatementException, SQLException {
+    String argument = SqlNames.lower("(" + Words.name(column) + ")");
+    for (StoredDefinition object : workspace.objects()) {
+      if (isCompanion(object)
+          && SqlNames.same(table, object.table())
+          && SqlNames.lower(object.sql()).contains(argument)) {
+        steps.define(object.drop());
+      }
     }
   }
 

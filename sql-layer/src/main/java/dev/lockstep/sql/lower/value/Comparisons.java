@@ -10,6 +10,7 @@ import dev.lockstep.sql.type.CommonTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
+import dev.lockstep.sql.type.TypeFamily;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,9 @@ public final class Comparisons {
    * Converts the operands of a comparison, in which the first is compared with each of the others.
    * Columns stay unconverted where possible, so that SQLite can use their indexes.
    */
-  public List<Operand> compare(String operator, List<Operand> sides) throws StatementException {
+  public List<Operand> compare(String operator, List<Operand> written) throws StatementException {
+    List<Operand> sides =
+        TypeFamily.isOrdering(operator) ? written : TextCasts.undoBesideColumn(written, context);
     context.parameters().noteCastsBesideText(sides);
     SqlType custom = CommonTypes.customAmong(sides);
     if (custom != null) {

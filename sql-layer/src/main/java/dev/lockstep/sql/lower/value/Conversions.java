@@ -91,9 +91,10 @@ public final class Conversions {
    * @param checked whether the column's CHECK constraint will reject a number that is too large, so
    *     that no separate range check is needed
    */
-  public Operand assign(Operand operand, ColumnType target, String column, boolean checked)
+  public Operand assign(Operand given, ColumnType target, String column, boolean checked)
       throws StatementException {
     SqlType type = SqlType.of(target);
+    Operand operand = type.isUntyped() ? TextCasts.undo(given, context) : given;
     if (type.is(Kind.DYNAMIC) || operand.is(Kind.NULL)) {
       return operand;
     } else if (type.is(Kind.CUSTOM)) {

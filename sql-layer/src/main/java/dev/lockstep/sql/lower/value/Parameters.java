@@ -97,6 +97,11 @@ public final class Parameters {
     return true;
   }
 
+  /** Takes back the conversion of a parameter. */
+  void dropConversion(Bound parameter) {
+    occurrenceOf(parameter).coercion = null;
+  }
+
   /** Changes the use of a parameter, if it is converted when it is bound. */
   public void changeUse(Bound parameter, Use use) {
     Occurrence occurrence = occurrenceOf(parameter);

@@ -2,6 +2,7 @@ package dev.lockstep.sql.runtime.value;
 
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,6 +52,20 @@ public final class StoredTypeName {
   public static boolean isMentioned(TypeDefinition type, String sql) {
     String name = type.storedName();
     return sql.contains(SqlNames.lower(name)) || sql.contains(SqlNames.lower(escaped(name)));
+  }
+
+  /** Whether SQL has the stored name of a type that only a later version defines. */
+  public static boolean mentionsLaterType(String sql) {
+    return NAME.matcher(sql)
+        .results()
+        .map(MatchResult::group)
+        .anyMatch(StoredTypeName::isOfLaterType);
+  }
+
+  private static boolean isOfLaterType(String name) {
+    ColumnType type = parse(name);
+    return name.contains(DEFINED_PREFIX)
+        && (type.custom() == null || type.custom().equals(ArrayType.TEXT));
   }
 
   public static boolean isStored(String declaration) {

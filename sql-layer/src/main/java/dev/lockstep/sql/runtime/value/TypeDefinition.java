@@ -34,6 +34,11 @@ public interface TypeDefinition extends CustomType {
     return 'U';
   }
 
+  /** Whether a release took a cast to this name for one to a text, beside unchecked columns. */
+  default boolean wasText() {
+    return false;
+  }
+
   /** Returns the cast to another type, or null. Every type can also be cast to a text. */
   default TypeCast castTo(ColumnType target) {
     return null;

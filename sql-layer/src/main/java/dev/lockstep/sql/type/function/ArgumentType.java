@@ -4,14 +4,20 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.TypeCast;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
+import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineType;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A type as far as it matters for the choice among routines. Lengths and scales do not count, a
@@ -22,12 +28,20 @@ public record ArgumentType(String name) {
 
   /** Types of which each converts implicitly to the later ones. The last is the preferred one. */
   private static final List<List<String>> CATEGORIES =
-      List.of(
-          List.of("smallint", "integer", "bigint", "numeric", "double precision"),
-          List.of("date", "timestamp", "timestamptz"),
-          List.of("citext", "text"));
+      Stream.concat(
+              Stream.of(
+                  List.of("smallint", "integer", "bigint", "numeric", "double precision"),
+                  List.of("date", "timestamp", "timestamptz")),
+              TypeRegistry.ALL.stream().flatMap(ArgumentType::implicitCasts))
+          .toList();
 
   private static final Set<String> INTEGERS = Set.of("smallint", "integer", "bigint");
+
+  private static Stream<List<String>> implicitCasts(TypeDefinition source) {
+    return Stream.concat(Stream.of(ColumnType.TEXT), TypeRegistry.ALL.stream().map(ColumnType::of))
+        .filter(target -> TypeCast.exists(ColumnType.of(source), target, TypeCast.Context.IMPLICIT))
+        .map(target -> List.of(SqlNames.lower(source.name()), SqlNames.lower(target.name())));
+  }
 
   /** Returns the type of a parameter or result, or DYNAMIC if its values are unchecked. */
   public static SqlType resolve(RoutineType type, Catalog catalog)
@@ -41,7 +55,7 @@ public record ArgumentType(String name) {
     if (domain != null) {
       return resolve(domain.baseType(), catalog);
     }
-    return written.matches("(?i)name|inet|cidr|macaddr|xml")
+    return written.matches("(?i)name|macaddr|xml")
         ? SqlType.TEXT
         : SqlType.of(TypeNames.resolve(written, catalog)).declaredAs(written);
   }

@@ -55,6 +55,9 @@ final class Concatenations {
 
   /** Returns the text that PostgreSQL outputs for a value. Unlike a cast, it has t and f. */
   static Operand output(Call call, Operand value) throws StatementException {
+    if (value.is(Kind.CUSTOM)) {
+      return call.context().representation(value.type()).output(value);
+    }
     Operand text = call.conversions().toText(value);
     return value.is(Kind.BOOLEAN)
         ? text.with("substr(" + text.sql() + ", 1, 1)", text.type())

@@ -3,6 +3,7 @@ package dev.lockstep.sql.type.function;
 import static dev.lockstep.sql.type.function.ParameterType.ANY;
 
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.TextCasts;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -84,7 +85,7 @@ final class SpecialForms {
             .representation(type)
             .convert(value, type.toColumnType(), Use.CAST, null)
             .sql();
-    return call.marked(sql).withConstant(value.adapts() ? sql : null);
+    return TextCasts.note(call.marked(sql).withConstant(value.adapts() ? sql : null), value);
   }
 
   /** Refuses an unknown name, for which SQLite would silently cast the value to a number. */
