@@ -6,6 +6,7 @@ import dev.lockstep.sql.runtime.compute.CitextFamily;
 import dev.lockstep.sql.runtime.compute.ConversionFamily;
 import dev.lockstep.sql.runtime.compute.DateFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
+import dev.lockstep.sql.runtime.compute.InetFamily;
 import dev.lockstep.sql.runtime.compute.IntervalFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
 import dev.lockstep.sql.runtime.compute.PackedRows;
@@ -32,6 +33,7 @@ public final class FunctionFamilies {
           CitextFamily.FUNCTIONS,
           ConversionFamily.FUNCTIONS,
           DateFamily.FUNCTIONS,
+          InetFamily.FUNCTIONS,
           IntervalFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,
           PackedRows.FUNCTIONS,

@@ -11,7 +11,13 @@ public final class TypeRegistry {
   /** New types go to the end: of an index's types, the first in this list names its companion. */
   public static final List<TypeDefinition> ALL =
       List.of(
-          JsonType.JSON, JsonType.JSONB, BytesType.BYTEA, CitextType.CITEXT, IntervalType.INTERVAL);
+          JsonType.JSON,
+          JsonType.JSONB,
+          BytesType.BYTEA,
+          CitextType.CITEXT,
+          IntervalType.INTERVAL,
+          InetType.INET,
+          InetType.CIDR);
 
   /** The types whose indexes have companions. */
   public static final List<TypeDefinition> INDEXED =

@@ -35,6 +35,7 @@ public final class FunctionTable {
           new Section("SQLite's JSON", JsonFunctions.ALL),
           new Section("Arrays", ArrayFunctions.ALL),
           new Section("Byte strings", BytesFunctions.ALL),
+          new Section("IP addresses", InetOverloads.FUNCTIONS),
           new Section("Aggregates", AggregateFunctions.AGGREGATES),
           new Section("Window functions", AggregateFunctions.WINDOWS),
           new Section("Bytes and identifiers", OtherFunctions.BYTES),
@@ -48,6 +49,7 @@ public final class FunctionTable {
       List.of(
           DomainCasts.ALL,
           SequenceFunctions.FORMS,
+          InetOverloads.OPERATORS,
           JsonOperators.ALL,
           ArrayOperators.ALL,
           EnumOverloads.ALL,
