@@ -30,7 +30,7 @@ public final class TypeNames {
   private static final Pattern INTERNAL =
       Pattern.compile(
           "(?i)bool|int[248]|float[48]|numeric|money|oid|text|(var|bp)?char|name|date"
-              + "|time(stamp)?(tz)?|uuid|xml|inet|cidr|macaddr8?");
+              + "|time(stamp)?(tz)?|uuid|xml|macaddr8?");
 
   private TypeNames() {}
 

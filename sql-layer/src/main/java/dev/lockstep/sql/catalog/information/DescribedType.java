@@ -28,7 +28,7 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
   /** The types of {@code pg_catalog} that have no {@link TypeDefinition}. */
   private static final String STANDARD =
       "bool int2 int4 int8 float4 float8 numeric text varchar bpchar date time timestamp"
-          + " timestamptz uuid inet cidr macaddr xml";
+          + " timestamptz uuid macaddr xml";
 
   static final List<String> BUILT_IN =
       Stream.concat(
@@ -36,7 +36,6 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
               TypeRegistry.ALL.stream()
                   .filter(type -> type.extension() == null)
                   .map(type -> SqlNames.lower(type.name())))
-          .distinct()
           .toList();
 
   private static final String USER_DEFINED = "USER-DEFINED";
@@ -116,8 +115,6 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
           "text",
           "date",
           "uuid",
-          "inet",
-          "cidr",
           "macaddr",
           "xml",
           "oid",
@@ -179,7 +176,6 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
       case "text", "varchar", "bpchar" -> "S";
       case "date", "time", "timestamp", "timestamptz" -> "D";
 
-      case "inet", "cidr" -> "I";
       default -> "U";
     };
   }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record Signatures(Catalog catalog) {
   /** The types that a column may have although Lockstep does not check their values. */
   private static final Pattern UNCHECKED =
-      Pattern.compile("blob|interval|inet|cidr|macaddr8?|xml|timetz|time with time zone|oid|name");
+      Pattern.compile("blob|macaddr8?|xml|timetz|time with time zone|oid|name");
 
   /** Returns a routine's definition with each %TYPE replaced, as PostgreSQL does at creation. */
   String resolved(Routine routine, String name) throws StatementException, SQLException {

@@ -66,7 +66,7 @@ public final class UnknownTypes {
     String name = nameOf(declaration);
     String advice =
         switch (name) {
-          case "INET", "CIDR", "MACADDR", "MACADDR8" -> "; addresses compare as texts";
+          case "MACADDR", "MACADDR8" -> "; addresses compare as texts";
           case "XML" -> "; documents are plain texts";
           case "INTERVAL" -> "; write INTERVAL without digits";
           case "TIMETZ", "TIME WITH TIME ZONE" -> "; times compare as texts, so use TIME in UTC";

@@ -48,7 +48,7 @@ public record VariableType(ColumnType column, String name, String domain, boolea
       return of(type);
     }
     return switch (SqlNames.upper(written)) {
-      case "NAME", "INET", "CIDR", "MACADDR", "XML" -> TEXT;
+      case "NAME", "MACADDR", "XML" -> TEXT;
       case "BLOB" -> of(type);
 
       default ->
