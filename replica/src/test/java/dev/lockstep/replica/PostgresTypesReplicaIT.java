@@ -8,6 +8,7 @@ import static dev.lockstep.replica.Replicas.rows;
 import static dev.lockstep.replica.Replicas.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -132,6 +133,40 @@ final class PostgresTypesReplicaIT {
         query.setLong(2, 9);
 
         assertThat(locally(replica, () -> firstValue(query))).isEqualTo("[10, 9]");
+      }
+    }
+  }
+
+  @Test
+  void tablesWithNewTypesAreHiddenOnlyFromReleasedReplicas(@TempDir Path directory)
+      throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1);
+        Connection node = connect(url(cluster))) {
+      execute(
+          node,
+          "ALTER DATABASE SET sql_mode = standard",
+          "CREATE TABLE host (ip INET PRIMARY KEY)",
+          "CREATE TABLE rule (nets CIDR[])",
+          "CREATE TABLE plain (id INT PRIMARY KEY)",
+          "CREATE TABLE later (id INT PRIMARY KEY, x LOCKSTEP_TEXT_TYPE_LATER)",
+          "INSERT INTO host VALUES ('10.0.0.10'), ('10.0.0.9')",
+          "CREATE FEED catalog ON host, rule, plain, later KEEP 1 HOUR");
+      try (Connection replica = connect(url(url(cluster), directory.resolve("replica")))) {
+        assertThat(localRows(replica, "SELECT ip FROM host WHERE ip << '10/8' ORDER BY ip"))
+            .containsExactly("10.0.0.9", "10.0.0.10");
+        Replicas.remoteRows(replica, RemoteReason.UNSUPPORTED, "SELECT x FROM later");
+      }
+      // Replicas of 0.2.0, and those of 0.3.0 and 0.4.0, find their tables with these queries.
+      for (String alias : List.of("", " AS stored_schema")) {
+        String query =
+            "SELECT type, name, tbl_name, sql FROM sqlite_schema"
+                + alias
+                + " WHERE name NOT GLOB 'sqlite_*' AND type IN ('table', 'index', 'trigger') ORDER"
+                + " BY rowid";
+        assertThat(rows(node, query))
+            .extracting(row -> row.split("\\|", -1)[2])
+            .contains("plain")
+            .doesNotContain("host", "rule", "later");
       }
     }
   }

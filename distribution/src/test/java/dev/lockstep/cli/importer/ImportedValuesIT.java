@@ -155,9 +155,11 @@ class ImportedValuesIT {
         CREATE VIEW f AS WITH t AS (SELECT 1 AS s) SELECT s FROM public.t;
         CREATE VIEW g AS SELECT xmin FROM t;
         """;
-    // The standard mode has enums and intervals, but no addresses.
+    // The standard mode has enums and intervals, but no MAC addresses.
     String typed =
-        isStandardMode() ? dump.formatted("inet", "inet") : dump.formatted("level", "interval");
+        isStandardMode()
+            ? dump.formatted("macaddr", "macaddr")
+            : dump.formatted("level", "interval");
     assertThat(succeeded(load("a.sql", typed)))
         .contains("view a: it computes with grade", "view b: it computes with i")
         .contains("view c: it would miss the rows of capital", "view d: it calls abs")

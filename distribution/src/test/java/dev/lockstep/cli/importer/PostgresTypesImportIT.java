@@ -180,6 +180,32 @@ CREATE VIEW v AS SELECT grid[1] AS g FROM t;
   }
 
   @Test
+  void addressesKeepTheirTypesAndOperators() throws Exception {
+    String report =
+        succeeded(
+            load(
+                "a.sql",
+"""
+-- PostgreSQL database dump
+CREATE TABLE public.h (ip inet NOT NULL, n cidr DEFAULT '10.1.0.0/16'::cidr, a inet[],
+  CONSTRAINT h_ip_check CHECK ((ip <<= '10.0.0.0/8'::inet)));
+COPY public.h (ip, n, a) FROM stdin;
+10.0.0.10\t10.0.0.0/24\t{::1}
+10.0.0.9\t10.0.0.9/32\t\\N
+\\.
+CREATE VIEW public.v AS SELECT h.ip FROM public.h
+  WHERE (((h.n)::inet >>= h.ip) AND (h.ip && '10.0.0.0/16'::inet) AND (h.ip > '9.0.0.0'::inet));
+ALTER TABLE ONLY public.h ADD CONSTRAINT h_pkey PRIMARY KEY (ip);
+"""));
+
+    assertThat(report).doesNotContain("Left out", "became");
+    assertThat(cluster.query("SELECT concat_ws(' ', min(ip), max(ip)) FROM v"))
+        .isEqualTo("10.0.0.9 10.0.0.10");
+    assertRefused(cluster, "INSERT INTO h (ip) VALUES ('9.0.0.1')", "23514");
+    assertRefused(cluster, "INSERT INTO h (ip) VALUES ('10.0.0.9/32')", "23505");
+  }
+
+  @Test
   void failedImportLeavesNoType() throws Exception {
     Run run =
         load(

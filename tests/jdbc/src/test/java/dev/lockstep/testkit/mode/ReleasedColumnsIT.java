@@ -33,7 +33,7 @@ final class ReleasedColumnsIT {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
       cluster.stop("n1");
       Files.move(directory.resolve("n1"), directory.resolve("unused"));
-      unpack(directory.resolve("n1"));
+      unpack("/columns-of-0.2.0.zip", directory.resolve("n1"));
       cluster.startElsewhere("n1");
       try (TypedSession sql = TypedSession.open(cluster.jdbcUrl())) {
         assertThat(sql.run(ROWS)).containsExactly(FIRST, SECOND);
@@ -61,9 +61,9 @@ final class ReleasedColumnsIT {
     }
   }
 
-  private static void unpack(Path data) throws IOException {
+  static void unpack(String resource, Path data) throws IOException {
     try (ZipInputStream zip =
-        new ZipInputStream(ReleasedColumnsIT.class.getResourceAsStream("/columns-of-0.2.0.zip"))) {
+        new ZipInputStream(ReleasedColumnsIT.class.getResourceAsStream(resource))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = data.resolve(entry.getName());
         if (!entry.isDirectory()) {

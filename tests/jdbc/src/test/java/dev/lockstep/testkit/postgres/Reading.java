@@ -76,7 +76,7 @@ enum Reading {
       case "timestamp", "timestamptz" -> new Usual(JDBCType.TIMESTAMP, "Timestamp");
       case "uuid" -> new Usual(JDBCType.OTHER, "UUID");
       case "interval" -> new Usual(JDBCType.OTHER, "PGInterval");
-      case "json", "jsonb", "citext", "inet", "regclass", "regtype", "void" ->
+      case "json", "jsonb", "citext", "inet", "cidr", "regclass", "regtype", "void" ->
           new Usual(JDBCType.OTHER, "PGobject");
       default ->
           type.startsWith("_")
