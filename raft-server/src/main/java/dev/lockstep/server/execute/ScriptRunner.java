@@ -169,6 +169,11 @@ public final class ScriptRunner {
     return numbers.lacking();
   }
 
+  /** Returns, for each table, the greatest serial key that the last request has drawn or given. */
+  public Map<String, Long> greatestKeys() {
+    return numbers.greatestKeys();
+  }
+
   /**
    * Sets the destination for the rows of results that are streamed, because they may be too large
    * for memory.

@@ -20,14 +20,24 @@ public final class KeyedStep {
   private final StatementCommand command;
   private final KeyedInsert insert;
   private final long given;
+
+  /** Whether the given keys are serial keys, which a log entry has reserved. */
+  private final boolean areReserved;
+
   private long firstKey;
+
+  /** Wraps an INSERT whose keys no log entry has reserved. */
+  public KeyedStep(StatementCommand command, KeyedInsert insert, long given) {
+    this(command, insert, given, false);
+  }
 
   /**
    * Wraps an INSERT that needs generated primary keys.
    *
-   * @param given the first key if a previous leader already allocated the keys, otherwise 0
+   * @param given the first key if the keys are reserved or from a previous leader, otherwise 0
    */
-  public KeyedStep(StatementCommand command, KeyedInsert insert, long given) {
+  public KeyedStep(StatementCommand command, KeyedInsert insert, long given, boolean areReserved) {
+    this.areReserved = areReserved;
     this.command = command;
     this.insert = insert;
     this.given = given;
@@ -73,7 +83,9 @@ public final class KeyedStep {
   public List<StatementCommand> draw(
       RowidAllocator keys, Object transaction, SqliteWriter writer, long own) throws SQLException {
     int count = command.call().parameterRows().size();
-    if (given > 0) {
+    if (areReserved) {
+      firstKey = given;
+    } else if (given > 0) {
       firstKey = given;
       keys.keep(transaction, insert.table(), given + count - 1);
     } else {
@@ -85,7 +97,7 @@ public final class KeyedStep {
 
   /** Whether {@code nextval()} may have returned one of the keys while the transaction was away. */
   public boolean mayRepeatNumber(RowidAllocator keys) {
-    return keys.mayBeAnswered(table(), given, given + command.call().parameterRows().size() - 1);
+    return !areReserved && keys.mayBeAnswered(table(), given, given + command.call().parameterRows().size() - 1);
   }
 
   private long greatestKey(SqliteWriter writer) throws SQLException {

@@ -56,7 +56,7 @@ public final class SequenceAllocator {
    * Makes the client retry. Without a reservation, the transaction would show it a number that a
    * rollback gives out again.
    */
-  private static final Failure SCHEMA_CHANGED =
+  static final Failure SCHEMA_CHANGED =
       Failures.busy("the schema changed while numbers were reserved");
 
   /** Makes the client retry, if a transaction has drawn keys while the write was in the log. */
@@ -65,6 +65,7 @@ public final class SequenceAllocator {
 
   private final ServedDatabase database;
   private final SequenceCache stock;
+  private final SerialKeys serialKeys;
 
   /** Held from drawing keys to proposing their write, so that the log has the keys in order. */
   private final Object drawing;
@@ -73,6 +74,11 @@ public final class SequenceAllocator {
     this.drawing = drawing;
     this.database = database;
     this.stock = stock;
+    this.serialKeys = new SerialKeys(database, this);
+  }
+
+  public SerialKeys serialKeys() {
+    return serialKeys;
   }
 
   /**
@@ -135,6 +141,7 @@ public final class SequenceAllocator {
       SequenceUpdate.Query query, Consumer<NumberRange> taken, Consumer<Failure> failed) {
     RowidAllocator keys = database.transactions().keys();
     String table = query.sequence();
+    serialKeys.returnSpareKeysOf(query.counter());
     synchronized (drawing) {
       long floor = keys.draw(table, 1);
       if (floor > 0) {
@@ -283,9 +290,16 @@ public final class SequenceAllocator {
         failure -> {});
   }
 
-  private static StatementCommand update(String sql, Object... parameters) {
+  static StatementCommand update(String sql, Object... parameters) {
     StatementCall call = new StatementCall(sql, List.<Object[]>of(parameters));
     return new StatementCommand(call, Kind.CHANGE, Rows.RESULT, 0);
+  }
+
+  /** Proposes one update of a table that has no triggers. */
+  void write(
+      long term, StatementCommand update, Consumer<CommandResult> applied, Consumer<Failure> failed) {
+    var unused =
+        write(term, ANY_TRIGGERS, List.of(update), applied, why -> failed.accept(failureOf(why)));
   }
 
   /**

@@ -1,5 +1,8 @@
 package dev.lockstep.server.sequence;
 
+import dev.lockstep.server.execute.StepNumbers;
+import dev.lockstep.server.transaction.TransactionKeys;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
@@ -33,6 +36,10 @@ public final class SequenceSteps {
   private final Request request;
   private final List<StatementCall> calls;
   private final SequenceReservations drawn;
+  private final TransactionKeys keys;
+
+  /** The tables whose serial keys the request takes. */
+  private Map<String, SerialInserts.Target> targets = Map.of();
   private final List<NumberRange> ranges = new ArrayList<>(0);
 
   /**
@@ -46,12 +53,13 @@ public final class SequenceSteps {
       SequenceAllocator draws,
       Request request,
       List<StatementCall> calls,
-      SequenceReservations drawn) {
+      ActiveTransaction active) {
     this.draws = draws;
+    this.keys = active.keys();
     this.uses = new SequenceUses(database.analyzer());
     this.request = request;
     this.calls = calls;
-    this.drawn = drawn;
+    this.drawn = active.numbers();
     drawn.reserveFromNowOn();
     if (!drawn.reminders().isEmpty()
         && calls.stream().anyMatch(call -> CURRENT_VALUE.matcher(call.sql()).find())) {
@@ -62,6 +70,11 @@ public final class SequenceSteps {
   /** Returns the values reserved for this request so far. */
   public List<NumberRange> ranges() {
     return List.copyOf(ranges);
+  }
+
+  /** Returns the {@link #ranges} without those of serial keys. */
+  public List<NumberRange> rangesOfSequences() {
+    return ranges.stream().filter(range -> StepNumbers.tableOf(range.sequence()) == null).toList();
   }
 
   /**
@@ -103,10 +116,52 @@ public final class SequenceSteps {
   public void reserve(Map<String, Long> counts, long times) throws RefusedException, SQLException {
     for (Map.Entry<String, Long> count : counts.entrySet()) {
       String sequence = count.getKey();
-      if (isRow(sequence) || !take(sequence, count.getValue() * times)) {
+      String table = StepNumbers.tableOf(sequence);
+      if (table != null) {
+        takeKeys(table, count.getValue() * times, keys.greatestOfLastRun(table));
+      } else if (isRow(sequence) || !take(sequence, count.getValue() * times)) {
         drawn.takeAsRow(sequence);
       }
     }
+  }
+
+  /**
+   * Reserves the serial keys that the request is known to need, unless it has some. Blocks.
+   *
+   * @return whether it has reserved any
+   */
+  public boolean reserveKeys(SerialInserts inserts) throws RefusedException, SQLException {
+    int before = ranges.size();
+    targets = inserts.targets();
+    for (SerialInserts.Target target : targets.values()) {
+      String table = target.table();
+      String name = StepNumbers.keysOf(table);
+      if (target.keys().omitted() > 0
+          && ranges.stream().noneMatch(range -> range.sequence().equals(name))) {
+        takeKeys(table, target.keys().omitted(), 0);
+      }
+    }
+    return ranges.size() > before;
+  }
+
+  /** Reserves serial keys above a floor, or else leaves the table's keys to SQLite. */
+  private void takeKeys(String table, long count, long floor) throws RefusedException, SQLException {
+    SerialInserts.Target target = targets.get(table);
+    NumberRange range =
+        target == null || !hasRoomFor(table)
+            ? null
+            : draws
+                .serialKeys()
+                .draw(request, keys, target, count, Math.max(floor, keys.floor(table)));
+    if (range == null) {
+      drawn.takeAsRow(StepNumbers.keysOf(table));
+    } else {
+      ranges.add(range);
+    }
+  }
+
+  private boolean hasRoomFor(String name) {
+    return name.length() <= NAME_CHARACTERS_MAX && ranges.size() + 2 <= NumberRange.RANGES_MAX;
   }
 
   /**
@@ -130,9 +185,7 @@ public final class SequenceSteps {
         return true;
       }
     }
-    return sequence.length() > NAME_CHARACTERS_MAX
-        || ranges.size() + 2 > NumberRange.RANGES_MAX
-        || drawn.takesAsRow(sequence, this::stepMayUse);
+    return !hasRoomFor(sequence) || drawn.takesAsRow(sequence, this::stepMayUse);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.server.sequence.SerialInserts;
+import dev.lockstep.server.sequence.SequenceSteps;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.NumberRange;
@@ -68,7 +70,7 @@ final class StepAttempts {
       Request request,
       Runnable interrupt,
       Execute execute,
-      List<NumberRange> numbers,
+      SequenceSteps sequences,
       OpenTransaction transaction,
       SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
@@ -113,8 +115,15 @@ final class StepAttempts {
       return runSystemQuery(execute, plan, transaction, query);
     }
     writes.check(plan, traits);
+    SerialInserts serial = SerialInserts.of(plan, active, database);
+    if (sequences.reserveKeys(serial)) {
+      request.enter(interrupt);
+    }
+    long reservedKey = planner.firstReservedKey(plan, sequences.ranges());
+    List<NumberRange> numbers = reservedKey == 0 ? sequences.ranges() : sequences.rangesOfSequences();
     List<StatementCommand> commands =
-        StatementCommand.withNumbers(traits.commands(plan, execute.maxRows()), numbers);
+        StatementCommand.withNumbers(
+            serial.rewrite(traits.commands(plan, execute.maxRows())), numbers);
     if (StatementCommand.format(commands) > database.replica().format()) {
       return Failures.formatNotAgreed(
           "nextval() is available when all members run a version that has it");
@@ -131,11 +140,12 @@ final class StepAttempts {
     }
     planner.noteAskedKeys(plan, transaction);
     KeyedStep keyed =
-        !active.definesSchema() && planner.drawsKeys(plan)
-            ? planner.keyed(plan, commands, 0, active.schema())
+        reservedKey != 0 || (!active.definesSchema() && planner.drawsKeys(plan, serial))
+            ? planner.keyed(plan, commands, reservedKey, serial, active.schema())
             : null;
     RowChoice choice = new RowChoice(List.of());
     StepOutcome result = run(plan, commands, keyed, choice, active);
+    serial.noteResult(result, active.keys());
     long index = active.seenIndex();
     if (result instanceof NoRoom) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
@@ -178,17 +188,19 @@ final class StepAttempts {
       if (plan.statements().isEmpty() || plan.isOfTheNode()) {
         return false;
       }
+      SerialInserts serial = SerialInserts.of(plan, active, database);
       List<StatementCommand> commands =
           plan.joinsSystemTables()
               ? NodeValueRule.PLACEHOLDER
-              : StatementCommand.withNumbers(traits.commands(plan, step.maxRows()), step.numbers());
+              : StatementCommand.withNumbers(serial.rewrite(traits.commands(plan, step.maxRows())), step.numbers());
       if (!step.numbers().isEmpty() && database.replica().format() < NextValueFunction.FORMAT) {
         return false;
       }
       isPlaceholder = plan.joinsSystemTables();
-      KeyedStep keyed = given == 0 ? null : planner.keyed(plan, commands, given, active.schema());
+      KeyedStep keyed = given == 0 ? null : planner.keyed(plan, commands, given, serial, active.schema());
       firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), active);
+      serial.noteResult(result, active.keys());
       if (keyed != null && keyed.mayRepeatNumber(database.transactions().keys())) {
         return false;
       }

@@ -1,5 +1,8 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.server.execute.StepNumbers;
+import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
@@ -176,7 +179,7 @@ final class StepPlanner {
    * is needed if the client reads the key, or if the leader is already generating keys for the same
    * table.
    */
-  boolean drawsKeys(Plan plan) throws SQLException {
+  boolean drawsKeys(Plan plan, SerialInserts serial) throws SQLException {
     Plan.Statement only = plan.soleInsert();
     RowidAllocator keys = database.transactions().keys();
     boolean isRead =
@@ -187,7 +190,28 @@ final class StepPlanner {
       return false;
     }
     KeyedInsert insert = keyedInsertOf(only);
-    return insert != null && (isRead || keys.has(insert.table()));
+    return insert != null
+        && !serial.takesKeysOf(insert.table())
+        && (isRead || keys.has(insert.table()));
+  }
+
+  /**
+   * Returns the first serial key of a plain INSERT that can take its reserved keys as parameters, so
+   * that its key ranges are exact. Returns 0 for any other request.
+   */
+  long firstReservedKey(Plan plan, List<NumberRange> reserved) throws SQLException {
+    Plan.Statement only = reserved.isEmpty() || plan.hasProgram() ? null : plan.soleInsert();
+    KeyedInsert insert = only == null ? null : keyedInsertOf(only);
+    if (insert == null) {
+      return 0;
+    }
+    return reserved.stream()
+        .filter(keys -> keys.sequence().equals(StepNumbers.keysOf(insert.table())))
+        .filter(keys -> keys.count() == only.call().parameterRows().size())
+        .filter(keys -> keys.number(keys.count()) < 1L << RowidAllocator.KEY_BITS)
+        .mapToLong(NumberRange::first)
+        .findFirst()
+        .orElse(0);
   }
 
   /**
@@ -216,9 +240,9 @@ final class StepPlanner {
    * Wraps an INSERT so that the leader generates its primary keys. Returns null if the statement or
    * schema does not allow that.
    *
-   * @param given the first key if a previous leader already allocated the keys, otherwise 0
+   * @param given the first key if the keys are reserved or from a previous leader, otherwise 0
    */
-  KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given, TransactionSchema schema)
+  KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given, SerialInserts serial, TransactionSchema schema)
       throws SQLException {
     Plan.Statement only = plan.soleInsert();
     KeyedInsert insert = only == null ? null : keyedInsertOf(only);
@@ -228,7 +252,7 @@ final class StepPlanner {
     schema.dependOnKey(insert.keyDigest());
     StatementCommand command =
         commands.get(0).withTableDigest(insert.keyDigest(), database.replica().format());
-    return new KeyedStep(command, insert, given);
+    return new KeyedStep(command, insert, given, serial.takesKeysOf(insert.table()));
   }
 
   private KeyedInsert keyedInsertOf(Plan.Statement statement) throws SQLException {

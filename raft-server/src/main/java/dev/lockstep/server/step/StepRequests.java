@@ -78,7 +78,7 @@ public final class StepRequests {
     ActiveTransaction active = transaction.active();
     EarlyPlan earlyPlan = planner.planEarly(request, execute, active);
     SequenceSteps sequences =
-        new SequenceSteps(database, writes.draws(), request, execute.calls(), active.numbers());
+        new SequenceSteps(database, writes.draws(), request, execute.calls(), active);
     try {
       ServerMessage answer =
           earlyPlan == null ? null : reserve(earlyPlan, sequences, active.isLong());
@@ -87,9 +87,7 @@ public final class StepRequests {
       }
       Plan read = earlyPlan == null || earlyPlan.plan().writes() ? null : earlyPlan.plan();
       do {
-        List<NumberRange> numbers = sequences.ranges();
-
-        answer = run(request, execute, numbers, read, transaction);
+        answer = run(request, execute, sequences, read, transaction);
       } while (sequences.reserveLacking());
       return answer;
     } catch (SQLException e) {
@@ -137,7 +135,7 @@ public final class StepRequests {
   private ServerMessage run(
       Request request,
       Execute execute,
-      List<NumberRange> numbers,
+      SequenceSteps sequences,
       Plan read,
       OpenTransaction transaction)
       throws RefusedException {
@@ -148,7 +146,7 @@ public final class StepRequests {
           query.interrupt();
         };
     OpenTransaction.Locking<ServerMessage> step =
-        () -> attempts.step(request, interrupt, execute, numbers, transaction, query);
+        () -> attempts.step(request, interrupt, execute, sequences, transaction, query);
     return inRequest(
         request,
         transaction,

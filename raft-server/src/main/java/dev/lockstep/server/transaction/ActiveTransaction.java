@@ -45,6 +45,7 @@ public final class ActiveTransaction {
   private final SnapshotWorkspace snapshot;
   private final WriterSession session;
   private final StepRouter statements;
+  private final TransactionKeys keys;
   private final Committer committer;
 
   /** The last applied log index when the transaction began. It never sees an older state. */
@@ -95,6 +96,7 @@ public final class ActiveTransaction {
     this.committer = new Committer(context, start, state, steps, locks, longWork, session);
     this.statements =
         new StepRouter(context, state, steps, locks, longWork, session, snapshot, committer);
+    this.keys = new TransactionKeys(context, steps, session, longWork, statements.numbers());
   }
 
   private void release(Host host) {
@@ -289,6 +291,10 @@ public final class ActiveTransaction {
 
   public boolean isConfinedToSnapshot() {
     return confinedToSnapshot;
+  }
+
+  public TransactionKeys keys() {
+    return keys;
   }
 
   public SequenceReservations numbers() {

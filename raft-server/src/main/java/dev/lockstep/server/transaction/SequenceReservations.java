@@ -60,6 +60,9 @@ public final class SequenceReservations {
 
   private Map<String, Long> lacking = Map.of();
 
+  /** See {@link ScriptRunner#greatestKeys}. */
+  private Map<String, Long> greatestKeys = Map.of();
+
   /** The last number of each sequence that the transaction got outside its steps, oldest first. */
   private final Map<String, NumberRange> reminders = new LinkedHashMap<>(0);
 
@@ -211,6 +214,16 @@ public final class SequenceReservations {
     return told;
   }
 
+  /** Returns, for each table, the greatest serial key of the request that has last run. */
+  Map<String, Long> greatestKeys() {
+    return greatestKeys;
+  }
+
+  /** Whether {@link #takeAsRow} was called with this name. */
+  boolean isRow(String sequence) {
+    return asRows.contains(sequence);
+  }
+
   /**
    * Tells the runner which sequence tables the next request may update itself. For all other
    * sequences, the request must use values reserved in advance.
@@ -227,6 +240,7 @@ public final class SequenceReservations {
    * Whether the request that has just run failed because it ran out of reserved sequence values.
    */
   boolean lacked(ScriptRunner runner) {
+    greatestKeys = runner.greatestKeys();
     if (runner.lackingNumbers().isEmpty()) {
       return false;
     }

@@ -202,6 +202,7 @@ public final class Writes implements AutoCloseable {
     Outcomes.requireSequence(execute.sequence());
     check(plan, traits);
     List<StatementCommand> statements = traits.commands(plan, execute.maxRows());
+    statements.forEach(each -> draws.serialKeys().returnSpareKeys(each.call().sql()));
     SchemaStamp schema = database.replica().access().schema();
     ExecuteCommand command =
         command(execute, plan, statements, foreignKeys, false)

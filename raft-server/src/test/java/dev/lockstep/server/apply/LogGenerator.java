@@ -1,5 +1,9 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.sql.runtime.function.SerialKeyFunction;
+import dev.lockstep.sql.facts.rows.SerialInsert;
+import dev.lockstep.server.execute.StepNumbers;
+import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
@@ -702,13 +706,39 @@ final class LogGenerator implements AutoCloseable {
         transaction.statements().ask(commands);
       } else if (commands != null) {
         transaction.refresh(commands, () -> false);
-        counts.step(transaction.statements().step(commands).result());
+        boolean takesKeys = analyzed.size() == 1 && !transaction.definesSchema();
+        counts.step(
+            transaction
+                .statements()
+                .step(takesKeys ? withSerialKeys(analyzed.get(0), commands) : commands)
+                .result());
       }
     } catch (StatementException e) {
       counts.refused(e, List.of(sql));
     } finally {
       transaction.endRequest();
     }
+  }
+
+  /** Gives an INSERT serial keys as a leader does, but also too few, and some that rows have. */
+  private List<StatementCommand> withSerialKeys(
+      AnalyzedStatement statement, List<StatementCommand> commands) throws SQLException {
+    StatementCommand command = commands.get(0);
+    SerialInsert insert =
+        leader.replica.format() >= SerialKeyFunction.FORMAT
+                && command.call().sql().equals(statement.sql())
+            ? analyzer.serial(statement)
+            : null;
+    if (insert == null) {
+      return commands;
+    }
+    counts.add("steps with serial keys");
+    NumberRange keys =
+        new NumberRange(
+            StepNumbers.keysOf(insert.table()), dice.between(1, 300), 1, dice.between(1, 3));
+    return StatementCommand.withNumbers(
+        List.of(command.withCall(new StatementCall(insert.sql(), command.call().parameterRows()))),
+        List.of(keys));
   }
 
   private String aboutTheSchema(GeneratedCatalog now) {

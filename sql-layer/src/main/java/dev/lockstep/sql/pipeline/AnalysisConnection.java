@@ -1,5 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
@@ -192,6 +193,12 @@ final class AnalysisConnection implements AutoCloseable {
     checkCompiles(statement);
     boolean readsSession = statement.usesLastInsertRowid() || statement.usesChanges();
     return FlooredInsert.of(statement.sql(), readsSession, schema());
+  }
+
+  /** Rewrites an INSERT to take reserved keys. Returns null if its table has no serial key. */
+  SerialInsert serial(AnalyzedStatement statement) throws SQLException {
+    checkCompiles(statement);
+    return SerialInsert.of(statement.sql(), schema());
   }
 
   private void checkCompiles(AnalyzedStatement statement) throws SQLException {

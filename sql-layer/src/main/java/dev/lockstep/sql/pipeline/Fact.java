@@ -1,5 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.RowAccess;
@@ -41,6 +42,9 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
       new Fact<>("row access", true, (text, access) -> weighInsert(text));
   static final Fact<Optional<FlooredInsert>> FLOORED =
       new Fact<>("floored", true, (text, insert) -> weighInsert(text));
+
+  static final Fact<Optional<SerialInsert>> SERIAL =
+      new Fact<>("serial", true, (text, insert) -> insert.map(each -> (long) each.sql().length()).orElse(0L));
 
   static final Fact<OpenParameters> OPEN_PARAMETERS =
       new Fact<>("open parameters", false, (text, open) -> weighNote(text, open.size()));

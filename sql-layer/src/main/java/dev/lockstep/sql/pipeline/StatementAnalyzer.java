@@ -1,5 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.KeyRange;
@@ -281,6 +282,22 @@ public final class StatementAnalyzer implements AutoCloseable {
                 Optional.empty())
             : shared.cache.get(Fact.FLOORED, statement.sql());
     return insert == null ? null : insert.orElse(null);
+  }
+
+  /**
+   * Returns and caches the INSERT, rewritten to take reserved keys. Returns null unless its table has
+   * a serial key. May block on disk I/O.
+   *
+   * @throws SQLException a fault of this node
+   */
+  public SerialInsert serial(AnalyzedStatement statement) throws SQLException {
+    return findOrElse(
+            shared.cache,
+            Fact.SERIAL,
+            statement.sql(),
+            connection -> Optional.ofNullable(connection.serial(statement)),
+            Optional.empty())
+        .orElse(null);
   }
 
   /** Returns the statement's key ranges if cached, or null. Safe on event loops. */

@@ -267,7 +267,7 @@ final class ChangedTable {
         && mayUseUpKey
         && keptCounter == null
         && leastInserted == Long.MAX_VALUE) {
-      changes.add(KeyRange.counterOf(table));
+      changes.add(KeyRange.counterOf(table.name));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.facts.rows;
 
+import dev.lockstep.sql.runtime.function.SerialKeyFunction;
 import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.facts.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.facts.rows.Schema.Tree;
@@ -27,6 +28,11 @@ import java.util.stream.Collectors;
  * trigger arguments.
  */
 final class DataFlow {
+  /** The functions that give a row its key, so that SQLite does not choose one. */
+  private static final List<String> NEVER_NULL = List.of("nextval", "random", SerialKeyFunction.NAME);
+
+  private static final String NEXT_KEY = SerialKeyFunction.NAME + "(1)";
+
   private static final int CONVERSIONS_MAX = 4;
   private static final int NESTING_MAX = 3;
   private static final int VALUE_OF_JSON_EACH = 1;
@@ -275,10 +281,12 @@ final class DataFlow {
       TextFunction function = TextFunction.UNARY.get(op.p4());
       if (function != null) {
         call(function, op, later, op.p2());
+      } else if (NEXT_KEY.equals(op.p4())) {
+        add(new Term.ReservedKey(), "");
       } else if (op.calls("lockstep_number")) {
         add(formula(op), later);
       } else {
-        add(new Term.Computed(!op.calls("nextval") && !op.calls("random")), "");
+        add(new Term.Computed(NEVER_NULL.stream().noneMatch(op::calls)), "");
       }
     }
 
@@ -366,9 +374,15 @@ final class DataFlow {
       }
     }
 
-    private void temporaryColumn(Instruction op, int field, String later) {
+    private void temporaryColumn(Instruction op, int field, String later) throws SQLException {
       int cursor = op.p1();
-      List<Instruction> inserts = new ArrayList<>(control.all("Insert", cursor, op));
+      List<Instruction> inserts = new ArrayList<>();
+      for (Instruction insert : control.all("Insert", cursor, op)) {
+        // AUTOINCREMENT stores its counter through cursor 0, too.
+        if (tree(cursor, insert) == null) {
+          inserts.add(insert);
+        }
+      }
       inserts.addAll(control.all("IdxInsert", cursor, op));
       if (inserts.isEmpty()
           || code.stream()

@@ -203,6 +203,15 @@ final class InsertText {
         + ") ";
   }
 
+  String source() {
+    return text(startOfSource, startOfTail);
+  }
+
+  /** Returns the source up to its first row of VALUES. */
+  String beforeRows() {
+    return columns != null && columns.isEmpty() ? "VALUES " : text(startOfSource, branches.get(0)) + "VALUES ";
+  }
+
   String tail() {
     return text(startOfTail, tokens.size());
   }

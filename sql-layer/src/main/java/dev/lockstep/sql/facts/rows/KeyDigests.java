@@ -30,9 +30,9 @@ public final class KeyDigests {
     return read(connection, null);
   }
 
-  /** Returns the checksum of a table that has an INTEGER PRIMARY KEY. */
+  /** Returns the checksum of a table, or 0 if it has none. */
   static int of(Table table, Schema schema) throws SQLException {
-    return read(schema.connection(), table.name).iterator().next();
+    return read(schema.connection(), table.name).stream().findFirst().orElse(0);
   }
 
   private static Set<Integer> read(Connection connection, String table) throws SQLException {

@@ -118,8 +118,8 @@ public final class KeyRange {
   }
 
   /** Returns the table's AUTOINCREMENT counter, which overlaps only the table's end. */
-  static KeyRange counterOf(Table table) {
-    return new KeyRange(table.name, null, null, Table.COUNTER, false);
+  static KeyRange counterOf(String table) {
+    return new KeyRange(table, null, null, Table.COUNTER, false);
   }
 
   /** Whether this range is an AUTOINCREMENT counter, and so has no stored row. */

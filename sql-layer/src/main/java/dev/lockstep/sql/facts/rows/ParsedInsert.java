@@ -37,6 +37,17 @@ record ParsedInsert(
             .anyMatch(trigger -> text.mayChangeStoredRows() || firesOnInsert(trigger.text(0)))) {
       return null;
     }
+    return read(text, schema);
+  }
+
+  /** Looks up the INSERT's table. Returns null unless its key is AUTOINCREMENT. */
+  static ParsedInsert withCounter(InsertText text, Schema schema) throws SQLException {
+    return schema.query(DEFINITION, text.table).isEmpty() || !schema.table(text.table).autoincrements
+        ? null
+        : read(text, schema);
+  }
+
+  private static ParsedInsert read(InsertText text, Schema schema) throws SQLException {
     Table table = schema.table(text.table);
     List<Row> defaults =
         schema.query("SELECT name, ifnull(dflt_value, '') FROM pragma_table_info(?)", table.name);
@@ -47,7 +58,7 @@ record ParsedInsert(
                 .map(name -> table.columns.contains(name) ? name : table.rowidName)
                 .toList();
     return new ParsedInsert(
-        text, table, hasWord(found.get(0).text(0), "AUTOINCREMENT"), defaults, given);
+        text, table, table.autoincrements, defaults, given);
   }
 
   private static boolean firesOnInsert(String trigger) {

@@ -190,8 +190,8 @@ final class ScanFinder {
       Field field = tree.isKeyedByRowid() ? ROWID : tree.fields().get(i);
       List<Term> terms = key.get(i);
       if (inserts && field.column() == Table.ROWID) {
-        // A rowid that SQLite generates cannot conflict with an existing row.
-        terms = terms.stream().filter(term -> !(term instanceof Term.NewRowid)).toList();
+        // A rowid that is generated or reserved cannot conflict with an existing row.
+        terms = terms.stream().filter(term -> !(term instanceof Term.NewRowid || term.origin() instanceof Term.ReservedKey)).toList();
       }
       addEqual(scan, field, terms, seek.is("NoConflict"));
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.facts.rows;
 
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.facts.bytecode.RecentPrograms;
 import dev.lockstep.sql.facts.rows.ControlFlow.NotUnderstoodException;
@@ -126,6 +128,10 @@ public final class StatementRanges {
   /** Like {@link #of(String, Schema)}, but reuses the bytecode of a recent compilation. */
   public static StatementRanges of(String sql, Schema schema, RecentPrograms programs)
       throws SQLException {
+    String reserved = CounterUpdate.reservedTable(sql);
+    if (reserved != null) {
+      return ofReservation(SqlNames.lower(reserved));
+    }
     String exact = FloorSubquery.exactFormOf(sql);
     List<Instruction> code = programs.listingOf(exact == null ? sql : exact);
     if (isOpaque(code, schema)) {
@@ -138,6 +144,13 @@ public final class StatementRanges {
       ranges.withPrefixes.sequences = ranges.sequences;
       ranges.withPrefixes.returnedRowid = ranges.returnedRowid;
     }
+    return ranges;
+  }
+
+  /** A reservation of serial keys changes no row, and so must outdate no transaction's reads. */
+  private static StatementRanges ofReservation(String table) {
+    StatementRanges ranges = new StatementRanges(List.of(), List.of(), Map.of(), Map.of(), Set.of());
+    ranges.sequences = List.of(KeyRange.counterOf(table));
     return ranges;
   }
 

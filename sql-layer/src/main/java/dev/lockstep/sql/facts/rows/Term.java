@@ -59,6 +59,14 @@ sealed interface Term {
     }
   }
 
+  /** A serial key that the leader has reserved. It is not NULL, and no stored row has it. */
+  record ReservedKey() implements Term {
+    @Override
+    public Object value(Object[] parameters, Object cell) {
+      return SqliteValues.UNKNOWN;
+    }
+  }
+
   /** The result of a function or an operator. */
   record Computed(boolean nullable) implements Term {
     static final Term UNKNOWN = new Computed(true);
@@ -147,6 +155,13 @@ sealed interface Term {
     public Object value(Object[] parameters, Object cell) {
       Object value = given.value(parameters, cell);
       return value == null ? SqliteValues.UNKNOWN : value;
+    }
+
+    /** Whether the row brings its rowid, whatever the parameters are. */
+    boolean isAlwaysGiven() {
+      return given.origin() instanceof Computed computed
+          ? !computed.nullable()
+          : (given.origin() instanceof Literal || given.origin() instanceof ReservedKey) && !mayBeChosen(new Object[0]);
     }
 
     boolean mayBeChosen(Object[] parameters) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.lower.analytical.DefaultValues;
@@ -177,10 +178,9 @@ final class FoldedInsert {
     return transform.bind(null, values);
   }
 
-  /** Returns the SQL for the key after which SQLite would go on counting. */
+  /** Returns the SQL for the key after which SQLite would go on counting. In a transaction, {@code
+   * SerialInsert} replaces the two sums that this class makes of it by reserved keys. */
   private String greatestKey() {
-    return ("max((SELECT ifnull(max(%s), 0) FROM main.%s), (SELECT ifnull(max(CAST(seq AS"
-            + " INTEGER)), 0) FROM main.sqlite_sequence WHERE name = %s))")
-        .formatted(Words.name(neededKey), Words.name(table.name()), Words.string(table.name()));
+    return CounterUpdate.lastInside(table.name(), neededKey);
   }
 }

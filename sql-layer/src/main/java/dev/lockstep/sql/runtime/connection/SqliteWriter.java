@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.runtime.function.SerialKeyFunction;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
@@ -445,6 +446,9 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     }
     if (isDue.test(SettingFunction.FORMAT)) {
       SettingFunction.register(connection, context);
+    }
+    if (isDue.test(SerialKeyFunction.FORMAT)) {
+      SerialKeyFunction.register(connection, context);
     }
     functionsFormat = format;
   }

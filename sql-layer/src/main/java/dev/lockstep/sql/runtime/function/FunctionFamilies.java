@@ -56,6 +56,8 @@ public final class FunctionFamilies {
     Map<String, Integer> formats = new HashMap<>();
     formats.put(CurrentValueFunctions.GET, CurrentValueFunctions.FORMAT);
     formats.put(CurrentValueFunctions.SET, CurrentValueFunctions.FORMAT);
+    formats.put(SerialKeyFunction.NAME, SerialKeyFunction.FORMAT);
+    formats.put(SerialKeyFunction.OF_STATEMENT, SerialKeyFunction.FORMAT);
     formats.put(SettingFunction.NAME, SettingFunction.FORMAT);
     formats.put(ForeignKeysFunction.NAME, ForeignKeysFunction.FORMAT);
     ZoneFunctions.NAMES.forEach(name -> formats.put(name, ZoneFunctions.FORMAT));

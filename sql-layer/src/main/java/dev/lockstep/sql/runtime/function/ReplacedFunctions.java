@@ -72,6 +72,7 @@ public final class ReplacedFunctions implements AutoCloseable {
         ValueFunctions.register(connection, context);
         FunctionFamilies.register(connection, format -> true);
         CurrentValueFunctions.register(connection, context);
+        SerialKeyFunction.register(connection, context);
         SettingFunction.register(connection, context);
         ZoneFunctions.register(connection, context);
         ForeignKeysFunction.register(connection, () -> true);

@@ -14,4 +14,16 @@ public interface ReservedNumbers {
    * @return null if no value is left
    */
   Long next(String sequence);
+
+  /**
+   * Consumes the next reserved serial key of a table.
+   *
+   * @return null if no key is left
+   */
+  default Long nextKey(String table) {
+    return null;
+  }
+
+  /** Makes a table's further keys exceed one that a row has brought, as SQLite's counter does. */
+  default void skipKeysThrough(String table, long key) {}
 }

@@ -52,6 +52,7 @@ public final class StatementContext {
   private ReservedNumbers numbers = ReservedNumbers.NONE;
 
   private TakenNumbers taken = TakenNumbers.NONE;
+  private Long keyOfStatement;
   private int statementNumber;
   private LongToIntFunction zone;
   private Map<String, String> settings = Map.of();
@@ -82,6 +83,7 @@ public final class StatementContext {
     }
     this.seed = seed;
     this.statementNumber = statementNumber;
+    keyOfStatement = null;
     random.start(key, clockMillis, seed, statementNumber);
   }
 
@@ -149,6 +151,14 @@ public final class StatementContext {
 
   ReservedNumbers numbers() {
     return numbers;
+  }
+
+  /** Returns the serial key of the one row that the current statement inserts, or null. */
+  Long keyOfStatement(String table) {
+    if (keyOfStatement == null) {
+      keyOfStatement = numbers.nextKey(table);
+    }
+    return keyOfStatement;
   }
 
   public TakenNumbers taken() {

@@ -13,7 +13,14 @@ public final class CounterUpdate {
   /** The position of the table's name among the tokens of {@link #set}. */
   private static final int NAME_TOKEN = 19;
 
+  private static final long RESERVED_MAX = 1L << 62;
+
   private CounterUpdate() {}
+
+  /** Whether SQL may read or set counters, as the translation of {@code setval()} does. */
+  public static boolean isUsedBy(String sql) {
+    return SqlNames.lower(sql).contains(TABLE);
+  }
 
   /** Returns an expression for the number that precedes the table's next key. */
   public static String last(String table) {
@@ -32,6 +39,46 @@ public final class CounterUpdate {
   /** Returns a statement that takes the next number, at least {@code ?1}, and returns it and 1. */
   public static String ofRange(String table) {
     return set(table, "max(?1, " + next(table) + ")") + " RETURNING seq, 1";
+  }
+
+  /**
+   * Returns a statement that reserves {@code ?2} keys above {@code ?1}, and returns the last of them.
+   * It reserves none near the greatest integer.
+   */
+  public static String ofReservation(String table) {
+    String last = "max(?1, CAST(" + last(table) + " AS INTEGER))";
+    return set(table, last + " + ?2") + " WHERE " + last + " < " + RESERVED_MAX + " RETURNING seq";
+  }
+
+  /** Returns a statement that sets the counter back to {@code ?1} if it still stands at {@code ?2}. */
+  public static String ofReturn(String table) {
+    return set(table, "?1") + " WHERE " + stored(table) + " = ?2 RETURNING seq";
+  }
+
+  /** Returns the table of an {@link #ofReservation} or {@link #ofReturn}, or else null. */
+  public static String reservedTable(String sql) {
+    Words words = sql.startsWith(HEAD) ? Words.of(sql) : null;
+    String table = words == null || words.size() <= NAME_TOKEN ? null : words.unquoted(NAME_TOKEN);
+    return table != null && (sql.equals(ofReservation(table)) || sql.equals(ofReturn(table)))
+        ? table
+        : null;
+  }
+
+  /** Returns a query for the table's greatest key, which has NULL unless the counter is at {@code ?1}. */
+  public static String ofGreatestKeyIfAt(String table) {
+    return "SELECT iif(%s = ?1, ifnull(max(_rowid_), 0), NULL) FROM %s"
+        .formatted(stored(table), Words.name(table));
+  }
+
+  private static String stored(String table) {
+    return "(SELECT max(seq) FROM %s WHERE name = %s)".formatted(TABLE, Words.string(table));
+  }
+
+  /** Like {@link #last}, for use inside an INSERT into the table, whose key column is given. */
+  public static String lastInside(String table, String key) {
+    return ("max((SELECT ifnull(max(%s), 0) FROM main.%s), (SELECT ifnull(max(CAST(seq AS"
+            + " INTEGER)), 0) FROM main.sqlite_sequence WHERE name = %s))")
+        .formatted(Words.name(key), Words.name(table), Words.string(table));
   }
 
   /** The greatest integer is no valid key, and would make SQLite report a full disk. */

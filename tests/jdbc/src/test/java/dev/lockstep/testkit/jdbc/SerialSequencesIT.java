@@ -159,12 +159,13 @@ final class SerialSequencesIT {
   }
 
   @Test
-  void transactionDoesNotResumeWithKeyThatNextvalHasReturned() throws Exception {
+  void nextvalSkipsTheKeyOfATransactionThatIsYetToResume() throws Exception {
     assertThat(run(transaction, INSERT)).containsExactly(1L);
     failOver();
-    assertThat(run(autocommit, NEXT)).containsExactly(1L);
+    assertThat(run(autocommit, NEXT)).containsExactly(2L);
 
-    assertMustRetry(INSERT);
+    assertThat(run(transaction, INSERT)).containsExactly(3L);
+    transaction.commit();
   }
 
   @Test
