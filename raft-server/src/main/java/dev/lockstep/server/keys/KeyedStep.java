@@ -97,7 +97,8 @@ public final class KeyedStep {
 
   /** Whether {@code nextval()} may have returned one of the keys while the transaction was away. */
   public boolean mayRepeatNumber(RowidAllocator keys) {
-    return !areReserved && keys.mayBeAnswered(table(), given, given + command.call().parameterRows().size() - 1);
+    return !areReserved
+        && keys.mayBeAnswered(table(), given, given + command.call().parameterRows().size() - 1);
   }
 
   private long greatestKey(SqliteWriter writer) throws SQLException {

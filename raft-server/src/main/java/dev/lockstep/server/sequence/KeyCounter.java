@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The serial keys of one table that the leader has reserved and not yet handed out, and the requests
- * that wait for more. One reservation is in the log at a time, and serves all that have waited for
- * it. Decides only: {@link SerialKeys} has the lock, the clock and the log.
+ * The serial keys of one table that the leader has reserved and not yet handed out, and the
+ * requests that wait for more. One reservation is in the log at a time, and serves all that have
+ * waited for it. Decides only: {@link SerialKeys} has the lock, the clock and the log.
  */
 final class KeyCounter {
   /** A table gets spare keys once it has drawn so often without a pause. */
@@ -59,15 +59,19 @@ final class KeyCounter {
    * Corrects the spare keys by the committed state.
    *
    * @param last the end of the block for which the state was read
-   * @param greatestKey null if the counter has left that end: SQLite has counted on, or was set back
+   * @param greatestKey null if the counter has left that end: SQLite has counted on, or was set
+   *     back
    */
   void correct(long last, Long greatestKey) {
     if (last == block.last) {
-      block = greatestKey == null ? Block.NONE : new Block(Math.max(block.taken, greatestKey), last);
+      block =
+          greatestKey == null ? Block.NONE : new Block(Math.max(block.taken, greatestKey), last);
     }
   }
 
-  /** Takes consecutive spare keys above a floor, and returns the first; or 0 if there are too few. */
+  /**
+   * Takes consecutive spare keys above a floor, and returns the first; or 0 if there are too few.
+   */
   long take(long count, long floor, long nanoTime) {
     long taken = Math.max(block.taken, floor);
     if (block.last - count < taken) {
@@ -93,7 +97,8 @@ final class KeyCounter {
     isReserving = true;
     boolean isBusy = recent >= BUSY_DRAWS && nanoTime - drawnNanos <= PAUSE_NANOS;
     return new Reservation(
-        demands.stream().mapToLong(Demand::count).sum() + (isBusy ? Math.min(recent, SPARE_MAX) : 0),
+        demands.stream().mapToLong(Demand::count).sum()
+            + (isBusy ? Math.min(recent, SPARE_MAX) : 0),
         demands.stream().mapToLong(Demand::floor).max().orElseThrow(),
         demands);
   }
@@ -116,7 +121,9 @@ final class KeyCounter {
     return first > 0;
   }
 
-  /** Ends a reservation that has got no keys. The failure is null if the counter is near its end. */
+  /**
+   * Ends a reservation that has got no keys. The failure is null if the counter is near its end.
+   */
   void failed(Reservation reservation, Failure failure) {
     isReserving = false;
     reservation.demands.forEach(demand -> demand.outcome.complete(new Outcome(0, failure)));

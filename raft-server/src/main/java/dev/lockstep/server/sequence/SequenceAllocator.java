@@ -297,7 +297,10 @@ public final class SequenceAllocator {
 
   /** Proposes one update of a table that has no triggers. */
   void write(
-      long term, StatementCommand update, Consumer<CommandResult> applied, Consumer<Failure> failed) {
+      long term,
+      StatementCommand update,
+      Consumer<CommandResult> applied,
+      Consumer<Failure> failed) {
     var unused =
         write(term, ANY_TRIGGERS, List.of(update), applied, why -> failed.accept(failureOf(why)));
   }

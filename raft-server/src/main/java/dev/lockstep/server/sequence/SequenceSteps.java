@@ -1,15 +1,15 @@
 package dev.lockstep.server.sequence;
 
-import dev.lockstep.server.execute.StepNumbers;
-import dev.lockstep.server.transaction.TransactionKeys;
-import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.execute.StepNumbers;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.SequenceReservations;
+import dev.lockstep.server.transaction.TransactionKeys;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -40,6 +40,7 @@ public final class SequenceSteps {
 
   /** The tables whose serial keys the request takes. */
   private Map<String, SerialInserts.Target> targets = Map.of();
+
   private final List<NumberRange> ranges = new ArrayList<>(0);
 
   /**
@@ -145,7 +146,8 @@ public final class SequenceSteps {
   }
 
   /** Reserves serial keys above a floor, or else leaves the table's keys to SQLite. */
-  private void takeKeys(String table, long count, long floor) throws RefusedException, SQLException {
+  private void takeKeys(String table, long count, long floor)
+      throws RefusedException, SQLException {
     SerialInserts.Target target = targets.get(table);
     NumberRange range =
         target == null || !hasRoomFor(table)

@@ -1,16 +1,13 @@
 package dev.lockstep.server.sequence;
 
-import dev.lockstep.sql.runtime.stored.SequenceUpdate;
-import dev.lockstep.sql.runtime.routine.Op;
-import dev.lockstep.server.command.CommandResult;
-import dev.lockstep.server.transaction.StepOutcome;
-import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionKeys;
 import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.facts.rows.SerialInsert.Keys;
@@ -18,8 +15,10 @@ import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.runtime.function.SerialKeyFunction;
+import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -27,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The INSERTs of one request of a transaction that take reserved serial keys, also those in routines
- * and trigger functions. Confined to the request's thread.
+ * The INSERTs of one request of a transaction that take reserved serial keys, also those in
+ * routines and trigger functions. Confined to the request's thread.
  */
 public final class SerialInserts {
   /**
@@ -111,7 +110,9 @@ public final class SerialInserts {
     targets.merge(target.table, target, Target::plus);
   }
 
-  /** Recognizes {@code nextval()} of a serial key, which a program runs as a statement of its own. */
+  /**
+   * Recognizes {@code nextval()} of a serial key, which a program runs as a statement of its own.
+   */
   private static SequenceUpdate.Query queryOfKey(String sql) {
     SequenceUpdate.Query query = SequenceUpdate.queryOf(sql);
     return query == null || query.counter() == null ? null : query;
@@ -142,9 +143,7 @@ public final class SerialInserts {
     StatementCall call = statement.call();
     String sql =
         statement.isProgram()
-            ? RoutineProgram.parse(call.sql())
-                .mapSql(this::rewrite)
-                .text()
+            ? RoutineProgram.parse(call.sql()).mapSql(this::rewrite).text()
             : rewrite(call.sql());
     return statement.withCall(new StatementCall(sql, call.parameterRows()));
   }
@@ -165,7 +164,8 @@ public final class SerialInserts {
 
   /** Makes the transaction's further keys exceed those of this request, if it has succeeded. */
   public void noteResult(StepOutcome outcome, TransactionKeys own) {
-    if (!(outcome instanceof StepOutcome.Recorded step && step.result() instanceof CommandResult.Executed)) {
+    if (!(outcome instanceof StepOutcome.Recorded step
+        && step.result() instanceof CommandResult.Executed)) {
       return;
     }
     targets.forEach(

@@ -1,33 +1,28 @@
 package dev.lockstep.server.sequence;
 
-import dev.lockstep.server.sequence.KeyCounter.Outcome;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.CommandResult;
-import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.StepNumbers;
-import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.sequence.KeyCounter.Block;
 import dev.lockstep.server.sequence.KeyCounter.Demand;
+import dev.lockstep.server.sequence.KeyCounter.Outcome;
 import dev.lockstep.server.sequence.KeyCounter.Reservation;
 import dev.lockstep.server.transaction.TransactionKeys;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Reserves serial keys for open transactions. A log entry raises the table's counter before anybody
@@ -165,8 +160,8 @@ public final class SerialKeys {
   }
 
   /**
-   * Returns the spare keys of the tables that an autocommit write may insert into, so that it leaves
-   * no gap. Call before that write is proposed. Does not block.
+   * Returns the spare keys of the tables that an autocommit write may insert into, so that it
+   * leaves no gap. Call before that write is proposed. Does not block.
    */
   public void returnSpareKeys(String sql) {
     if (withSpareKeys.isEmpty() || !StatementRunner.mayInsert(sql)) {

@@ -1,7 +1,5 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.server.sequence.SerialInserts;
-import dev.lockstep.server.sequence.SequenceSteps;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.NumberRange;
@@ -23,6 +21,8 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.sequence.SequenceSteps;
+import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowChoice;
@@ -120,7 +120,8 @@ final class StepAttempts {
       request.enter(interrupt);
     }
     long reservedKey = planner.firstReservedKey(plan, sequences.ranges());
-    List<NumberRange> numbers = reservedKey == 0 ? sequences.ranges() : sequences.rangesOfSequences();
+    List<NumberRange> numbers =
+        reservedKey == 0 ? sequences.ranges() : sequences.rangesOfSequences();
     List<StatementCommand> commands =
         StatementCommand.withNumbers(
             serial.rewrite(traits.commands(plan, execute.maxRows())), numbers);
@@ -192,12 +193,14 @@ final class StepAttempts {
       List<StatementCommand> commands =
           plan.joinsSystemTables()
               ? NodeValueRule.PLACEHOLDER
-              : StatementCommand.withNumbers(serial.rewrite(traits.commands(plan, step.maxRows())), step.numbers());
+              : StatementCommand.withNumbers(
+                  serial.rewrite(traits.commands(plan, step.maxRows())), step.numbers());
       if (!step.numbers().isEmpty() && database.replica().format() < NextValueFunction.FORMAT) {
         return false;
       }
       isPlaceholder = plan.joinsSystemTables();
-      KeyedStep keyed = given == 0 ? null : planner.keyed(plan, commands, given, serial, active.schema());
+      KeyedStep keyed =
+          given == 0 ? null : planner.keyed(plan, commands, given, serial, active.schema());
       firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), active);
       serial.noteResult(result, active.keys());

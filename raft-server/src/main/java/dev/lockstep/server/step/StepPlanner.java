@@ -1,11 +1,10 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.server.execute.StepNumbers;
-import dev.lockstep.protocol.NumberRange;
-import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.StepNumbers;
 import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.query.BatchAnalysis;
@@ -16,6 +15,7 @@ import dev.lockstep.server.query.TypedAnalysis;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.TransactionLostException;
@@ -196,8 +196,8 @@ final class StepPlanner {
   }
 
   /**
-   * Returns the first serial key of a plain INSERT that can take its reserved keys as parameters, so
-   * that its key ranges are exact. Returns 0 for any other request.
+   * Returns the first serial key of a plain INSERT that can take its reserved keys as parameters,
+   * so that its key ranges are exact. Returns 0 for any other request.
    */
   long firstReservedKey(Plan plan, List<NumberRange> reserved) throws SQLException {
     Plan.Statement only = reserved.isEmpty() || plan.hasProgram() ? null : plan.soleInsert();
@@ -242,7 +242,12 @@ final class StepPlanner {
    *
    * @param given the first key if the keys are reserved or from a previous leader, otherwise 0
    */
-  KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given, SerialInserts serial, TransactionSchema schema)
+  KeyedStep keyed(
+      Plan plan,
+      List<StatementCommand> commands,
+      long given,
+      SerialInserts serial,
+      TransactionSchema schema)
       throws SQLException {
     Plan.Statement only = plan.soleInsert();
     KeyedInsert insert = only == null ? null : keyedInsertOf(only);

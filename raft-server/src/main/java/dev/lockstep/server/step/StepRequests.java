@@ -3,7 +3,6 @@ package dev.lockstep.server.step;
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
-import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;

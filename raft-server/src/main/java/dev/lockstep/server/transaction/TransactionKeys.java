@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a transaction's earlier steps mean for its serial keys: whether they can be reserved in a log
- * entry of their own, and above which key. Confined to the thread that runs the transaction.
+ * What a transaction's earlier steps mean for its serial keys: whether they can be reserved in a
+ * log entry of their own, and above which key. Confined to the thread that runs the transaction.
  */
 public final class TransactionKeys {
   private final TransactionContext context;
@@ -53,8 +53,8 @@ public final class TransactionKeys {
   }
 
   /**
-   * Whether a table's keys can be reserved. That raises the committed counter, so it must not change
-   * the result of an earlier step, and the transaction must not have a counter of its own.
+   * Whether a table's keys can be reserved. That raises the committed counter, so it must not
+   * change the result of an earlier step, and the transaction must not have a counter of its own.
    */
   public boolean mayReserve(String table) {
     for (; stepsSeen < steps.count(); stepsSeen++) {
@@ -108,7 +108,8 @@ public final class TransactionKeys {
   public NumberRange take(String table, NumberRange keys, long count) {
     counts.merge(table, count, Long::sum);
     if (keys.count() > count) {
-      spare.put(table, new NumberRange(keys.sequence(), keys.number(count), 1, keys.count() - count));
+      spare.put(
+          table, new NumberRange(keys.sequence(), keys.number(count), 1, keys.count() - count));
     }
     return new NumberRange(keys.sequence(), keys.first(), 1, count);
   }

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
@@ -8,6 +7,7 @@ import dev.lockstep.sql.facts.rows.MigratedTables;
 import dev.lockstep.sql.facts.rows.RowAccess;
 import dev.lockstep.sql.facts.rows.RowAccesses;
 import dev.lockstep.sql.facts.rows.Schema;
+import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.facts.rows.TableUse;
 import dev.lockstep.sql.legacy.schema.SchemaReader;

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.RowAccess;
 import dev.lockstep.sql.facts.rows.RowAccesses;
+import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.facts.rows.TableUse;
 import dev.lockstep.sql.pipeline.statement.Analysis;
@@ -44,7 +44,10 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
       new Fact<>("floored", true, (text, insert) -> weighInsert(text));
 
   static final Fact<Optional<SerialInsert>> SERIAL =
-      new Fact<>("serial", true, (text, insert) -> insert.map(each -> (long) each.sql().length()).orElse(0L));
+      new Fact<>(
+          "serial",
+          true,
+          (text, insert) -> insert.map(each -> (long) each.sql().length()).orElse(0L));
 
   static final Fact<OpenParameters> OPEN_PARAMETERS =
       new Fact<>("open parameters", false, (text, open) -> weighNote(text, open.size()));

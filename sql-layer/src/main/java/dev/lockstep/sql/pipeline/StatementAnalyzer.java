@@ -1,12 +1,12 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.MigratedTables;
 import dev.lockstep.sql.facts.rows.RowAccess;
 import dev.lockstep.sql.facts.rows.RowAccesses;
+import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.facts.rows.TableUse;
 import dev.lockstep.sql.pipeline.AnalysisConnection.Task;
@@ -285,8 +285,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns and caches the INSERT, rewritten to take reserved keys. Returns null unless its table has
-   * a serial key. May block on disk I/O.
+   * Returns and caches the INSERT, rewritten to take reserved keys. Returns null unless its table
+   * has a serial key. May block on disk I/O.
    *
    * @throws SQLException a fault of this node
    */

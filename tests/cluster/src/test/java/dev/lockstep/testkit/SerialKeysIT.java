@@ -139,7 +139,10 @@ final class SerialKeysIT {
   @Test
   void keysOutlastAFailover() throws Exception {
     List<Long> seen = new ArrayList<>();
-    List<String> ofPersons = forms().stream().filter(form -> !form.contains("Ticket") && !form.contains("currval")).toList();
+    List<String> ofPersons =
+        forms().stream()
+            .filter(form -> !form.contains("Ticket") && !form.contains("currval"))
+            .toList();
     for (int i = 0; i < ofPersons.size(); i++) {
       seen.addAll(insert(ann, ofPersons.get(i), "ann" + i + "-"));
       seen.addAll(insert(bob, ofPersons.get(i), "bob" + i + "-"));
@@ -245,7 +248,8 @@ final class SerialKeysIT {
     List<Long> seen = new ArrayList<>();
     try (Connection connection = open(client == 0)) {
       for (int i = 0; i < 2 * forms.size(); i++) {
-        seen.addAll(insert(connection, forms.get((i + client) % forms.size()), client + "-" + i + "-"));
+        seen.addAll(
+            insert(connection, forms.get((i + client) % forms.size()), client + "-" + i + "-"));
         if (client == 1) {
           connection.rollback();
         } else if (client > 1) {

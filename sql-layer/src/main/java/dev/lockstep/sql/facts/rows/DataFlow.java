@@ -1,9 +1,9 @@
 package dev.lockstep.sql.facts.rows;
 
-import dev.lockstep.sql.runtime.function.SerialKeyFunction;
 import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.facts.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.facts.rows.Schema.Tree;
+import dev.lockstep.sql.runtime.function.SerialKeyFunction;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
  */
 final class DataFlow {
   /** The functions that give a row its key, so that SQLite does not choose one. */
-  private static final List<String> NEVER_NULL = List.of("nextval", "random", SerialKeyFunction.NAME);
+  private static final List<String> NEVER_NULL =
+      List.of("nextval", "random", SerialKeyFunction.NAME);
 
   private static final String NEXT_KEY = SerialKeyFunction.NAME + "(1)";
 

@@ -209,7 +209,9 @@ final class InsertText {
 
   /** Returns the source up to its first row of VALUES. */
   String beforeRows() {
-    return columns != null && columns.isEmpty() ? "VALUES " : text(startOfSource, branches.get(0)) + "VALUES ";
+    return columns != null && columns.isEmpty()
+        ? "VALUES "
+        : text(startOfSource, branches.get(0)) + "VALUES ";
   }
 
   String tail() {

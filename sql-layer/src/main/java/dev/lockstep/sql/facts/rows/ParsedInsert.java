@@ -42,7 +42,8 @@ record ParsedInsert(
 
   /** Looks up the INSERT's table. Returns null unless its key is AUTOINCREMENT. */
   static ParsedInsert withCounter(InsertText text, Schema schema) throws SQLException {
-    return schema.query(DEFINITION, text.table).isEmpty() || !schema.table(text.table).autoincrements
+    return schema.query(DEFINITION, text.table).isEmpty()
+            || !schema.table(text.table).autoincrements
         ? null
         : read(text, schema);
   }
@@ -57,8 +58,7 @@ record ParsedInsert(
             : text.columns.stream()
                 .map(name -> table.columns.contains(name) ? name : table.rowidName)
                 .toList();
-    return new ParsedInsert(
-        text, table, table.autoincrements, defaults, given);
+    return new ParsedInsert(text, table, table.autoincrements, defaults, given);
   }
 
   private static boolean firesOnInsert(String trigger) {

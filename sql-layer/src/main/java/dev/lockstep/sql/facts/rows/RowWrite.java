@@ -34,7 +34,9 @@ record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRow
         kind,
         new Scan(table(), rows.columns),
         false,
-        newRowids.stream().allMatch(Term.NewRowid::isAlwaysGiven) ? List.of() : List.of(new Term.NewRowid(Term.Literal.NULL)));
+        newRowids.stream().allMatch(Term.NewRowid::isAlwaysGiven)
+            ? List.of()
+            : List.of(new Term.NewRowid(Term.Literal.NULL)));
   }
 
   boolean mayChooseRowid(List<Object[]> parameterRows) {

@@ -191,7 +191,13 @@ final class ScanFinder {
       List<Term> terms = key.get(i);
       if (inserts && field.column() == Table.ROWID) {
         // A rowid that is generated or reserved cannot conflict with an existing row.
-        terms = terms.stream().filter(term -> !(term instanceof Term.NewRowid || term.origin() instanceof Term.ReservedKey)).toList();
+        terms =
+            terms.stream()
+                .filter(
+                    term ->
+                        !(term instanceof Term.NewRowid
+                            || term.origin() instanceof Term.ReservedKey))
+                .toList();
       }
       addEqual(scan, field, terms, seek.is("NoConflict"));
     }

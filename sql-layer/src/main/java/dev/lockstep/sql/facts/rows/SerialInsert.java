@@ -1,15 +1,15 @@
 package dev.lockstep.sql.facts.rows;
 
-import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
-import dev.lockstep.sql.syntax.text.Words;
-import java.util.regex.Pattern;
 import dev.lockstep.sql.facts.rows.InsertText.Value;
+import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.SerialKeyFunction;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -133,7 +133,8 @@ public final class SerialInsert {
     if (insert.keyPlace() < 0) {
       keyed.add(SerialKeyFunction.next(table));
     } else {
-      keyed.set(insert.keyPlace(), SerialKeyFunction.givenOrNext(table, values.get(insert.keyPlace())));
+      keyed.set(
+          insert.keyPlace(), SerialKeyFunction.givenOrNext(table, values.get(insert.keyPlace())));
     }
     return String.join(", ", keyed);
   }
@@ -143,7 +144,9 @@ public final class SerialInsert {
     String last = CounterUpdate.lastInside(declaredName, key);
     return insert
         .replace(last + " + 1", SerialKeyFunction.required(SerialKeyFunction.ofStatement(table)))
-        .replace(last + " + row_number() OVER ()", SerialKeyFunction.required(SerialKeyFunction.next(table)));
+        .replace(
+            last + " + row_number() OVER ()",
+            SerialKeyFunction.required(SerialKeyFunction.next(table)));
   }
 
   /** Returns the table's name in lower case. */

@@ -1,13 +1,13 @@
 package dev.lockstep.sql.facts.rows;
 
-import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.facts.bytecode.RecentPrograms;
 import dev.lockstep.sql.facts.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.facts.rows.RowWrite.Kind;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -149,7 +149,8 @@ public final class StatementRanges {
 
   /** A reservation of serial keys changes no row, and so must outdate no transaction's reads. */
   private static StatementRanges ofReservation(String table) {
-    StatementRanges ranges = new StatementRanges(List.of(), List.of(), Map.of(), Map.of(), Set.of());
+    StatementRanges ranges =
+        new StatementRanges(List.of(), List.of(), Map.of(), Map.of(), Set.of());
     ranges.sequences = List.of(KeyRange.counterOf(table));
     return ranges;
   }

@@ -161,7 +161,8 @@ sealed interface Term {
     boolean isAlwaysGiven() {
       return given.origin() instanceof Computed computed
           ? !computed.nullable()
-          : (given.origin() instanceof Literal || given.origin() instanceof ReservedKey) && !mayBeChosen(new Object[0]);
+          : (given.origin() instanceof Literal || given.origin() instanceof ReservedKey)
+              && !mayBeChosen(new Object[0]);
     }
 
     boolean mayBeChosen(Object[] parameters) {

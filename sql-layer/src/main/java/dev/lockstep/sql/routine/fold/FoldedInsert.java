@@ -1,11 +1,11 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ReferringKey;
 import dev.lockstep.sql.lower.analytical.DefaultValues;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -178,8 +178,10 @@ final class FoldedInsert {
     return transform.bind(null, values);
   }
 
-  /** Returns the SQL for the key after which SQLite would go on counting. In a transaction, {@code
-   * SerialInsert} replaces the two sums that this class makes of it by reserved keys. */
+  /**
+   * Returns the SQL for the key after which SQLite would go on counting. In a transaction, {@code
+   * SerialInsert} replaces the two sums that this class makes of it by reserved keys.
+   */
   private String greatestKey() {
     return CounterUpdate.lastInside(table.name(), neededKey);
   }

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.runtime.connection;
 
-import dev.lockstep.sql.runtime.function.SerialKeyFunction;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
@@ -13,6 +12,7 @@ import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
+import dev.lockstep.sql.runtime.function.SerialKeyFunction;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.runtime.function.TakenNumbers;

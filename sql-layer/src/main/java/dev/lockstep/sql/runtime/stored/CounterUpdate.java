@@ -42,15 +42,17 @@ public final class CounterUpdate {
   }
 
   /**
-   * Returns a statement that reserves {@code ?2} keys above {@code ?1}, and returns the last of them.
-   * It reserves none near the greatest integer.
+   * Returns a statement that reserves {@code ?2} keys above {@code ?1}, and returns the last of
+   * them. It reserves none near the greatest integer.
    */
   public static String ofReservation(String table) {
     String last = "max(?1, CAST(" + last(table) + " AS INTEGER))";
     return set(table, last + " + ?2") + " WHERE " + last + " < " + RESERVED_MAX + " RETURNING seq";
   }
 
-  /** Returns a statement that sets the counter back to {@code ?1} if it still stands at {@code ?2}. */
+  /**
+   * Returns a statement that sets the counter back to {@code ?1} if it still stands at {@code ?2}.
+   */
   public static String ofReturn(String table) {
     return set(table, "?1") + " WHERE " + stored(table) + " = ?2 RETURNING seq";
   }
@@ -64,7 +66,10 @@ public final class CounterUpdate {
         : null;
   }
 
-  /** Returns a query for the table's greatest key, which has NULL unless the counter is at {@code ?1}. */
+  /**
+   * Returns a query for the table's greatest key, which has NULL unless the counter is at {@code
+   * ?1}.
+   */
   public static String ofGreatestKeyIfAt(String table) {
     return "SELECT iif(%s = ?1, ifnull(max(_rowid_), 0), NULL) FROM %s"
         .formatted(stored(table), Words.name(table));
