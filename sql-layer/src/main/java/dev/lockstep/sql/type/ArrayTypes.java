@@ -6,6 +6,7 @@ import dev.lockstep.sql.runtime.value.ArrayText;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,10 @@ public final class ArrayTypes extends TypeFamily {
       String operator, List<? extends Typed> arrays, List<? extends Typed> elements, Use use)
       throws StatementException {
     List<Typed> typed = typedElements(operator, arrays, elements);
+    if (typed.stream().anyMatch(ArrayTypes::wasText)) {
+      // An older column such as INET[] is an array of texts, which is read as one of that type.
+      typed.removeIf(each -> each instanceof Element && each.is(Kind.TEXT));
+    }
     SqlType common = typed.isEmpty() ? SqlType.TEXT : typed.get(0).type();
     for (Typed element : typed) {
       SqlType next = element.type();
@@ -60,6 +65,10 @@ public final class ArrayTypes extends TypeFamily {
           "an array holds intervals as texts, which cannot be compared; use IN with a list");
     }
     return ArrayType.of(elementType(common, hasOpen, use));
+  }
+
+  private static boolean wasText(Typed element) {
+    return element.type().custom() instanceof TypeDefinition type && type.wasText();
   }
 
   private static List<Typed> typedElements(

@@ -67,6 +67,13 @@ final class ReleasedAddressesIT {
     assertThat(sql.run("SELECT id FROM visit WHERE imported IN (?::inet, '::2'::inet)", LOCAL))
         .containsExactly("1");
 
+    for (String test : new String[] {"?::inet = ANY (hops)", "hops @> ARRAY[?::inet]"}) {
+      assertThat(sql.run("SELECT id FROM visit WHERE " + test, "10.0.0.1/32")).containsExactly("1");
+    }
+    assertThat(
+            sql.run("UPDATE visit SET hops = hops || ?::inet WHERE id = 2 RETURNING hops", "::2"))
+        .containsExactly("{::2}");
+
     sql.run(
         "INSERT INTO visit (id, source, imported, fresh) VALUES (5, ?::inet, ?::inet, ?::inet)",
         "0::5",
