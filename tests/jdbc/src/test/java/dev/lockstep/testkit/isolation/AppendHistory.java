@@ -22,6 +22,8 @@ final class AppendHistory {
    */
   private record Read(int transaction, Set<Integer> due, List<List<Integer>> lists) {}
 
+  private static final int NOBODY = 0;
+
   /** The transaction that has appended each number. */
   private final Map<Integer, Integer> appends = new ConcurrentHashMap<>();
 
@@ -35,10 +37,6 @@ final class AppendHistory {
 
   void committed(int transaction) {
     committed.add(transaction);
-  }
-
-  int commits() {
-    return committed.size();
   }
 
   /** Returns the numbers that a query must see if it begins now. */
@@ -61,7 +59,7 @@ final class AppendHistory {
   Set<String> anomalies(List<List<Integer>> last) {
     Set<String> found = new TreeSet<>();
     List<Integer> stored = last.stream().flatMap(List::stream).sorted().toList();
-    if (!stored.equals(due(-1).stream().sorted().toList())) {
+    if (!stored.equals(due(NOBODY).stream().sorted().toList())) {
       found.add("lost, repeated or aborted write");
     }
     // Each transaction, with those whose writes it has seen or overwritten.

@@ -1,7 +1,6 @@
 package dev.lockstep.testkit.isolation;
 
 import static dev.lockstep.testkit.isolation.Sql.run;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
 import dev.lockstep.testkit.LocalCluster;
@@ -9,14 +8,11 @@ import dev.lockstep.testkit.support.PostgresServer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,17 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs the same schedules at READ COMMITTED on PostgreSQL and on three nodes. The schedules that
  * bear an anomaly's name follow Martin Kleppmann's Hermitage (https://github.com/ept/hermitage).
- *
- * <p>{@code -Dlockstep.isolation.transactions=N} generates more transactions, and {@code
- * -Dlockstep.isolation.seed=N} others.
  */
 @Tag("slow")
 final class ReadCommittedComparisonIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final int TRANSACTIONS =
-      Integer.getInteger("lockstep.isolation.transactions", 200);
-  private static final long SEED = Long.getLong("lockstep.isolation.seed", 1);
-
   @TempDir static Path nodeData;
   @TempDir static Path postgresData;
   private static PostgresServer postgres;
@@ -249,33 +237,5 @@ final class ReadCommittedComparisonIT {
       run(own, "DELETE FROM t; INSERT INTO t VALUES (1, 10), (2, 20)");
       schedule.run(script);
     }
-  }
-
-  @Test
-  void generatedSchedulesShowNoAnomalyOnPostgres() throws Exception {
-    check(postgres.jdbcUrl(), TRANSACTIONS / 2, () -> null);
-  }
-
-  @Test
-  void generatedSchedulesShowNoAnomalyAcrossAKilledLeader() throws Exception {
-    check(
-        url,
-        TRANSACTIONS,
-        () -> {
-          String leader = cluster.awaitLeader(PATIENCE);
-          cluster.kill(leader);
-          cluster.awaitLeader(PATIENCE);
-          cluster.start(leader);
-          return null;
-        });
-  }
-
-  private static void check(String at, int count, Callable<?> fault) throws Exception {
-    AppendClients clients = new AppendClients(at);
-    assertThat(clients.check(SEED, count, fault)).as("seed %d", SEED).isEmpty();
-    assertThat(clients.history.commits()).isGreaterThan(count / 4);
-    System.out.printf(
-        "seed %d at %s: %d commits, %d conflicts%n",
-        SEED, at, clients.history.commits(), clients.conflicts.get());
   }
 }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.StringJoiner;
 
 /** Runs a statement, and describes its outcome in one text. */
@@ -31,6 +32,11 @@ final class Sql {
       }
       return all.toString();
     }
+  }
+
+  /** Splits a result of {@link #run} into its rows. */
+  static List<String> rows(String result) {
+    return result.isEmpty() ? List.of() : List.of(result.split(" ", -1));
   }
 
   /** Like {@link #run}, but returns the SQLSTATE of an error, and "ok" for a transaction's end. */

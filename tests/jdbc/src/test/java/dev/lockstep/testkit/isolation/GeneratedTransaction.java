@@ -1,0 +1,101 @@
+package dev.lockstep.testkit.isolation;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * One attempt of a client. It keeps what it has seen and done until its outcome is known, because a
+ * transaction that ends in 40001 may have lost its locks before.
+ */
+final class GeneratedTransaction {
+  /** Longer than a revocable lock outlasts. */
+  private static final int LONG_PAUSE_MILLIS = 1_200;
+
+  private static final int SHORT_PAUSE_MILLIS_MAX = 70;
+
+  final int id;
+  final ClientKind kind;
+  final Random random;
+
+  private final Connection connection;
+  private final List<String> statements;
+  private final List<Runnable> effects = new ArrayList<>();
+  private final List<String> anomalies = new ArrayList<>();
+
+  GeneratedTransaction(int id, ClientKind kind, Random random, Connection connection) {
+    this(id, kind, random, connection, new ArrayList<>());
+  }
+
+  private GeneratedTransaction(
+      int id, ClientKind kind, Random random, Connection connection, List<String> statements) {
+    this.id = id;
+    this.kind = kind;
+    this.random = random;
+    this.connection = connection;
+    this.statements = statements;
+  }
+
+  /** Runs a step and rolls back to a savepoint before it. The step never counts as committed. */
+  void undo(Subject subject) throws SQLException {
+    run("SAVEPOINT undone");
+    subject.step(new GeneratedTransaction(-id, kind, random, connection, statements));
+    run("ROLLBACK TO SAVEPOINT undone");
+  }
+
+  /** Runs a statement, and returns its outcome as {@link Sql#run} does. */
+  String run(String sql) throws SQLException {
+    statements.add(sql);
+    return Sql.run(connection, sql);
+  }
+
+  int number(String sql) throws SQLException {
+    return Integer.parseInt(run(sql));
+  }
+
+  List<String> rows(String sql) throws SQLException {
+    return Sql.rows(run(sql));
+  }
+
+  /** Sometimes idles, as an application does that calls another service. */
+  void mayPause() {
+    if (random.nextInt(4) == 0) {
+      int millis =
+          random.nextInt(50) == 0 ? LONG_PAUSE_MILLIS : random.nextInt(SHORT_PAUSE_MILLIS_MAX);
+      statements.add("pause of " + millis + " ms");
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+  }
+
+  void onCommit(Runnable effect) {
+    effects.add(effect);
+  }
+
+  /** Notes an anomaly if the values differ. It counts only if the transaction commits. */
+  void expect(Object expected, Object seen, String anomaly) {
+    if (!expected.equals(seen)) {
+      anomalies.add("%s: %s instead of %s".formatted(anomaly, seen, expected));
+    }
+  }
+
+  /** Records the effects, and returns the anomalies. */
+  List<String> committed() {
+    effects.forEach(Runnable::run);
+    return anomalies.stream().map(anomaly -> anomaly + " in " + this).toList();
+  }
+
+  /** Whether it has taken a lock after which Lockstep certifies the queries of every client. */
+  boolean hasCoarseLock() {
+    return statements.stream()
+        .anyMatch(sql -> sql.startsWith("LOCK TABLE") || sql.contains("pg_advisory"));
+  }
+
+  @Override
+  public String toString() {
+    return "T" + id + " " + kind + "\n    " + String.join("\n    ", statements);
+  }
+}
