@@ -271,7 +271,7 @@ public final class ConnectionTransactions {
   /** Returns the limits that the client requests. The registry caps them at the node's limits. */
   private static TransactionLimits limits(TransactionParameters options) {
     return new TransactionLimits(
-        orUnlimited(options.totalMillisMax()),
+        options.totalMillisMax() == 0 ? TransactionLimits.NO_TIME_LIMIT : options.totalMillisMax(),
         orUnlimited(options.idleMillisMax()),
         orUnlimited(options.turnMillisMax()),
         Math.min(orUnlimited(options.stepsMax()), TransactionLimits.DEFAULT.stepsMax()),

@@ -179,6 +179,14 @@ final class LongWork implements WriterLock.Interruptible {
     if (ScriptContext.containsDefinition(statements)) {
       becomeMigration();
     }
+    expect(statements);
+  }
+
+  /**
+   * Waits until the numbers that a hold has set aside are returned, if the statements could notice
+   * that they are missing. Call also before a query on a snapshot.
+   */
+  void expect(List<StatementCommand> statements) {
     if (lastHold != null) {
       lastHold.expect(statements, () -> !state.isCancelledOrEnded());
     }

@@ -290,6 +290,7 @@ public final class StepRouter {
     if (refusal.isPresent()) {
       return refusal.get();
     }
+    longWork.expect(statements);
     StepOutcome outcome;
     try {
       outcome =
