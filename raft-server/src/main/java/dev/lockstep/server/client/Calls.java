@@ -437,9 +437,7 @@ final class Calls {
         transactions.releaseLog();
       }
       if (plan.writes()) {
-        if (known == null) {
-          rowWaits.await(request, execute, plan);
-        }
+        rowWaits.lock(request, execute, plan, foreignKeys, known == null);
         writes.execute(request, execute, plan, traits, foreignKeys, known == null);
         return ANSWERED_ELSEWHERE;
       }

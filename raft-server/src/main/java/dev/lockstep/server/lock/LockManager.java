@@ -19,8 +19,9 @@ import java.util.function.Predicate;
  *
  * <p>Locks are advisory: correctness comes from validating each commit when its log entry is
  * applied. A lock that is not {@linkplain LockMode#isPinned pinned} can therefore be revoked when
- * its owner has been idle for too long, or to resolve a deadlock. A {@link LockMode#WRITTEN} lock
- * is revoked only for a deadlock.
+ * its owner has been idle for too long, or to resolve a deadlock. A row lock is never revoked. If a
+ * deadlock or a {@linkplain #bypass bypass} passes it, its owner counts as {@linkplain
+ * LockOwner#isBroken broken}, and must not rely on it.
  *
  * <p>Each waiting request has one edge in the wait-for graph, and is rechecked when its blocker
  * releases a lock or leaves the queue. Thread-safe; never blocks.
@@ -64,9 +65,6 @@ public final class LockManager {
 
   private volatile int waiting;
 
-  /** Whether a {@link LockMode#WRITTEN} lock may be held. Read without the monitor. */
-  private volatile boolean hasWrittenRows;
-
   private boolean alarmSet;
   private long revocations;
   private long deadlocks;
@@ -92,17 +90,30 @@ public final class LockManager {
    *     already have completed
    */
   public synchronized LockRequest acquire(LockOwner owner, List<Lock> locks) {
+    return acquire(owner, locks, false);
+  }
+
+  /**
+   * Requests the ranges that an autocommit write may touch. It waits only for its turn after the
+   * transactions that wait for such writes, whatever locks are held.
+   */
+  public synchronized LockRequest acquireInTurn(LockOwner owner, List<Lock> locks) {
+    return acquire(owner, locks, true);
+  }
+
+  private LockRequest acquire(LockOwner owner, List<Lock> locks, boolean onlyQueues) {
     List<Lock> missing = new ArrayList<>(new LinkedHashSet<>(locks));
     missing.removeIf(owner.locks::contains);
     if (missing.isEmpty() || owner.closed) {
       return null;
     }
     LockRequest request = new LockRequest(owner, missing, nanoTime.getAsLong());
+    request.onlyQueues = onlyQueues;
     if (owner.request == null && findConflict(request, queue.size()) == null) {
       grantAtOnce(owner, missing);
       return null;
     }
-    boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
+    boolean pins = missing.stream().anyMatch(lock -> lock.mode() == LockMode.ROW);
     boolean asksAgain = owner.request != null && owner.request.conflict == null;
     if (asksAgain && !pins && findConflict(request, 0) == null) {
       // The owner is retrying a statement that had to wait for a row lock, and first needs these
@@ -125,13 +136,13 @@ public final class LockManager {
   }
 
   /**
-   * Grants the locks immediately, even if other owners hold conflicting locks. The exception is
-   * pinned (irrevocable) row locks: if one of those conflicts, nothing is granted and false is
+   * Grants the locks immediately, even if other owners hold conflicting locks. The exception is FOR
+   * UPDATE: if one of its rows is {@linkplain #isTaken taken}, nothing is granted and false is
    * returned.
    */
   public synchronized boolean acquireAtOnce(LockOwner owner, List<Lock> locks) {
     for (Lock lock : locks) {
-      if (lock.mode().isPinned() && table.conflict(owner, lock) != null) {
+      if (lock.mode() == LockMode.ROW && isTaken(owner, lock)) {
         return false;
       }
     }
@@ -141,23 +152,94 @@ public final class LockManager {
     return true;
   }
 
-  private void grantAtOnce(LockOwner owner, List<Lock> locks) {
-    for (Lock lock : locks) {
-      if (lock.mode() != LockMode.RESERVED) {
-        table.add(owner, lock);
-      }
-      if (lock.mode() == LockMode.WRITTEN) {
-        hasWrittenRows = true;
+  /** Whether the owner would have to wait for another transaction to get these row locks. */
+  public synchronized boolean isTaken(LockOwner owner, List<Lock> rows) {
+    return rows.stream().anyMatch(row -> isTaken(owner, row));
+  }
+
+  private boolean isTaken(LockOwner owner, Lock row) {
+    return table.conflict(owner, row, other -> other.role != LockOwner.Role.AUTOCOMMIT) != null;
+  }
+
+  /**
+   * Grants row locks to an owner with the role {@link LockOwner.Role#BYPASS}, and breaks those that
+   * they meet until it is closed. A {@linkplain #seal sealed} owner may not learn of that any more,
+   * so its commit must come first.
+   *
+   * @return null, or a request that ends when those commits have; call again then
+   */
+  public synchronized LockRequest bypass(LockOwner owner, List<Lock> locks) {
+    if (owner.closed) {
+      return null;
+    }
+    grantAtOnce(owner, locks);
+    LockRequest request = new LockRequest(owner, locks, nanoTime.getAsLong());
+    if (locks.isEmpty() || findHeld(request) == null) {
+      return null;
+    }
+    leaveQueue(owner, Outcome.WITHDRAWN);
+    queue.add(request);
+    owner.request = request;
+    examine(request);
+    settle();
+    return request;
+  }
+
+  /**
+   * Lets the owner's commit rely on its row locks, and returns false if they are broken. The owner
+   * must not wait for a lock until it is closed or {@linkplain #unseal unsealed}.
+   */
+  public synchronized boolean seal(LockOwner owner) {
+    owner.sealed = !owner.broken;
+    return owner.sealed;
+  }
+
+  /** Takes {@link #seal} back, because the commit is not in the log after all. */
+  public synchronized void unseal(LockOwner owner) {
+    owner.sealed = false;
+    changed.add(owner);
+    settle();
+  }
+
+  /**
+   * Makes row locks last until the owner is closed. Those that {@link #acquire} grants to a write
+   * are otherwise released when the owner is {@linkplain #setIdle idle} again.
+   */
+  public synchronized void keep(LockOwner owner, List<Lock> rows) {
+    if (!owner.closed) {
+      for (Lock row : rows) {
+        table.add(owner, row);
+        owner.unused.remove(row);
       }
     }
   }
 
-  /** Whether an {@link LockMode#OVERWRITE} request could have to wait. Takes no monitor. */
-  public boolean hasWrittenRows() {
-    return hasWrittenRows;
+  private void grantAtOnce(LockOwner owner, List<Lock> locks) {
+    for (Lock lock : locks) {
+      if (isTentative(owner, lock)) {
+        grantTentatively(owner, lock);
+      } else if (lock.mode() != LockMode.RESERVED) {
+        table.add(owner, lock);
+      }
+    }
+  }
+
+  private static boolean isTentative(LockOwner owner, Lock lock) {
+    return owner.role == LockOwner.Role.READ_COMMITTED
+        && lock.mode().isPinned()
+        && lock.mode() != LockMode.ROW;
+  }
+
+  private void grantTentatively(LockOwner owner, Lock row) {
+    if (!owner.locks.contains(row)) {
+      table.add(owner, row);
+      owner.unused.add(row);
+      owner.hasUnusedRows = true;
+    }
   }
 
   private void grantAfterWait(LockOwner owner, Lock lock) {
+    owner.hasUnusedRows |= isTentative(owner, lock);
     table.add(owner, lock);
     owner.unused.add(lock);
     owner.hasReserved |= lock.mode() == LockMode.RESERVED;
@@ -185,6 +267,9 @@ public final class LockManager {
    * @param patient whether the longer idle timeout applies
    */
   public void setIdle(LockOwner owner, BooleanSupplier patient) {
+    if (owner.hasUnusedRows) {
+      releaseUnusedRows(owner);
+    }
     owner.unused.clear();
     owner.setIdle(nanoTime.getAsLong(), patient);
     if (waiting > 0 || owner.hasReserved) {
@@ -199,6 +284,18 @@ public final class LockManager {
         revokeOverdue(blocker -> blocker == owner);
       }
     }
+  }
+
+  private synchronized void releaseUnusedRows(LockOwner owner) {
+    if (owner.request != null && owner.request.conflict != null) {
+      leaveQueue(owner, Outcome.WITHDRAWN);
+    }
+    owner.hasUnusedRows = false;
+    if (owner.unused.stream().anyMatch(lock -> isTentative(owner, lock))) {
+      table.remove(owner, lock -> isTentative(owner, lock) && owner.unused.contains(lock));
+      changed.add(owner);
+    }
+    settle();
   }
 
   /** Releases each of the owner's locks whose mode matches {@code modes}. */
@@ -237,7 +334,7 @@ public final class LockManager {
         leaveQueue(request.owner, Outcome.WITHDRAWN);
       } else if (waited >= PINNED_WAIT_NANOS
           && request.conflict != null
-          && request.conflict.wanted().mode().isPinned()) {
+          && request.conflict.wanted().mode() == LockMode.ROW) {
         request.conflict = null;
         request.outcome().complete(Outcome.ASK_AGAIN);
       }
@@ -270,7 +367,7 @@ public final class LockManager {
       }
     }
     waiting = queue.size();
-    hasWrittenRows = table.hasAny(LockMode.WRITTEN);
+
     setAlarm();
   }
 
@@ -300,10 +397,25 @@ public final class LockManager {
         revocations++;
         revoke(request);
       } else {
+        if (request.missedTurn && request.isParked()) {
+          takeFreeRows(request);
+        }
         List<LockRequest> cycle = cycleFrom(request);
         if (cycle.isEmpty() || !resolveDeadlock(cycle)) {
           return;
         }
+      }
+    }
+  }
+
+  /** Keeps a write of many rows from starving, since they may never all be free at once. */
+  private void takeFreeRows(LockRequest request) {
+    for (Lock lock : request.locks) {
+      if (lock.mode().isPinned()
+          && lock.mode() != LockMode.ROW
+          && request.owner.role != LockOwner.Role.BYPASS
+          && conflictOf(request, lock) == null) {
+        grantAfterWait(request.owner, lock);
       }
     }
   }
@@ -317,18 +429,34 @@ public final class LockManager {
       Conflict queued = findQueued(request, ahead);
       return queued != null ? queued : findHeld(request);
     }
-    Conflict held = findHeld(request);
-    return held != null ? held : findQueued(request, ahead);
+    Conflict held = request.onlyQueues ? null : findHeld(request);
+    return held != null || request.owner.role == LockOwner.Role.BYPASS
+        ? held
+        : findQueued(request, ahead);
   }
 
   private Conflict findHeld(LockRequest request) {
     for (Lock lock : request.locks) {
-      Conflict conflict = table.conflict(request.owner, lock);
+      Conflict conflict = conflictOf(request, lock);
       if (conflict != null) {
         return conflict;
       }
     }
     return null;
+  }
+
+  private Conflict conflictOf(LockRequest request, Lock lock) {
+    // Younger owners may write other rows of a range all the time, which would starve the request.
+    boolean onlyOlder =
+        lock.mode() == LockMode.CHANGED_ROW
+            && !lock.range().isOneRow()
+            && request.owner.role != LockOwner.Role.BYPASS;
+    return table.conflict(
+        request.owner,
+        lock,
+        other ->
+            !request.passedHolders.contains(other)
+                && (!onlyOlder || other.id() < request.owner.id()));
   }
 
   private Conflict findQueued(LockRequest request, int ahead) {
@@ -394,8 +522,8 @@ public final class LockManager {
 
   /**
    * Breaks a deadlock by letting one request of the cycle proceed. If that request is blocked by
-   * held locks, they are revoked. If it is blocked by an earlier request in the queue, it overtakes
-   * that request.
+   * held locks, they are revoked; row locks are passed, and both owners are broken. If it is
+   * blocked by an earlier request in the queue, it overtakes that request.
    *
    * <p>The request that does the least harm is chosen; on a tie, the one with the youngest blocker.
    * If no lock in the cycle can be revoked, the request that completed the cycle fails instead.
@@ -409,13 +537,20 @@ public final class LockManager {
             Comparator.comparing(LockManager::harmOfPassing)
                 .thenComparingLong(request -> -request.conflict.blocker().id()));
     LockOwner victim = winner.conflict.blocker();
-    if (winner.conflict.isPinned()) {
+    if (harmOfPassing(winner) == Harm.FORBIDDEN) {
       deadlocks++;
       leaveQueue(cycle.get(0).owner, Outcome.DEADLOCK);
       return false;
     }
     if (winner.conflict.isUnused()) {
       table.remove(victim, winner.conflict.other()::equals);
+      changed.add(victim);
+    } else if (winner.conflict.isPinned()) {
+      deadlocks++;
+      victim.yieldedTo = winner.owner;
+      victim.broken = true;
+      winner.owner.broken = true;
+      winner.passedHolders.add(victim);
       changed.add(victim);
     } else if (winner.conflict.held()) {
       deadlocks++;
@@ -433,6 +568,7 @@ public final class LockManager {
     NONE,
     ANOTHER_WAIT,
     RERUN,
+    BROKEN_LOCK,
     ABORT,
     FORBIDDEN
   }
@@ -449,7 +585,7 @@ public final class LockManager {
       return Harm.ANOTHER_WAIT;
     }
     if (conflict.isPinned()) {
-      return Harm.FORBIDDEN;
+      return conflict.mayPassRow() ? Harm.BROKEN_LOCK : Harm.FORBIDDEN;
     }
     return conflict.other().mode().guardsResult() ? Harm.ABORT : Harm.RERUN;
   }
@@ -479,7 +615,7 @@ public final class LockManager {
         owner.request.sinceNanos);
   }
 
-  /** Whether a request waits for one of the owner's revocable locks. */
+  /** Whether a request other than FOR UPDATE waits for one of the owner's locks. */
   public boolean isWaitedFor(LockOwner owner) {
     if (waiting == 0) {
       return false;
@@ -487,7 +623,11 @@ public final class LockManager {
     synchronized (this) {
       return queue.stream()
           .map(request -> request.conflict)
-          .anyMatch(conflict -> conflict != null && conflict.isWith(owner) && !conflict.isPinned());
+          .anyMatch(
+              conflict ->
+                  conflict != null
+                      && conflict.isWith(owner)
+                      && (!conflict.isPinned() || conflict.mayPassRow()));
     }
   }
 

@@ -31,20 +31,15 @@ public enum LockMode {
   /** Taken on a row that a FOR UPDATE query has returned. */
   ROW("row"),
   /**
-   * A transaction takes this lock on each row that it has changed. Other transactions' FOR UPDATE
-   * queries then treat the row as locked.
+   * Taken on each row that a write has changed, and at READ COMMITTED on each unique key that it
+   * has added. FOR UPDATE waits for it. Who else does depends on the {@linkplain LockOwner.Role
+   * roles}.
    */
   CHANGED_ROW("row"),
-  /**
-   * Taken at READ COMMITTED on each single row that a transaction has changed or selected FOR
-   * UPDATE. A pause does not end it, but a deadlock can.
-   */
-  WRITTEN("row"),
-  /**
-   * Requested by a write at READ COMMITTED for its rows. The request only waits until no other
-   * transaction holds a {@link #WRITTEN} lock on them; no lock is held afterwards.
-   */
-  OVERWRITE("row"),
+
+  /** Taken at READ COMMITTED by FOR SHARE, and on the key of a foreign key's parent. */
+  SHARED_ROW("row"),
+
   /** Taken by a long transaction to keep its uncommitted work on the shared write connection. */
   WRITER("writer"),
   /**
@@ -70,7 +65,10 @@ public enum LockMode {
     return waitType;
   }
 
-  /** Whether a request in this mode waits for an overlapping lock of another owner. */
+  /**
+   * Whether a request in this mode waits for an overlapping lock of another owner, at every
+   * isolation level. READ COMMITTED adds {@link Lock#excludesRow}.
+   */
   boolean waitsFor(LockMode held) {
     return switch (this) {
       case SHARED -> held == COMMIT;
@@ -78,22 +76,21 @@ public enum LockMode {
       case UPDATE -> held == COMMIT || held == CHANGE || held == UPDATE;
       case CHANGE -> held == UPDATE || held == RESERVED;
       case COMMIT -> held == SHARED || held == STABLE || held == UPDATE;
-      case ROW -> held.isPinned();
-      case CHANGED_ROW, WRITTEN -> false;
-      case OVERWRITE -> held == WRITTEN;
+      case ROW -> held == ROW || held == CHANGED_ROW;
+      case CHANGED_ROW, SHARED_ROW -> false;
       case WRITER, WRITER_USE -> held == WRITER;
       case ADMISSION -> held == ADMISSION;
     };
   }
 
-  /** Whether the lock is never revoked. */
+  /** Whether this is a row lock, which is never revoked. */
   public boolean isPinned() {
-    return this == ROW || this == CHANGED_ROW;
+    return this == ROW || this == CHANGED_ROW || this == SHARED_ROW;
   }
 
   /** Whether a granted request leaves a lock behind. */
   boolean isHeld() {
-    return this != WRITER_USE && this != OVERWRITE;
+    return this != WRITER_USE;
   }
 
   /** Whether a statement takes this mode on a range that it reads or changes. */

@@ -7,7 +7,41 @@ import java.util.function.BooleanSupplier;
 
 /** A holder of locks. Its state is guarded by the {@link LockManager}, except where noted. */
 public final class LockOwner {
+  /** What an owner's row locks mean to others. */
+  public enum Role {
+    /** A serializable transaction. Only FOR UPDATE waits for its rows. */
+    SERIALIZABLE,
+
+    /** A transaction at READ COMMITTED. All others of that level wait for its rows. */
+    READ_COMMITTED,
+
+    /**
+     * An autocommit write at READ COMMITTED. Transactions of that level wait for it, but other such
+     * writes do not, since the log orders them.
+     */
+    AUTOCOMMIT,
+
+    /**
+     * A write or commit on its way into the log that has not waited for row locks. Nobody waits for
+     * it either. It {@linkplain LockManager#bypass breaks} the row locks that it meets.
+     */
+    BYPASS
+  }
+
   private final long id;
+
+  final Role role;
+
+  /** Whether another owner has passed one of this owner's row locks, or the other way round. */
+  volatile boolean broken;
+
+  /** Whether the owner's commit relies on its unbroken row locks, and may be in the log. */
+  boolean sealed;
+
+  /**
+   * Whether {@link #unused} may have row locks. Written by the owner's thread, or while it waits.
+   */
+  volatile boolean hasUnusedRows;
 
   final Set<Lock> locks = new HashSet<>();
 
@@ -52,8 +86,19 @@ public final class LockOwner {
    *
    * @param id greater for owners that start later
    */
-  public LockOwner(long id) {
+  public LockOwner(long id, Role role) {
     this.id = id;
+    this.role = role;
+  }
+
+  /** Creates the owner of a serializable transaction. */
+  public LockOwner(long id) {
+    this(id, Role.SERIALIZABLE);
+  }
+
+  /** Whether the owner's row locks have failed to keep somebody out. Thread-safe. */
+  public boolean isBroken() {
+    return broken;
   }
 
   public long id() {

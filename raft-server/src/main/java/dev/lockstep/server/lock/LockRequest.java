@@ -50,7 +50,16 @@ public final class LockRequest {
 
     /** Whether the blocker holds the lock only for a statement that it must run again anyway. */
     boolean isUnused() {
-      return held && other.mode().isOfStatement() && blocker.unused.contains(other);
+      boolean isTentative =
+          other.mode().isOfStatement() || (other.mode().isPinned() && other.mode() != LockMode.ROW);
+      return held && isTentative && blocker.unused.contains(other);
+    }
+
+    /**
+     * Whether a deadlock may let the request pass a row lock. FOR UPDATE passes only shared ones.
+     */
+    boolean mayPassRow() {
+      return isPinned() && (wanted.mode() != LockMode.ROW || other.mode() == LockMode.SHARED_ROW);
     }
   }
 
@@ -59,6 +68,12 @@ public final class LockRequest {
   final long sinceNanos;
   private final RangeIndex<Lock> byRange;
   private final Map<Lock.Row, Lock> byRow = new HashMap<>();
+
+  /** The owners whose row locks this request passes, because waiting would cause a deadlock. */
+  final Set<LockOwner> passedHolders = new HashSet<>(0);
+
+  /** Whether this request only queues behind others, and ignores the locks that are held. */
+  boolean onlyQueues;
 
   /**
    * This request does not have to queue behind the requests of these lock owners. An owner is added
@@ -104,13 +119,16 @@ public final class LockRequest {
    * Changes may pass during its first wait, so that one slow blocker does not stall them all.
    */
   boolean holdsBack(Lock later, Lock own) {
+    if (own.mode().isPinned() && own.mode() != LockMode.ROW) {
+      return false;
+    }
     return (own.mode() != LockMode.RESERVED && later.waitsFor(own))
         || (missedTurn && later.mode() == LockMode.CHANGE && own.waitsFor(later));
   }
 
-  /** Whether this request waits for a {@link LockMode#WRITTEN} row, which may take minutes. */
+  /** Whether this is a write or FOR SHARE that waits for a row, which may take minutes. */
   boolean isParked() {
-    return conflict != null && conflict.held() && conflict.other().mode() == LockMode.WRITTEN;
+    return conflict != null && conflict.isPinned() && conflict.wanted().mode() != LockMode.ROW;
   }
 
   boolean waitsFor(Lock held) {
@@ -149,6 +167,9 @@ public final class LockRequest {
    * none. Nobody queues behind a {@linkplain #isParked parked} request.
    */
   Conflict conflictWith(LockRequest earlier) {
+    if (owner.role == LockOwner.Role.AUTOCOMMIT) {
+      return turnAfter(earlier);
+    }
     if (earlier.isParked() || !byRange.mayShareTable(earlier.byRange)) {
       return null;
     }
@@ -165,5 +186,18 @@ public final class LockRequest {
       }
     }
     return null;
+  }
+
+  /** Autocommit writes overlap in time, so they would starve a transaction that waits for them. */
+  private Conflict turnAfter(LockRequest earlier) {
+    Conflict waits = earlier.conflict;
+    if (waits == null || !waits.held() || waits.blocker().role != LockOwner.Role.AUTOCOMMIT) {
+      return null;
+    }
+    return locks.stream()
+        .filter(waits.wanted()::excludesRow)
+        .findFirst()
+        .map(wanted -> new Conflict(earlier.owner, wanted, waits.wanted(), false))
+        .orElse(null);
   }
 }

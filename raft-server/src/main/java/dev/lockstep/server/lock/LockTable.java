@@ -1,5 +1,6 @@
 package dev.lockstep.server.lock;
 
+import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.server.lock.LockRequest.Conflict;
 import dev.lockstep.sql.facts.rows.RangeIndex;
 import java.util.Collections;
@@ -27,7 +28,7 @@ final class LockTable {
           Comparator.nullsLast((a, b) -> Long.signum(a.sinceNanos() - b.sinceNanos())));
 
   /** A granted lock. */
-  private record Held(LockOwner owner, Lock lock) {}
+  record Held(LockOwner owner, Lock lock) {}
 
   private final Map<LockMode, Map<String, RangeIndex<Held>>> ranges = new EnumMap<>(LockMode.class);
 
@@ -35,6 +36,11 @@ final class LockTable {
    * The {@link LockMode#ROW} locks. They are indexed by row, because one owner may hold very many.
    */
   private final Map<Lock.Row, Held> rows = new HashMap<>();
+
+  private final RowLockTable rowLocks = new RowLockTable();
+
+  /** The number of locks with the role {@link Role#BYPASS}. */
+  private int bypasses;
 
   LockTable() {
     for (LockMode mode : MODES) {
@@ -55,16 +61,50 @@ final class LockTable {
       return;
     }
     Held held = new Held(owner, lock);
+    if (isOfReadCommitted(owner, lock)) {
+      rowLocks.add(held);
+      bypasses += owner.role == Role.BYPASS ? 1 : 0;
+      if (bypasses > 0) {
+        breakOverlapping(held);
+      }
+    }
     if (lock.mode() == LockMode.ROW) {
       rows.put(lock.row(), held);
-    } else {
+    } else if (!isOfReadCommitted(owner, lock)) {
       ranges.get(lock.mode()).computeIfAbsent(tableOf(lock), table -> newIndex()).add(held);
     }
+  }
+
+  private static boolean isOfReadCommitted(LockOwner owner, Lock lock) {
+    return owner.role != Role.SERIALIZABLE && lock.mode().isPinned();
+  }
+
+  /** Marks the transactions that share a row with a bypass, whichever of the two has come first. */
+  private void breakOverlapping(Held added) {
+    if (added.owner.role == Role.BYPASS) {
+      rowLocks.find(
+          added.lock,
+          held -> {
+            held.owner.broken |=
+                held.owner.role == Role.READ_COMMITTED && breaks(added.lock, held.lock);
+            return false;
+          });
+    } else if (rowLocks.find(
+            added.lock, held -> held.owner.role == Role.BYPASS && breaks(held.lock, added.lock))
+        != null) {
+      added.owner.broken = true;
+    }
+  }
+
+  /** A new key keeps only the same key out, and certification finds that among many. */
+  private static boolean breaks(Lock bypass, Lock row) {
+    return !row.isNewKey() || bypass.range().isOneRow();
   }
 
   /** Removes those of an owner's locks that the filter accepts. */
   void remove(LockOwner owner, Predicate<Lock> filter) {
     Set<RangeIndex<Held>> cleaned = Collections.newSetFromMap(new IdentityHashMap<>(8));
+    boolean rangesAreCleaned = false;
     for (Iterator<Lock> each = owner.locks.iterator(); each.hasNext(); ) {
       Lock lock = each.next();
       if (!filter.test(lock)) {
@@ -72,6 +112,12 @@ final class LockTable {
       }
       if (lock.mode() == LockMode.ROW) {
         rows.remove(lock.row());
+      }
+      if (isOfReadCommitted(owner, lock)
+          && !rowLocks.removeHashed(new Held(owner, lock))
+          && !rangesAreCleaned) {
+        rowLocks.removeRanges(held -> held.owner == owner && filter.test(held.lock));
+        rangesAreCleaned = true;
       }
       Map<String, RangeIndex<Held>> tables = ranges.get(lock.mode());
       RangeIndex<Held> list = tables.get(tableOf(lock));
@@ -83,14 +129,17 @@ final class LockTable {
       }
       // The owner forgets the lock last, so that a release without memory can be repeated.
       each.remove();
+      bypasses -= owner.role == Role.BYPASS ? 1 : 0;
     }
   }
 
   /**
    * Returns a conflict between the wanted lock and a lock that another owner holds, or null if
    * there is none.
+   *
+   * @param counts accepts the owners whose row locks of READ COMMITTED count
    */
-  Conflict conflict(LockOwner owner, Lock wanted) {
+  Conflict conflict(LockOwner owner, Lock wanted, Predicate<LockOwner> counts) {
     if (wanted.mode() == LockMode.ADMISSION) {
       return conflictAtGate(owner, wanted);
     }
@@ -105,7 +154,31 @@ final class LockTable {
         found = find(ranges.get(MODES[i]), owner, wanted);
       }
     }
+    if (found == null && wanted.mode().isPinned()) {
+      found =
+          rowLocks.find(
+              wanted,
+              held ->
+                  held.owner != owner
+                      && waitsForRow(owner, wanted, held)
+                      && counts.test(held.owner));
+    }
     return found == null ? null : new Conflict(found.owner, wanted, found.lock, true);
+  }
+
+  private static boolean waitsForRow(LockOwner owner, Lock wanted, Held held) {
+    Role holder = held.owner.role;
+    if (wanted.mode() == LockMode.ROW && held.lock.mode() == LockMode.ROW) {
+      // The key has decided this, and the range may be a whole table.
+      return false;
+    }
+    return switch (owner.role) {
+      case SERIALIZABLE ->
+          holder == Role.READ_COMMITTED && wanted.mode().waitsFor(held.lock.mode());
+      case READ_COMMITTED -> holder == Role.READ_COMMITTED || holder == Role.AUTOCOMMIT;
+      case AUTOCOMMIT -> holder == Role.READ_COMMITTED;
+      case BYPASS -> held.owner.sealed && breaks(wanted, held.lock);
+    };
   }
 
   /** If the gate is full, returns a conflict with the holder that has been idle the longest. */
@@ -138,25 +211,27 @@ final class LockTable {
     if (list == null) {
       return null;
     }
-    // Younger owners may write other rows of a range all the time, which would starve the request.
-    boolean onlyOlder = wanted.mode() == LockMode.OVERWRITE && !wanted.range().isOneRow();
-    return list.find(
-        wanted.range(),
-        held ->
-            held.owner != owner
-                && (!onlyOlder || held.owner.id() < owner.id())
-                && wanted.waitsFor(held.lock));
-  }
-
-  boolean hasAny(LockMode mode) {
-    return !ranges.get(mode).isEmpty();
+    // FOR NO KEY UPDATE lacks the columns of keys, but waits for their changes too.
+    Lock whole =
+        wanted.mode() == LockMode.ROW && wanted.range().namesRow()
+            ? new Lock(LockMode.ROW, wanted.range().withAllColumns(), wanted.rowKey())
+            : wanted;
+    return list.find(whole.range(), held -> held.owner != owner && whole.waitsFor(held.lock));
   }
 
   /** Returns the pinned (irrevocable) row locks that other owners hold in the table. */
   List<Lock> pinnedByOthers(LockOwner owner, String table) {
-    return Stream.concat(
+    return Stream.of(
             rows.values().stream(),
-            ranges.get(LockMode.CHANGED_ROW).getOrDefault(table, newIndex()).stream())
+            ranges.get(LockMode.CHANGED_ROW).getOrDefault(table, newIndex()).stream(),
+            rowLocks
+                .ofTransactions(table)
+                .filter(
+                    held ->
+                        held.lock.mode() == LockMode.CHANGED_ROW
+                            || (held.lock.mode() == LockMode.SHARED_ROW
+                                && owner.role != Role.SERIALIZABLE)))
+        .flatMap(held -> held)
         .filter(held -> held.owner != owner && table.equals(tableOf(held.lock)))
         .map(Held::lock)
         .toList();

@@ -80,6 +80,9 @@ public final class RequestOutcome {
   /** The timeout task, or null. */
   private volatile Future<?> limit;
 
+  /** What to release before the answer is sent, or null. */
+  private volatile Runnable release;
+
   public RequestOutcome(Recipient recipient) {
     this.recipient = recipient;
   }
@@ -88,6 +91,17 @@ public final class RequestOutcome {
   public void limitedBy(Future<?> timer) {
     cancelLimit();
     limit = timer;
+  }
+
+  /**
+   * Runs an action before the answer is sent, or now if that has happened. The action must be
+   * idempotent, and must not block.
+   */
+  public void releaseOnAnswer(Runnable action) {
+    release = action;
+    if (given() != null) {
+      action.run();
+    }
   }
 
   private void cancelLimit() {
@@ -317,7 +331,14 @@ public final class RequestOutcome {
       return false;
     }
     cancelLimit();
-    recipient.settled();
+    try {
+      Runnable action = release;
+      if (action != null) {
+        action.run();
+      }
+    } finally {
+      recipient.settled();
+    }
     return true;
   }
 }

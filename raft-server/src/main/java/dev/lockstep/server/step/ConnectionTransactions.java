@@ -122,7 +122,9 @@ public final class ConnectionTransactions {
     boolean asksForIt = begin != null && begin.isolation() == Isolation.READ_COMMITTED;
     if (asksForIt && execute.seen().count() > 0) {
       // The rest of an early read's result. Its transaction may have written or ended since.
-      ServerMessage rest = earlyReads.read(request, execute, clockOf(begin), database.nextSeed());
+      ServerMessage rest =
+          earlyReads.read(
+              request, execute, clockOf(begin), database.nextSeed(), !begin.certifiesQueries());
       return rest != null
           ? rest
           : Failures.statement(
@@ -136,10 +138,13 @@ public final class ConnectionTransactions {
       }
       try {
         TransactionStart start = active.start();
-        return earlyReads.read(request, execute, start.clockMillis(), start.seed());
+        return earlyReads.read(request, execute, start.clockMillis(), start.seed(), false);
       } finally {
         active.endEarlyRead();
       }
+    }
+    if (readOnly.has(execute.transaction())) {
+      return readOnly.readEarly(request, execute, earlyReads);
     }
     // The commit puts the clock of an early read into the log, so it must be a leader's.
     if (!asksForIt || !(execute.readOnly() || database.leads())) {
@@ -148,7 +153,8 @@ public final class ConnectionTransactions {
     if (!isPast(execute.transaction())) {
       rollback();
     }
-    return earlyReads.read(request, execute, clockOf(begin), database.nextSeed());
+    boolean ignoresLocks = execute.readOnly() && !begin.certifiesQueries();
+    return earlyReads.read(request, execute, clockOf(begin), database.nextSeed(), ignoresLocks);
   }
 
   private long clockOf(TransactionParameters begin) {

@@ -29,11 +29,17 @@ public final class EarlyReads {
     this.reads = reads;
   }
 
-  /** Returns the answer, or null if the request must be a step. Blocks. */
-  ServerMessage read(Request request, Execute execute, long clockMillis, long seed)
+  /**
+   * Returns the answer, or null if the request must be a step. Blocks.
+   *
+   * @param ignoresLocks whether the transaction can neither write nor be certified, so that FOR
+   *     SHARE and LOCK TABLE mean nothing
+   */
+  ServerMessage read(
+      Request request, Execute execute, long clockMillis, long seed, boolean ignoresLocks)
       throws RefusedException {
     Plan plan = statements.plan(request, execute, Plan.Purpose.TRANSACTION);
-    if (!onlyReads(plan)) {
+    if (!onlyReads(plan, ignoresLocks)) {
       return null;
     }
     Receipt receipt = new Receipt(clockMillis, seed, NOT_CERTIFIED);
@@ -44,23 +50,24 @@ public final class EarlyReads {
         clockMillis,
         // The snapshot may have another schema, under which the text was planned again.
         (executed, results) ->
-            onlyReads(results.plan())
+            onlyReads(results.plan(), ignoresLocks)
                 ? new ServerMessage.Stepped(receipt, executed, null, false, true)
                 : null);
   }
 
-  private static boolean onlyReads(Plan plan) {
+  private static boolean onlyReads(Plan plan, boolean ignoresLocks) {
     return !plan.statements().isEmpty()
-        && plan.statements().stream().map(Plan.Statement::analyzed).allMatch(EarlyReads::onlyReads);
+        && plan.statements().stream()
+            .map(Plan.Statement::analyzed)
+            .allMatch(each -> onlyReads(each, ignoresLocks));
   }
 
-  private static boolean onlyReads(AnalyzedStatement statement) {
+  private static boolean onlyReads(AnalyzedStatement statement, boolean ignoresLocks) {
     // A DO block may have had a LOCK TABLE, of which its program shows no trace.
     boolean isBlock = statement.program() != null && !statement.returnsRows();
     return !statement.writes()
         && statement.lock() == null
-        && !statement.sharesLock()
-        && !isBlock
+        && (ignoresLocks || !(statement.sharesLock() || isBlock))
         && statement.kind() != StatementKind.SAVEPOINT_CONTROL
         // Only the transaction knows the numbers that it has drawn.
         && !statement.sql().contains(CurrentValueFunctions.GET);

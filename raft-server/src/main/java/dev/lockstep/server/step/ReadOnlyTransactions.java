@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -33,6 +34,7 @@ import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.syntax.text.StatementKind;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -94,6 +96,7 @@ public final class ReadOnlyTransactions {
     latest =
         new SnapshotTransaction(
             number,
+            options,
             clockMillis,
             seed,
             limit(options.idleMillisMax(), most.idleMillisMax()),
@@ -104,9 +107,81 @@ public final class ReadOnlyTransactions {
     return wanted == 0 ? most : Math.min(wanted, most);
   }
 
+  /**
+   * Answers a query at READ COMMITTED from the latest commit, although a savepoint has begun the
+   * transaction here. Returns null if the request must be a {@link #step}.
+   */
+  ServerMessage readEarly(Request request, Execute execute, EarlyReads early)
+      throws RefusedException {
+    SnapshotTransaction snapshot = latest;
+    if (snapshot.options.isolation() != Isolation.READ_COMMITTED
+        || snapshot.over()
+        || snapshot.hasLocked) {
+      return null;
+    }
+    try {
+      return early.read(
+          request,
+          execute,
+          snapshot.clockMillis(),
+          snapshot.seed(),
+          !snapshot.options.certifiesQueries());
+    } finally {
+      snapshot.used();
+    }
+  }
+
+  /**
+   * Moves a transaction at READ COMMITTED to the latest commit. It is serializable from its first
+   * lock on, so its queries since then must have the same results there.
+   *
+   * @return the failure if one differs, otherwise null
+   */
+  private ServerMessage moveToLatest(Request request, Execute next, SnapshotTransaction snapshot)
+      throws RefusedException {
+    freshness.await(request, next);
+    if (!snapshot.unpinBefore(database.replica().appliedIndex())) {
+      return null;
+    }
+    int statementsRun = snapshot.statementsRun();
+    ServerMessage answer = null;
+    try {
+      answer = inSnapshot(request, snapshot, next, reading -> repeat(request, reading));
+      return answer instanceof Failure ? answer : null;
+    } finally {
+      snapshot.setStatementsRun(statementsRun);
+      if (answer == null || answer instanceof Failure) {
+        snapshot.end();
+      }
+    }
+  }
+
+  private ServerMessage repeat(Request request, Reading reading)
+      throws SQLException, RefusedException {
+    for (SnapshotTransaction.Answered each : List.copyOf(reading.snapshot.answered)) {
+      Reading again = reading.withOtherResults();
+      try (OpenResults results = again.results) {
+        reading.snapshot.setStatementsRun(each.firstStatement());
+        if (!(run(each.request(), null, again) instanceof ServerMessage.Stepped stepped
+            && stepped.receipt().seen().equals(each.seen()))) {
+          return ConflictReports.ofResumption(
+              request, each.request().calls().get(0).sql(), List.of());
+        }
+      }
+    }
+    return database.done();
+  }
+
   /** Runs one client request in the current read-only transaction. */
   public ServerMessage step(Request request, Execute execute) throws RefusedException {
     SnapshotTransaction snapshot = latest;
+    ServerMessage conflict =
+        !snapshot.hasLocked || execute.seen().count() > 0
+            ? null
+            : moveToLatest(request, execute, snapshot);
+    if (conflict != null) {
+      return conflict;
+    }
     // If the transaction already has a snapshot, defer planning, so that the statement is planned
     // against the snapshot's schema.
     Plan plan = isPinned() ? null : statements.plan(request, execute, Plan.Purpose.TRANSACTION);
@@ -226,6 +301,15 @@ public final class ReadOnlyTransactions {
     ServerMessage answer = null;
     try {
       answer = run(execute, plan, reading);
+      if (answer instanceof ServerMessage.Stepped stepped
+          && execute.seen().count() == 0
+          && isCertifiedAtReadCommitted(reading)) {
+        reading.snapshot.answered.add(
+            new SnapshotTransaction.Answered(execute, before, stepped.receipt().seen()));
+        reading.snapshot.hasLocked |=
+            reading.results.plan().statements().stream()
+                .anyMatch(each -> each.analyzed().kind() != StatementKind.SAVEPOINT_CONTROL);
+      }
       return answer;
     } finally {
       if (!(answer instanceof ServerMessage.Stepped) || execute.seen().count() > 0) {
@@ -235,6 +319,13 @@ public final class ReadOnlyTransactions {
         reading.snapshot.setStatementsRun(before);
       }
     }
+  }
+
+  private static boolean isCertifiedAtReadCommitted(Reading reading) {
+    TransactionParameters options = reading.snapshot.options;
+    return options.isolation() == Isolation.READ_COMMITTED
+        && options.certifiesQueries()
+        && !reading.results.plan().joinsSystemTables();
   }
 
   private ServerMessage run(Execute execute, Plan plan, Reading reading)

@@ -1,16 +1,19 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
-import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.server.query.QueryRunner;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.state.WalLimit;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.sql.runtime.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,6 +22,16 @@ import java.util.concurrent.TimeUnit;
  * requests must run sequentially.
  */
 final class SnapshotTransaction {
+  /** A request that the transaction has answered, and the fingerprint of its answer. */
+  record Answered(Execute request, int firstStatement, Fingerprint seen) {}
+
+  final TransactionParameters options;
+
+  // At READ COMMITTED: the savepoints and certified queries, and whether there is such a query.
+  // Accessed only by the thread that runs the current request.
+  final List<Answered> answered = new ArrayList<>(0);
+  boolean hasLocked;
+
   private final long number;
   private final long clockMillis;
   private final long seed;
@@ -37,8 +50,14 @@ final class SnapshotTransaction {
   private long pinnedIndex = -1;
 
   SnapshotTransaction(
-      long number, long clockMillis, long seed, long idleMillisMax, long totalMillisMax) {
+      long number,
+      TransactionParameters options,
+      long clockMillis,
+      long seed,
+      long idleMillisMax,
+      long totalMillisMax) {
     this.number = number;
+    this.options = options;
     this.clockMillis = clockMillis;
     this.seed = seed;
     this.idleNanosMax = TimeUnit.MILLISECONDS.toNanos(idleMillisMax);
@@ -47,6 +66,14 @@ final class SnapshotTransaction {
 
   long number() {
     return number;
+  }
+
+  long clockMillis() {
+    return clockMillis;
+  }
+
+  long seed() {
+    return seed;
   }
 
   /**
@@ -90,6 +117,24 @@ final class SnapshotTransaction {
 
   synchronized boolean over() {
     return over;
+  }
+
+  /**
+   * Gives up a snapshot that is older than this log index, so that the next statement takes
+   * another. Returns whether it did. Call between requests.
+   */
+  boolean unpinBefore(long appliedIndex) {
+    ReaderPool.Lease former;
+    synchronized (this) {
+      if (over || lease == null || pinnedIndex >= appliedIndex) {
+        return false;
+      }
+      former = lease;
+      lease = null;
+      pinnedIndex = -1;
+    }
+    former.release();
+    return true;
   }
 
   /** Whether a statement has run and thereby fixed the transaction's snapshot. */
@@ -219,7 +264,7 @@ final class SnapshotTransaction {
             null,
             null,
             TransactionView.Progress.NONE,
-            Isolation.SERIALIZABLE);
+            options.isolation());
   }
 
   /** Resets the idle timer while the client fetches rows. */

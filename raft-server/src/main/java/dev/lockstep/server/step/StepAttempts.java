@@ -40,12 +40,15 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Makes one attempt at a step (client request) of a read-write transaction. After a wait for a lock
  * or for sequence values, {@link StepRequests} makes another. Thread-safe.
  */
 final class StepAttempts {
+  private static final Pattern DO_WITH_LOCK = Pattern.compile("(?is)\\A(?=.*\\bDO\\b).*\\bLOCK\\b");
+
   private final ServedDatabase database;
   private final StepPlanner planner;
   private final Freshness freshness;
@@ -102,6 +105,9 @@ final class StepAttempts {
       return Failures.transactionLost(
           "could not serialize access: the transaction had to be resumed, and currval() may have"
               + " missed a number");
+    }
+    if (mayLockTable(execute, plan)) {
+      active.statements().certifyQueries();
     }
     ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
@@ -168,6 +174,14 @@ final class StepAttempts {
             transaction.isCommitCertain())
         : new ServerMessage.Stepped(
             receipt, null, Failures.failure((CommandResult.Failed) result.result()));
+  }
+
+  /** The program of a DO block shows no trace of a LOCK TABLE. */
+  private static boolean mayLockTable(Execute execute, Plan plan) {
+    return plan.hasProgram()
+        && execute.calls().stream()
+            .map(StatementCall::sql)
+            .anyMatch(sql -> DO_WITH_LOCK.matcher(sql).find());
   }
 
   private static boolean readsCurrentValue(Plan plan) {
@@ -310,12 +324,23 @@ final class StepAttempts {
       active.statements().expectChoice(choice);
     }
     StepOutcome result;
-    if (lock == null) {
+    if (lock == null
+        && keyed == null
+        && plan.statements().stream().anyMatch(each -> each.analyzed().sharesLock())) {
+      RowLock shared =
+          commands.size() == 1 && !active.isConfinedToSnapshot()
+              ? plan.statements().get(0).analyzed().sharedRows()
+              : null;
+      result = active.statements().stepSharing(commands, shared, choice);
+    } else if (lock == null) {
       result = keyed == null ? active.statements().step(commands) : active.statements().step(keyed);
     } else if (lock.write() == null) {
       result = active.statements().stepLocking(commands.get(0), lock, choice);
     } else {
       result = LockingWriteSteps.take(commands.get(0), lock, choice, active);
+    }
+    if ((lock != null || keyed != null) && plan.statements().get(0).analyzed().sharesLock()) {
+      active.statements().certifyQueries();
     }
     if (result instanceof RowLocked locked) {
       throw OpenTransaction.refusal(locked.conflict());

@@ -208,11 +208,14 @@ public final class ActiveTransaction {
   /**
    * Waits until this node has applied all committed log entries, so that the transaction's first
    * query sees all earlier commits. Call before each request. The method waits only if this is the
-   * transaction's first request, savepoints aside, and it consists of queries only.
+   * transaction's first request, savepoints aside, and it consists of queries only. At READ
+   * COMMITTED it waits before each query, until the transaction writes or locks rows.
    */
   public <E extends Exception> void refresh(List<StatementCommand> step, ReadIndex<E> readIndex)
       throws E {
-    if (!fresh && steps.dataSteps() == 0 && StepRanges.arePlainQueries(step)) {
+    boolean isFirst = !fresh && steps.dataSteps() == 0;
+    boolean isReader = start.isolation() == Isolation.READ_COMMITTED && steps.onlyPlainReads();
+    if ((isFirst || isReader) && StepRanges.arePlainQueries(step)) {
       state.setWaitType(TransactionCounters.READ_INDEX);
       try {
         if (readIndex.await()) {
@@ -221,8 +224,10 @@ public final class ActiveTransaction {
       } finally {
         state.setWaitType(null);
       }
-      snapshot.dropSnapshot();
-      fresh = true;
+      if (isFirst) {
+        snapshot.dropSnapshot();
+        fresh = true;
+      }
     }
   }
 

@@ -58,6 +58,7 @@ final class Committer {
   private final WriterSession session;
 
   private final LeaderSteps leaderSteps = new LeaderSteps();
+  final UncertifiedSteps uncertified;
 
   /**
    * Whether no other write may enter the log between this transaction's validation and its commit.
@@ -107,6 +108,7 @@ final class Committer {
     this.locks = locks;
     this.longWork = longWork;
     this.session = session;
+    this.uncertified = new UncertifiedSteps(start, steps, locks.rows);
   }
 
   void note(StepCost cost) {
@@ -148,18 +150,12 @@ final class Committer {
 
   void commit(SessionId by, long sequence, Proposer proposer)
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
+    locks.rows.beginCommit();
     locks.lockCommit(steps.changes());
-    if (context.policy.isCostly(steps.cost())
-        || steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
-      session.becomeLong(LongReason.COSTLY);
-    }
-    session.postponement.forbid();
-    needsHold = !leaderSteps.isEmpty() || (needsExactState && context.holds != null);
-    if (needsHold) {
-      validateUnderHold();
-    } else {
-      validateIfNeeded();
-    }
+    do {
+      prepare();
+      locks.rows.bypassOthers(steps);
+    } while (uncertified.exist() && !locks.rows.seal());
     List<Step> script = leaderSteps.scriptOf(steps);
     boolean hasBudget = context.replica.format() == OperationBudget.FORMAT;
     TransactionCommand command =
@@ -181,10 +177,31 @@ final class Committer {
     boolean worthKeeping = session.isLong() || steps.operations() >= IN_PLACE_OPERATIONS_MIN;
     propose(
         encode(command),
-        worthKeeping && !steps.definesSchema() && leaderSteps.isEmpty()
+        worthKeeping && !steps.definesSchema() && leaderSteps.isEmpty() && !uncertified.needRerun()
             ? CommandResult.Done.INSTANCE
             : null,
         proposer);
+  }
+
+  /** Gives the steps the form for the log, and validates them as far as the leader must. */
+  private void prepare()
+      throws TransactionLostException, LockWaitException, Interrupted, SQLException {
+    if (uncertified.exist() && !uncertified.areAllowed()) {
+      uncertified.certifyAll();
+      session.invalidate();
+      validatedUnder = null;
+    }
+    if (context.policy.isCostly(steps.cost())
+        || steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
+      session.becomeLong(LongReason.COSTLY);
+    }
+    session.postponement.forbid();
+    needsHold = !leaderSteps.isEmpty() || (needsExactState && context.holds != null);
+    if (needsHold) {
+      validateUnderHold();
+    } else {
+      validateIfNeeded();
+    }
   }
 
   private void validateIfNeeded()

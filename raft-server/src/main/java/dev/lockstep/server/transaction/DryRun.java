@@ -24,10 +24,11 @@ import java.util.function.BooleanSupplier;
  * @param result the write's result if the verdict is {@code SHORT} or {@code REFUSED}, otherwise
  *     null
  * @param fuel the fuel that the programs of a short write have used
+ * @param needs the row locks of a short write that was {@linkplain #watched watched}
  */
-public record DryRun(Verdict verdict, CommandResult result, long fuel) {
-  public static final DryRun BUSY = new DryRun(Verdict.WRITER_BUSY, null, 0);
-  private static final DryRun TIMED_OUT = new DryRun(Verdict.LONG, null, 0);
+public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.Needs needs) {
+  public static final DryRun BUSY = new DryRun(Verdict.WRITER_BUSY, null, 0, null);
+  private static final DryRun TIMED_OUT = new DryRun(Verdict.LONG, null, 0, null);
 
   /** A write that runs longer than this counts as long. */
   private static final long NANOS_MAX = BlockingBudget.SHORT_NANOS;
@@ -72,6 +73,21 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel) {
   public static DryRun of(
       TransactionRegistry registry, ExecuteCommand write, int schemaVersion, ValueLimit limit)
       throws TransactionLostException {
+    return watched(registry, write, null, schemaVersion, limit);
+  }
+
+  /**
+   * Like {@link #of}, but also finds the row locks that the write needs.
+   *
+   * @param ranges the ranges of the write, or null to find none
+   */
+  static DryRun watched(
+      TransactionRegistry registry,
+      ExecuteCommand write,
+      StepRanges ranges,
+      int schemaVersion,
+      ValueLimit limit)
+      throws TransactionLostException {
     TransactionContext context = registry.context();
     WriterAccess access = context.writer;
     if (!access.lock().tryLockBriefly(BlockingBudget.SHORT_MILLIS)) {
@@ -82,7 +98,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel) {
         throw new TransactionLostException(SqlState.ADMIN_SHUTDOWN, "this node stops");
       }
       context.counters.count(TransactionCounters.Event.DRY_RUN);
-      return run(context, write, schemaVersion, limit);
+      return run(context, write, ranges, schemaVersion, limit);
     } catch (SQLException e) {
       throw context.writerFailed(ReplicaFault.of(e));
     } catch (ReplicaFault e) {
@@ -95,7 +111,11 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel) {
   }
 
   private static DryRun run(
-      TransactionContext context, ExecuteCommand write, int schemaVersion, ValueLimit limit)
+      TransactionContext context,
+      ExecuteCommand write,
+      StepRanges ranges,
+      int schemaVersion,
+      ValueLimit limit)
       throws SQLException {
     WriterAccess access = context.writer;
     SqliteWriter writer = access.connection().writer();
@@ -109,7 +129,9 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel) {
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
     NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);
     CommandResult result;
-    try {
+    RowWatch.Needs needs = RowWatch.Needs.NONE;
+    try (RowWatch watch =
+        ranges == null ? null : new RowWatch(ranges, writer, write.foreignKeys())) {
       access.begin(write, write.foreignKeys());
       writer.limitTime(timeIsOver);
       result =
@@ -120,6 +142,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel) {
                   access
                       .runner()
                       .runCommand(write.statements(), script, TransactionLimits.RESULT_BYTES_MAX));
+      needs = watch == null ? needs : needsOf(watch, result, ranges);
     } catch (TransactionAbortedException e) {
       result = e.result();
     } catch (Interrupted e) {
@@ -134,11 +157,24 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel) {
       access.rollback();
     }
     if (result == ValueLimit.EXCEEDED || script.takeRefusal()) {
-      return new DryRun(Verdict.REFUSED, result, 0);
+      return new DryRun(Verdict.REFUSED, result, 0, null);
     }
     return timeIsOver.getAsBoolean()
         ? TIMED_OUT
-        : new DryRun(Verdict.SHORT, result, script.fuel().used());
+        : new DryRun(Verdict.SHORT, result, script.fuel().used(), needs);
+  }
+
+  private static RowWatch.Needs needsOf(RowWatch watch, CommandResult result, StepRanges ranges)
+      throws SQLException {
+    try {
+      return watch.needs(result, ranges.reads(), ranges.coarseChanges());
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // DDL has come between the analysis and the run.
+      return RowWatch.Needs.UNKNOWN;
+    }
   }
 
   /**

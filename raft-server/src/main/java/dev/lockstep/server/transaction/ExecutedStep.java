@@ -69,7 +69,10 @@ final class ExecutedStep {
   /** The text that the client sent, for reports of conflicts; null if it is unknown. */
   String clientSql;
 
-  /** Whether this request has locked rows with FOR UPDATE. */
+  /** Gives the step its certified form back; null if it has it. See {@link UncertifiedSteps}. */
+  Runnable certify;
+
+  /** Whether this request has locked rows with FOR UPDATE or FOR SHARE. */
   boolean locksRows;
 
   /**

@@ -69,6 +69,20 @@ final class ExecutedSteps {
     return size.admit(count, stepBytes);
   }
 
+  /** Whether a step of this size fits into the script. */
+  boolean hasRoom(int stepBytes) {
+    return size.hasRoomFor(stepBytes);
+  }
+
+  /** Counts more bytes for an earlier step, or returns false if there is no room for them. */
+  boolean reserve(int bytes) {
+    return size.grow(bytes);
+  }
+
+  void addProcessorNanos(long nanos) {
+    processorNanos += nanos;
+  }
+
   /** Names the text that the client has sent for the next step. */
   void expect(String sql) {
     clientSql = clientTexts.computeIfAbsent(sql, first -> sql);

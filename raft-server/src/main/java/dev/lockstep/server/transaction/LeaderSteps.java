@@ -56,9 +56,12 @@ final class LeaderSteps {
    * out of the log. A statement's {@code random()} values depend on how many statements ran before
    * it, so replicas must run as many statements as the leader did.
    */
-  private static Step placeholder(int executions) {
+  static Step placeholder(int executions) {
     StatementCall call =
-        new StatementCall("SELECT 1", Collections.nCopies(executions, new Object[0]));
+        executions == 1
+            ? new StatementCall("SELECT 1")
+            // Only a statement with parameters can be a batch.
+            : new StatementCall("SELECT ?", Collections.nCopies(executions, new Object[] {1L}));
     return new Step(List.of(new StatementCommand(call, StatementCommand.Kind.QUERY)), NO_RESULT);
   }
 }

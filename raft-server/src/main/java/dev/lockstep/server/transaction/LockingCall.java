@@ -129,7 +129,7 @@ final class LockingCall {
   }
 
   /** Replaces statements in the step's programs. Returns null if a program becomes too long. */
-  private static NewStep rewritten(
+  static NewStep rewritten(
       NewStep step, Map<String, String> texts, Map<String, SkippingPart> parts, LargeResult large) {
     List<StatementCommand> statements = new ArrayList<>();
     int bytes = step.bytes();

@@ -1,13 +1,17 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.StatementRefused;
+import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.StepOutcome.RowLocked;
 import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
 import dev.lockstep.sql.facts.rows.KeyRange;
@@ -22,9 +26,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Runs a query with FOR UPDATE: finds the keys of the matching rows, locks them, and then runs the
- * query. No other write can intervene, because the caller holds the write connection's lock. Each
- * instance is used once, by one thread.
+ * Runs a query with FOR UPDATE or FOR SHARE: finds the keys of the matching rows, locks them, and
+ * then runs the query. No other write can intervene, because the caller holds the write
+ * connection's lock. Each instance is used once, by one thread.
  */
 final class LockingStep {
   /**
@@ -38,13 +42,16 @@ final class LockingStep {
   private final WriterSession session;
   private final RowLock lock;
   private final RowFinder finder;
+  private final UncertifiedSteps uncertified;
 
   LockingStep(
       TransactionContext context,
       ExecutedSteps steps,
       TransactionLocks locks,
       WriterSession session,
+      UncertifiedSteps uncertified,
       RowLock lock) {
+    this.uncertified = uncertified;
     this.steps = steps;
     this.locks = locks;
     this.session = session;
@@ -94,13 +101,14 @@ final class LockingStep {
     }
     List<KeyRange> rowRanges =
         rows.size() > ROW_RANGES_MAX ? reads : rows.stream().map(Lock::range).toList();
+    boolean relies = uncertified.areAllowed();
     try {
       // With SKIP LOCKED, lock only the rows found and not the ranges searched. The query promises
-      // no particular rows, so a row inserted later is not a conflict.
-      locks.lockRows(
-          rows,
-          skips ? rowRanges : Stream.concat(reads.stream(), rowRanges.stream()).toList(),
-          lock.whenTaken());
+      // no particular rows, so a row inserted later is not a conflict. Nor is it if the
+      // transaction relies on its row locks.
+      List<KeyRange> guarded =
+          skips || relies ? rowRanges : Stream.concat(reads.stream(), rowRanges.stream()).toList();
+      locks.lockRows(rows, lock.isShared() ? List.of() : guarded, lock.whenTaken());
     } catch (RowLockedException e) {
       return new RowLocked(e);
     }
@@ -118,7 +126,36 @@ final class LockingStep {
           withText(step, named), null, Stream.concat(rowRanges.stream(), others).toList(), needs);
     }
     NewStep query = skipped.isEmpty() ? step : withText(step, lock.query(skipped));
-    return workspace.runLocked(query, step.ranges(), reads, needs);
+    long nanosBefore = steps.processorNanos();
+    StepOutcome outcome = workspace.runLocked(query, step.ranges(), reads, needs);
+    boolean isByKey = !rows.isEmpty() && Iterables.all(reads, KeyRange::isOneRow);
+    if (outcome instanceof Recorded
+        && relies
+        && !isByKey
+        && !uncertified.mayShowChosenRowids(step.ranges(), session.isLong())) {
+      stayWith(rows, step, steps.processorNanos() - nanosBefore);
+    }
+    return outcome;
+  }
+
+  /**
+   * Keeps the commit from repeating the search. A query of one table still shows that nobody has
+   * changed its rows, so that no update can be lost.
+   */
+  private void stayWith(List<Lock> rows, NewStep step, long nanos)
+      throws SQLException, TransactionAbortedException, Interrupted {
+    Map<String, List<Object>> found =
+        rows.isEmpty() || lock.isShared() || !lock.readsOneTable() ? null : finder.keysOf(rows);
+    String named = found == null ? null : lock.queryOf(found);
+    if (named == null || !fits(named)) {
+      uncertified.leaveOutLast(nanos);
+      return;
+    }
+    List<StatementCommand> query = withText(step, named).statements();
+    session.script().setStatementsRun(steps.nextStatement() - 1);
+    CommandResult result = session.runAside(query);
+    session.script().setStatementsRun(steps.nextStatement());
+    uncertified.replaceLast(new Step(query, new StepDigest().of(result)));
   }
 
   static boolean fits(String sql) {

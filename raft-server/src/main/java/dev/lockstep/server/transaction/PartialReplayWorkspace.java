@@ -76,7 +76,7 @@ final class PartialReplayWorkspace extends WriterWorkspace {
     ChangeCapture capture = connection.capture();
     StepRanges ranges = step.ranges();
     boolean inPlace = true;
-    try {
+    try (RowWatch watch = watch(ranges)) {
       capture.begin(ranges.ranges().get(0), ranges.parameterRows());
       // This write may have to be undone. A savepoint is needed for that only if the open SQLite
       // transaction contains earlier requests that must be kept. Otherwise it is cheaper to roll
@@ -90,6 +90,8 @@ final class PartialReplayWorkspace extends WriterWorkspace {
       rethrowFromHook(run.result());
       ExecutedStep taken = run.taken();
       boolean succeeded = taken != null && run.result() instanceof CommandResult.Executed;
+      RowWatch.Needs rows =
+          rowsOf(watch, run, reads, watch == null ? List.of() : ranges.coarseChanges());
       if (succeeded) {
         capture.afterRun();
         inPlace = !capture.wantsUndo();
@@ -109,7 +111,7 @@ final class PartialReplayWorkspace extends WriterWorkspace {
         taken.renew(capture.finish(!inPlace));
       }
       boolean returnsRowids = ranges.returnsRows() && ranges.exposesRowids();
-      lock(taken, returnsRowids ? concat(observed, taken.tableEnds) : observed);
+      lock(taken, rows, returnsRowids ? concat(observed, taken.tableEnds) : observed);
       taken.reads = concat(taken.reads, observed);
       return add(run, needs, step, inPlace);
     } finally {
@@ -117,15 +119,20 @@ final class PartialReplayWorkspace extends WriterWorkspace {
     }
   }
 
-  private void lock(ExecutedStep taken, List<KeyRange> observed)
+  private void lock(ExecutedStep taken, RowWatch.Needs rows, List<KeyRange> observed)
       throws SQLException, LockWaitException {
     locks.noteIntent(taken.changes);
     try {
+      locks.lockRows(rows);
       locks.lockWrite(taken.ranges, taken.reads, taken.changes, observed);
     } catch (LockWaitException e) {
       context.writer.rollback();
       throw e;
     }
-    locks.pinChanges(taken.changes, taken.ranges);
+    if (locks.rows.isReadCommitted()) {
+      locks.rows.keep(rows);
+    } else {
+      locks.rows.pin(taken.changes, taken.ranges);
+    }
   }
 }

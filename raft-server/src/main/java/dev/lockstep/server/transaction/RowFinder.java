@@ -75,13 +75,39 @@ final class RowFinder {
     for (RowLock.Key key : lock.keys()) {
       Set<Object> rows = new LinkedHashSet<>();
       for (Lock other : locks.pinnedByOthers(key.table())) {
-        rows.addAll(other.rowKey() != null ? List.of(other.rowKey()) : keysIn(other.range(), key));
+        if (isExcludedBy(other)) {
+          rows.addAll(
+              other.rowKey() != null ? List.of(other.rowKey()) : keysIn(other.range(), key));
+        }
       }
       if (!rows.isEmpty()) {
         locked.put(key.table(), rows);
       }
     }
     return locked;
+  }
+
+  private boolean isExcludedBy(Lock other) {
+    boolean isShared = other.mode() == LockMode.SHARED_ROW;
+    if (lock.isShared()) {
+      return !isShared && columnsOf(other.range().withAllColumns()).sharesColumn(other.range());
+    }
+    return !isShared || columnsOf(other.range().withAllColumns()).sharesColumn(other.range());
+  }
+
+  /** Narrows whole rows to the columns that the lock's strength protects. */
+  private KeyRange columnsOf(KeyRange rows) {
+    return switch (lock.strength()) {
+      case UPDATE, SHARE -> rows;
+      case NO_KEY_UPDATE -> locks.rows.isReadCommitted() ? rows.withoutKeyColumns() : rows;
+      case KEY_SHARE -> rows.withKeyColumns();
+    };
+  }
+
+  private Lock lockOn(KeyRange row, Object identity) {
+    return lock.isShared()
+        ? new Lock(LockMode.SHARED_ROW, columnsOf(row))
+        : new Lock(LockMode.ROW, columnsOf(row), identity);
   }
 
   private List<Object> keysIn(KeyRange range, RowLock.Key key) throws SQLException {
@@ -140,7 +166,7 @@ final class RowFinder {
       // This transaction has run DDL, which the analyzer does not see, so the
       // row's key range cannot be computed. Use the whole table as the range.
 
-      rows.add(new Lock(LockMode.ROW, KeyRange.wholeTable(table), identity));
+      rows.add(lockOn(KeyRange.wholeTable(table), identity));
       hasOwnRows = true;
       return;
     }
@@ -150,18 +176,14 @@ final class RowFinder {
             List.of(identity),
             mayHaveOwnRows(table) ? committed.connection() : session.writer());
     hasOwnRows |= found.isEmpty();
-    if (found.isEmpty() && identity instanceof String) {
+    if (found.isEmpty() && identity instanceof String && !lock.isShared()) {
       // The row may not have been found because its key contains a NUL character, at which SQLite's
       // quote() cuts a string off. Lock the row by its key alone, with an empty key range.
       rows.add(new Lock(LockMode.ROW, KeyRange.nothingOf(table), identity));
     }
     found.forEach(
         range ->
-            rows.add(
-                new Lock(
-                    LockMode.ROW,
-                    range.table() == null ? KeyRange.wholeTable(table) : range,
-                    identity)));
+            rows.add(lockOn(range.table() == null ? KeyRange.wholeTable(table) : range, identity)));
   }
 
   /**

@@ -114,7 +114,7 @@ final class ScriptSize {
     return Optional.of(tooLarge(message));
   }
 
-  private boolean hasRoomFor(int more) {
+  boolean hasRoomFor(int more) {
     return more <= limits.scriptBytesMax() - bytes;
   }
 

@@ -39,6 +39,9 @@ import java.util.stream.Stream;
  * a result differs, a transaction that has not written stays on its old snapshot. Every query thus
  * sees data consistent with all earlier results.
  *
+ * <p>At READ COMMITTED, no query stays on a snapshot that is stale for it. A reader then gets 40001
+ * if an earlier result differs, unless it has asked for uncertified queries.
+ *
  * <p>Confined to the thread that runs the transaction, except where noted.
  */
 final class SnapshotWorkspace implements Workspace {
@@ -54,6 +57,7 @@ final class SnapshotWorkspace implements Workspace {
   private final TransactionState state;
   private final ExecutedSteps steps;
   private final TransactionLocks locks;
+  private final boolean isReadCommitted;
 
   // The snapshot on which queries run, or null. Guarded by {@code this}, except that the
   // transaction's thread has exclusive use while {@code working} is set.
@@ -83,6 +87,7 @@ final class SnapshotWorkspace implements Workspace {
     this.state = state;
     this.steps = steps;
     this.locks = locks;
+    this.isReadCommitted = locks.rows.isReadCommitted();
   }
 
   /**
@@ -90,7 +95,7 @@ final class SnapshotWorkspace implements Workspace {
    * For a transaction that can no longer write.
    */
   void freeze() {
-    if (!frozen) {
+    if (!frozen && !isReadCommitted) {
       frozen = true;
       locks.releaseRevocable();
     }
@@ -116,6 +121,24 @@ final class SnapshotWorkspace implements Workspace {
           Optional<List<KeyRange>> locked = lockAndRefresh(step, reads);
           return locked.isPresent() ? runTranslated(step, locked.get()) : new NeedsWriter();
         });
+  }
+
+  /** Runs a step of queries on the latest commit, without locks and without validating any step. */
+  Result runUncertified(NewStep step) throws TransactionLostException, Interrupted {
+    List<KeyRange> reads = step.ranges().reads();
+    if (!steps.neededBy(reads, Set.of()).isEmpty()) {
+      return new NeedsWriter();
+    }
+    try {
+      return work(
+          () -> {
+            setCandidate(context.readers.take());
+            takeCandidate();
+            return plannedHolds() ? runTranslated(step, reads) : new NeedsWriter();
+          });
+    } finally {
+      dropSnapshot();
+    }
   }
 
   /** Runs a step as the snapshot's schema has it, which may not be the one it was planned for. */
@@ -145,7 +168,7 @@ final class SnapshotWorkspace implements Workspace {
       throws TransactionLostException, E, Interrupted {
     return this.<T, E>work(
         () -> {
-          if (snapshot == null && !move()) {
+          if ((snapshot == null || isReadCommitted) && !move()) {
             throw lose(steps.conflictOfRequest(List.of()));
           }
           boolean holds = plannedHolds();
@@ -199,7 +222,8 @@ final class SnapshotWorkspace implements Workspace {
       if (!locking) {
         steps.limitValidAt(snapshot.index());
       }
-      if (!locking || moves == MOVES_MAX || !isStale(reads)) {
+      boolean mayMove = locking ? moves < MOVES_MAX : isReadCommitted && moves == 0;
+      if (!mayMove || !isStale(reads)) {
         return Optional.of(reads);
       }
       if (!move()) {
@@ -257,6 +281,11 @@ final class SnapshotWorkspace implements Workspace {
    */
   private boolean move() throws SQLException, TransactionLostException {
     setCandidate(context.readers.take());
+    if (!start.certifiesQueries() && steps.onlyPlainReads() && steps.dataSteps() > 0) {
+      // The earlier results matter only if a write follows, which validates them.
+      takeCandidate();
+      return true;
+    }
     List<KeyRange> changes =
         steps.dataSteps() == 0
             ? List.of()
@@ -273,7 +302,7 @@ final class SnapshotWorkspace implements Workspace {
         return false;
       }
       if (!givesSameResult(step, candidate)) {
-        if (snapshot == null || !steps.onlyPlainReads()) {
+        if (snapshot == null || !steps.onlyPlainReads() || isReadCommitted) {
           throw lose(steps.conflictOf(step));
         }
         freeze();
@@ -380,7 +409,7 @@ final class SnapshotWorkspace implements Workspace {
    *     up to date; if not, a new snapshot is taken for the check
    */
   void certify(boolean fresh) throws TransactionLostException, Interrupted {
-    if (fresh && steps.ranOnSameSnapshot()) {
+    if (fresh && (steps.ranOnSameSnapshot() || !start.certifiesQueries())) {
       return;
     }
     work(

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.facts.determinism.PragmaRules;
 import dev.lockstep.sql.facts.rows.ExistingRows;
@@ -74,7 +75,7 @@ record StepRanges(
   private static boolean inspectsContent(String sql) {
     return sql.startsWith(Program.EXPLAIN)
         ? StatementShape.of(sql.substring(Program.EXPLAIN.length())).kind() == StatementKind.QUERY
-        : PragmaRules.isOfTheContent(StatementShape.of(sql));
+        : sql.equals(Hints.NO_EFFECT) || PragmaRules.isOfTheContent(StatementShape.of(sql));
   }
 
   /** Whether the statement is a SELECT or VALUES, with or without WITH, or a program of them. */

@@ -53,6 +53,11 @@ public final class StepRouter {
   private final WriterWorkspace fullReplay;
   private final RetryPriority priority;
   private final Committer committer;
+  private final UncertifiedSteps uncertified;
+
+  /** Null if the transaction has not asked to rely on row locks. */
+  private final FoundRows foundRows;
+
   private final Savepoints savepoints;
 
   /**
@@ -89,6 +94,9 @@ public final class StepRouter {
     this.fullReplay = new FullReplayWorkspace(context, steps, locks, session, numbers);
     this.priority = new RetryPriority(context.policy, state, locks, snapshot, longWork);
     this.committer = committer;
+    this.uncertified = committer.uncertified;
+    this.foundRows =
+        uncertified.areAllowed() ? new FoundRows(steps, locks, session, uncertified) : null;
     this.savepoints = new Savepoints(steps, session);
   }
 
@@ -224,7 +232,7 @@ public final class StepRouter {
   public StepOutcome stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
       throws TransactionLostException, LockWaitException {
     priority.noteWrite();
-    LockingStep locking = new LockingStep(context, steps, locks, session, lock);
+    LockingStep locking = new LockingStep(context, steps, locks, session, uncertified, lock);
     StepOutcome result;
     try {
       result =
@@ -233,6 +241,7 @@ public final class StepRouter {
               false,
               step -> {
                 locking.loadTables();
+                locks.rows.prepare();
                 NewStep small =
                     new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
                 return onWriter(
@@ -246,6 +255,30 @@ public final class StepRouter {
       steps.noteLocking();
     }
     return result;
+  }
+
+  /**
+   * Runs a request with FOR SHARE or LOCK TABLE. Unless it locks its rows, the commit certifies all
+   * queries.
+   *
+   * @param rows the rows of a single query, or null if they are unknown
+   */
+  public StepOutcome stepSharing(List<StatementCommand> statements, RowLock rows, RowChoice choice)
+      throws TransactionLostException, LockWaitException {
+    if (rows != null && locks.rows.isReadCommitted() && !steps.definesSchema()) {
+      StepOutcome outcome = stepLocking(statements.get(0), rows, choice);
+      // A query that is too large for row locks runs without them.
+      if (!(outcome instanceof Unrecorded) || outcome == CANCELLED) {
+        return outcome;
+      }
+    }
+    certifyQueries();
+    return step(statements);
+  }
+
+  /** Makes the commit certify all queries, whatever row locks the transaction has. */
+  public void certifyQueries() {
+    locks.rows.distrust();
   }
 
   /**
@@ -293,9 +326,13 @@ public final class StepRouter {
     longWork.expect(statements);
     StepOutcome outcome;
     try {
-      outcome =
-          runner.run(
-              new NewStep(rangesOf(statements), bytes, ifFailing, new LargeResult(sinks), cost));
+      NewStep step =
+          new NewStep(rangesOf(statements), bytes, ifFailing, new LargeResult(sinks), cost);
+      if (step.ranges().writes()) {
+        locks.rows.prepare();
+      }
+      outcome = runner.run(step);
+      uncertified.leaveOutIfFailed(step.ranges(), outcome, session.isLong());
     } catch (Interrupted e) {
       state.check();
       outcome = CANCELLED;
@@ -309,12 +346,43 @@ public final class StepRouter {
   /** Runs a step on a snapshot if possible, and otherwise on the write connection. */
   private StepOutcome route(NewStep step)
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
-    if (StepRanges.arePlainQueries(step.statements())
-        && mayUseSnapshot()
-        && snapshot.run(step) instanceof StepOutcome outcome) {
+    if (!StepRanges.arePlainQueries(step.statements())) {
+      return routeWrite(step);
+    } else if (!step.ifFailing() && uncertified.mayLeaveOut(step.ranges(), session.isLong())) {
+      return routeUncertified(step);
+    } else if (mayUseSnapshot() && snapshot.run(step) instanceof StepOutcome outcome) {
       return outcome;
     }
-    return withRoutineLocks(step, WriterWorkspace::run);
+    return onWriter(step, WriterWorkspace::run);
+  }
+
+  private StepOutcome routeUncertified(NewStep query)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    long nanosBefore = steps.processorNanos();
+    StepOutcome outcome;
+    locks.setLocksReads(false);
+    try {
+      boolean mayUseSnapshot = steps.onlyPlainReads() || staysShort();
+      outcome =
+          mayUseSnapshot && snapshot.runUncertified(query) instanceof StepOutcome answered
+              ? answered
+              : onWriter(query, WriterWorkspace::run);
+    } finally {
+      locks.setLocksReads(true);
+    }
+    if (outcome instanceof Recorded) {
+      uncertified.leaveOutLast(steps.processorNanos() - nanosBefore);
+    }
+    return outcome;
+  }
+
+  private StepOutcome routeWrite(NewStep step)
+      throws TransactionLostException, LockWaitException, Interrupted, SQLException {
+    return withRoutineLocks(
+        step,
+        foundRows == null
+            ? WriterWorkspace::run
+            : (workspace, same) -> foundRows.run(workspace, same, routineChoice));
   }
 
   /**

@@ -15,6 +15,7 @@ import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** The services and state that all transactions of a database share on the leader. Thread-safe. */
@@ -26,8 +27,13 @@ final class TransactionContext {
   final TransactionOptions options;
   final LongSupplier nanoTime;
   final LockManager locks;
+  final ProposedWrites proposed;
   final RowidAllocator keys;
   final SnapshotReaders readers;
+
+  /** The last id of a lock owner. Later owners get greater ids. */
+  final AtomicLong lastOwnerId = new AtomicLong();
+
   final TransactionPolicy policy = new TransactionPolicy();
   final AppliedChanges applied = new AppliedChanges();
   final TransactionCounters counters = new TransactionCounters();
@@ -59,6 +65,7 @@ final class TransactionContext {
     this.options = options;
     this.nanoTime = nanoTime;
     this.locks = new LockManager(nanoTime, alarm, options.lendAfterMillis(), options.turnMillis());
+    this.proposed = new ProposedWrites(this);
     this.keys = new RowidAllocator(nanoTime);
     this.readers = new SnapshotReaders(replica);
     applied.forget(replica.appliedIndex());

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Acquires locks for the key ranges that a transaction reads and changes. Confined to the thread
@@ -32,12 +31,6 @@ import java.util.stream.Stream;
 final class TransactionLocks {
   /** The maximum number of {@link #reads} that are remembered. */
   private static final int READS_MAX = 1_024;
-
-  /**
-   * The maximum number of changed rows that one transaction marks as locked. The marks block other
-   * transactions' FOR UPDATE queries.
-   */
-  private static final int CHANGED_ROWS_MAX = 10_000;
 
   private static final Lock WRITER = new Lock(LockMode.WRITER, KeyRange.EVERYTHING);
   private static final Lock WRITER_USE = new Lock(LockMode.WRITER_USE, KeyRange.EVERYTHING);
@@ -48,7 +41,7 @@ final class TransactionLocks {
   private final LockManager manager;
   private final LockOwner owner;
   private final boolean optimistic;
-  private final boolean readCommitted;
+  final RowLocks rows;
   private final LockEscalation escalation = new LockEscalation();
 
   /** The ranges that the transaction has read and not yet tried to change. */
@@ -65,8 +58,8 @@ final class TransactionLocks {
 
   private boolean resuming;
 
-  /** The number of {@link LockMode#WRITTEN} locks taken so far. */
-  private int guardedRows;
+  /** False while a step runs whose reads will not be certified, and so need no locks. */
+  private boolean locksReads = true;
 
   /**
    * Whether the current request has already waited for its turn on the write connection. After the
@@ -75,15 +68,17 @@ final class TransactionLocks {
    */
   private boolean awaitsWriter;
 
-  /** The changes that FOR UPDATE treats as locked. Any thread may clear them in {@link #close}. */
-  private final Set<KeyRange> pinned = ConcurrentHashMap.newKeySet();
-
   TransactionLocks(TransactionContext context, long id, TransactionStart start) {
     this.context = context;
     this.manager = context.locks;
-    this.owner = new LockOwner(id);
+    this.owner =
+        new LockOwner(
+            id,
+            start.isolation() == Isolation.READ_COMMITTED
+                ? LockOwner.Role.READ_COMMITTED
+                : LockOwner.Role.SERIALIZABLE);
     this.optimistic = start.mode() == TransactionMode.OPTIMISTIC;
-    this.readCommitted = start.isolation() == Isolation.READ_COMMITTED;
+    this.rows = new RowLocks(context, owner, start);
   }
 
   /** Returns the transaction's identity in the lock manager. Thread-safe. */
@@ -105,6 +100,13 @@ final class TransactionLocks {
    */
   void setResuming(boolean now) {
     resuming = now;
+    if (now) {
+      rows.distrust();
+    }
+  }
+
+  void setLocksReads(boolean now) {
+    locksReads = now;
   }
 
   /**
@@ -135,6 +137,9 @@ final class TransactionLocks {
    * @param shape a hash of the query's SQL without its literals
    */
   void lockReads(int shape, List<KeyRange> read) throws LockWaitException {
+    if (!locksReads) {
+      return;
+    }
     List<Lock> locks = new ArrayList<>(read.size());
     for (KeyRange range : read) {
       LockMode mode =
@@ -206,7 +211,7 @@ final class TransactionLocks {
     boolean changesNoRow = Iterables.all(changes, KeyRange::isCounter);
     RangeIndex<KeyRange> targets = changesNoRow ? RangeIndex.of(step.coarseChanges()) : null;
     for (KeyRange range : read) {
-      if (isLockable(range) || changesEverything) {
+      if (locksReads && (isLockable(range) || changesEverything)) {
         boolean missed = changesNoRow && context.policy.locksMissedRow(range, targets);
         locks.add(
             missed
@@ -216,71 +221,45 @@ final class TransactionLocks {
     }
     changes.forEach(range -> locks.add(new Lock(LockMode.CHANGE, range)));
     observed.forEach(range -> locks.add(new Lock(LockMode.UPDATE, range)));
-    acquire(
-        readCommitted
-            ? WrittenRows.wantedBy(read, changesNoRow ? step.coarseChanges() : changes)
-            : List.of(),
-        locks);
+    acquire(locks);
+  }
+
+  /** Waits for the rows that a write at READ COMMITTED needs. See {@link RowLocks#acquire}. */
+  void lockRows(RowWatch.Needs needs) throws LockWaitException {
+    await(rows.acquire(needs, !optimistic && !resuming));
   }
 
   /**
-   * Locks the rows that this transaction has changed, so that other transactions' FOR UPDATE
-   * queries cannot take them. Never waits.
-   */
-  void pinChanges(List<KeyRange> changes, StepRanges step) {
-    Set<String> appendedTables = step.appendedTables();
-    List<Lock> locks = new ArrayList<>(changes.size());
-    // Large batches may use half of the pins, so that the rest is left for later statements.
-    for (KeyRange change : step.existingRowsAmong(changes, CHANGED_ROWS_MAX / 2 - pinned.size())) {
-      // Where SQLite generates rowids, a change that names no single row is an insert.
-      boolean named =
-          change.table() != null && (change.isOneRow() || !appendedTables.contains(change.table()));
-      if (named && pinned.size() < CHANGED_ROWS_MAX && pinned.add(change)) {
-        locks.add(new Lock(LockMode.CHANGED_ROW, change));
-      }
-    }
-    manager.acquireAtOnce(owner, locks);
-    // The pins have the keys of a large batch, but no new rows.
-    guard(Stream.concat(changes.stream(), locks.stream().map(Lock::range)));
-  }
-
-  /** At READ COMMITTED, keeps the writers of that level away from single rows. Never waits. */
-  private void guard(Stream<KeyRange> ranges) {
-    if (readCommitted) {
-      List<Lock> locks =
-          ranges
-              .filter(KeyRange::isOneRow)
-              .distinct()
-              .limit(CHANGED_ROWS_MAX - guardedRows)
-              .map(row -> new Lock(LockMode.WRITTEN, row))
-              .toList();
-      guardedRows += locks.size();
-      manager.acquireAtOnce(owner, locks);
-    }
-  }
-
-  /**
-   * Locks the rows that a FOR UPDATE query returns, and the ranges that it read to find them.
+   * Locks the rows that a query with FOR UPDATE or FOR SHARE returns, and the ranges that it read
+   * to find them.
    *
    * @throws RowLockedException if another transaction has locked a row and the query must not wait
    */
-  void lockRows(List<Lock> rows, List<KeyRange> read, RowLock.WhenTaken whenTaken)
+  void lockRows(List<Lock> found, List<KeyRange> read, RowLock.WhenTaken whenTaken)
       throws LockWaitException, RowLockedException {
     boolean waits = whenTaken == RowLock.WhenTaken.WAIT;
-    List<Lock> wanted = new ArrayList<>(rows);
+    List<Lock> wanted = new ArrayList<>(found);
     for (int i = 0; !optimistic && i < read.size(); i++) {
       if (isLockable(read.get(i))) {
         wanted.add(new Lock(LockMode.UPDATE, read.get(i)));
       }
     }
     List<Lock> locks = escalation.widen(wanted);
-    if (waits && !resuming) {
+    boolean mayWait = waits && !resuming;
+    if (!mayWait && manager.isTaken(owner, found)) {
+      throw new RowLockedException(waits);
+    }
+    if (!mayWait && rows.isReadCommitted() && !resuming) {
+      // Only autocommit writes can have the rows now, and those end in a moment.
+      await(manager.acquire(owner, found));
+    }
+    if (mayWait) {
       await(manager.acquire(owner, locks));
     } else if (!manager.acquireAtOnce(owner, locks)) {
       throw new RowLockedException(waits);
     }
     escalation.granted(locks);
-    guard(rows.stream().map(Lock::range));
+    manager.keep(owner, found);
   }
 
   /** Waits until no other transaction has uncommitted changes in the range. */
@@ -349,16 +328,6 @@ final class TransactionLocks {
   }
 
   private void acquire(List<Lock> wanted) throws LockWaitException {
-    acquire(List.of(), wanted);
-  }
-
-  /**
-   * Takes locks, after waiting for single rows.
-   *
-   * @param rows requests that never escalate. They stand first, so that the transaction which has
-   *     written such a row does not lose its other locks to this request
-   */
-  private void acquire(List<Lock> rows, List<Lock> wanted) throws LockWaitException {
     if (optimistic || wanted.isEmpty()) {
       return;
     }
@@ -366,10 +335,7 @@ final class TransactionLocks {
     if (resuming) {
       manager.acquireAtOnce(owner, locks);
     } else {
-      await(
-          manager.acquire(
-              owner,
-              rows.isEmpty() ? locks : Stream.concat(rows.stream(), locks.stream()).toList()));
+      await(manager.acquire(owner, locks));
     }
     escalation.granted(locks);
   }
@@ -380,7 +346,7 @@ final class TransactionLocks {
       if (wait != null) {
         context.counters.countWait(wait.mode().waitType());
       }
-      if (wait != null && wait.mode().isPinned()) {
+      if (wait != null && wait.mode() == LockMode.ROW) {
         // A wait for a row lock is unbounded. Mark the transaction as idle, so that its other locks
         // can be revoked meanwhile.
         owner.setIdle(context.nanoTime.getAsLong(), this::mayPauseLong);
@@ -448,8 +414,7 @@ final class TransactionLocks {
   /** Releases all locks. Called once, by any thread. */
   void close() {
     manager.close(owner);
-    // An idle connection keeps its finished transaction in memory.
-    pinned.clear();
+    rows.close();
     synchronized (this) {
       left = true;
       if (profile != null) {

@@ -52,13 +52,12 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private final Alarm alarm;
   private final Map<Long, ActiveTransaction> open = new ConcurrentSkipListMap<>();
   private final Host host = new Host();
-  private final WrittenRows writtenRows;
 
   // The bytes reserved by each transaction, by transaction id. Guarded by {@code this}.
   private final Map<Long, Long> heldBytes = new HashMap<>();
   private long stepBytesMax = STEP_BYTES_MAX;
   private Share stepBytes = Share.whole();
-  private long lastId;
+
   private boolean leads;
 
   /** Whether a hung statement was detected. Written only by {@link #expire}. */
@@ -67,15 +66,10 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private TransactionRegistry(TransactionContext context, Alarm alarm) {
     this.context = context;
     this.alarm = alarm;
-    this.writtenRows = new WrittenRows(context, this::nextId);
   }
 
-  private synchronized long nextId() {
-    return ++lastId;
-  }
-
-  public WrittenRows writtenRows() {
-    return writtenRows;
+  public ProposedWrites proposedWrites() {
+    return context.proposed;
   }
 
   /**
@@ -148,9 +142,10 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     context.counters.count(Event.BEGUN);
     ActiveTransaction transaction;
     synchronized (this) {
-      transaction = new ActiveTransaction(context, host, ++lastId, start, limits, budgetMillis);
+      long id = context.lastOwnerId.incrementAndGet();
+      transaction = new ActiveTransaction(context, host, id, start, limits, budgetMillis);
       if (leads) {
-        open.put(lastId, transaction);
+        open.put(id, transaction);
         return transaction;
       }
     }

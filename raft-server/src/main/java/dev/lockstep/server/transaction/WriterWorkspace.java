@@ -11,6 +11,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.keys.KeyedStep;
+import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.policy.SqlShape;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
@@ -21,6 +22,7 @@ import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -114,16 +116,93 @@ abstract class WriterWorkspace implements Workspace {
       locks.lockReads(SqlShape.of(step.sql()), reads);
       locks.lockWrite(ranges, List.of(), List.of(), observed);
     }
+    if (watchesRows(ranges)) {
+      return runWatched(step, concat(reads, observed), changes, needs);
+    }
     List<KeyRange> pins = pinsOf(ranges, changes);
     Run run = execute(step, ranges, concat(reads, observed));
     if (run.taken == null) {
       return run.outcome();
     }
     run.taken.changes = changes;
-    if (run.hasCountedRows()) {
-      locks.pinChanges(pins, ranges);
+    if (run.hasCountedRows() && !locks.rows.isReadCommitted()) {
+      locks.rows.pin(pins, ranges);
+    } else if (ranges.writes() && locks.rows.isReadCommitted()) {
+      locks.rows.noteGap();
     }
     return add(run, needs, step, true);
+  }
+
+  /** Runs a write at READ COMMITTED, and undoes it if it must wait for a row. */
+  private StepOutcome runWatched(
+      NewStep step, List<KeyRange> reads, List<KeyRange> changes, BitSet needs)
+      throws SQLException, TransactionAbortedException, Interrupted, LockWaitException {
+    SessionValues before = session.script().values();
+    context.writer.connection().savepoint();
+    try (RowWatch watch = watch(step.ranges())) {
+      Run run = execute(step, step.ranges(), reads);
+      rethrowFromHook(run.result());
+      RowWatch.Needs rows = rowsOf(watch, run, reads, changes);
+      locks.lockRows(rows);
+      context.writer.connection().releaseSavepoint();
+      if (run.taken == null) {
+        return run.outcome();
+      }
+      locks.rows.keep(rows);
+      run.taken.changes = changes;
+      return add(run, needs, step, true);
+    } catch (LockWaitException wait) {
+      undo(before);
+      throw wait;
+    }
+  }
+
+  private boolean watchesRows(StepRanges step) {
+    return locks.rows.isReadCommitted() && step.writes() && !step.hasHiddenEffects();
+  }
+
+  /** Starts watching the rows of a write at READ COMMITTED. Returns null for any other step. */
+  RowWatch watch(StepRanges step) {
+    return watchesRows(step)
+        ? new RowWatch(step, session.writer(), session.enforcesForeignKeys())
+        : null;
+  }
+
+  /** Returns the row locks that a run needs. Call before it is undone. */
+  RowWatch.Needs rowsOf(RowWatch watch, Run run, List<KeyRange> reads, List<KeyRange> changes)
+      throws SQLException {
+    if (watch == null || run.taken == null) {
+      return RowWatch.Needs.NONE;
+    }
+    RowWatch.Needs needs = watch.needs(run.result, reads, changes);
+    if (needs.all().stream().noneMatch(this::mayBeOwnRow)) {
+      return needs;
+    }
+    SnapshotReader committed = context.readers.take();
+    try {
+      return new RowWatch.Needs(
+          withoutOwnRows(needs.kept(), committed),
+          withoutOwnRows(needs.awaited(), committed),
+          needs.isExact());
+    } finally {
+      context.readers.giveBack(committed);
+    }
+  }
+
+  /** SQLite gives the new rows of all open transactions the same rowids, so they get no locks. */
+  private boolean mayBeOwnRow(Lock lock) {
+    return !lock.isNewKey() && lock.range().namesRow() && steps.hasAppendedTo(lock.range().table());
+  }
+
+  private List<Lock> withoutOwnRows(List<Lock> rows, SnapshotReader committed) throws SQLException {
+    List<Lock> stored = new ArrayList<>(rows.size());
+    for (Lock row : rows) {
+      if (!mayBeOwnRow(row)
+          || !row.range().rowAlone().select("1", 1, committed.connection()).isEmpty()) {
+        stored.add(row);
+      }
+    }
+    return stored;
   }
 
   /**
@@ -135,11 +214,12 @@ abstract class WriterWorkspace implements Workspace {
     StateConnection connection = context.writer.connection();
     SessionValues before = session.script().values();
     connection.savepoint();
-    try (CallCapture capture = session.capture(step.ranges())) {
+    try (CallCapture capture = session.capture(step.ranges());
+        RowWatch watch = watch(step.ranges())) {
       Run run = execute(step, step.ranges(), List.of());
       rethrowFromHook(run.result());
       if (run.taken != null) {
-        lockCall(step, run, capture, observed);
+        lockCall(step, run, capture, watch, observed);
       }
       connection.releaseSavepoint();
       return run.taken == null ? run.outcome() : add(run, needs, step, true);
@@ -176,12 +256,15 @@ abstract class WriterWorkspace implements Workspace {
     return isExact;
   }
 
-  private void lockCall(NewStep step, Run run, CallCapture capture, List<KeyRange> observed)
-      throws LockWaitException {
+  private void lockCall(
+      NewStep step, Run run, CallCapture capture, RowWatch watch, List<KeyRange> observed)
+      throws LockWaitException, SQLException {
     StepRanges ranges = step.ranges();
     ExecutedStep taken = run.taken;
     ChangeCapture.Effects effects = capture.effectsOf(run.result());
     taken.renew(effects);
+    RowWatch.Needs rows = rowsOf(watch, run, taken.reads, taken.changes);
+    locks.lockRows(rows);
     if (taken.changes.isEmpty()) {
       locks.lockReads(SqlShape.of(step.sql()), taken.reads);
       locks.lockWrite(ranges, ranges.writes() ? taken.reads : List.of(), List.of(), observed);
@@ -193,7 +276,11 @@ abstract class WriterWorkspace implements Workspace {
           taken.reads,
           taken.changes,
           returnsRowids ? concat(observed, taken.tableEnds) : observed);
-      capture.writes().forEach(write -> locks.pinChanges(write.changes(), write.ranges()));
+      if (watch != null) {
+        locks.rows.keep(rows);
+      } else {
+        capture.writes().forEach(write -> locks.rows.pin(write.changes(), write.ranges()));
+      }
     }
     taken.reads = concat(taken.reads, observed);
   }

@@ -1,17 +1,22 @@
 package dev.lockstep.server.write;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.WrittenRows;
+import dev.lockstep.server.transaction.AutocommitLocks;
+import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-/** Lets one connection's autocommit writes at READ COMMITTED wait for {@link WrittenRows}. */
+/** Gives one connection's autocommit writes their {@link AutocommitLocks}. */
 public final class RowWaits {
   private final ServedDatabase database;
   private final ClientTraits traits;
@@ -21,22 +26,68 @@ public final class RowWaits {
     this.traits = traits;
   }
 
-  /** Whether {@link #await} could block. */
+  /** Whether {@link #lock} must be allowed to block. */
   public boolean mayWait(Execute write) {
-    return write.waitsForRows() && database.transactions().writtenRows().exist();
+    return database.transactions().proposedWrites().mustLock(write.waitsForRows());
   }
 
-  /** Blocks until the write's rows are free, and fails with 55P03 if that takes too long. */
-  public void await(Request request, Execute write, Plan plan) throws RefusedException {
-    if (!mayWait(write) || plan.usesNamedLocks()) {
+  /**
+   * Locks a write's rows until it is answered, and fails with 55P03 if that takes too long.
+   *
+   * @param mayBlock false on an event loop
+   */
+  public void lock(Request request, Execute write, Plan plan, boolean foreignKeys, boolean mayBlock)
+      throws RefusedException {
+    if (plan.usesNamedLocks()) {
       return;
     }
+    AutocommitLocks locks =
+        new AutocommitLocks(
+            database.transactions(), write.waitsForRows(), () -> command(write, plan, foreignKeys));
+    request.outcome().releaseOnAnswer(locks::close);
+    if (!mayWait(write)) {
+      return;
+    } else if (!mayBlock) {
+      // This has changed since the event loop took the write. The driver sends it again.
+      throw new RefusedException(Failures.busy("a transaction has just begun to lock rows"));
+    }
+    try {
+      await(request, write, plan, locks);
+    } catch (TransactionLostException e) {
+      throw new RefusedException(Failures.of(e, database.topology()));
+    } catch (SQLException e) {
+      database.replica().readFailed(e);
+      throw new RefusedException(
+          Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
+    }
+  }
+
+  private ExecuteCommand command(Execute write, Plan plan, boolean foreignKeys) {
+    return new ExecuteCommand(
+        database.name(),
+        write.session(),
+        write.sequence(),
+        database.clockMillis(),
+        database.nextSeed(),
+        plan.usesSession(),
+        false,
+        0,
+        foreignKeys,
+        traits.commands(plan, write.maxRows()));
+  }
+
+  private void await(Request request, Execute write, Plan plan, AutocommitLocks locks)
+      throws RefusedException, SQLException, TransactionLostException {
     long millisMax = database.transactions().limits().turnMillisMax();
     int ofSession = write.settings().lockTimeoutMillis();
     millisMax = ofSession == 0 ? millisMax : Math.min(millisMax, ofSession);
-    try (WrittenRows.Wait wait =
-        database.transactions().writtenRows().await(traits.commands(plan, write.maxRows()))) {
-      if (!wait.end().isDone() && !awaitCounted(request, wait, millisMax)) {
+    ValueLimit limit = new ValueLimit(database.queries().valueBytesMax(plan.largeValues()));
+    long waitedNanos = 0;
+    CompletableFuture<?> wait;
+    while ((wait = locks.advance(plan.schemaVersion(), limit)) != null) {
+      long began = System.nanoTime();
+      long millisLeft = Math.max(1, millisMax - TimeUnit.NANOSECONDS.toMillis(waitedNanos));
+      if (!wait.isDone() && !awaitCounted(request, wait, millisLeft)) {
         throw new RefusedException(
             Failures.statement(
                 SqlState.LOCK_NOT_AVAILABLE,
@@ -44,18 +95,15 @@ public final class RowWaits {
                     + millisMax
                     + " ms for a row that an open transaction has written"));
       }
-    } catch (SQLException e) {
-      database.replica().readFailed(e);
-      throw new RefusedException(
-          Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
+      waitedNanos += System.nanoTime() - began;
+      request.check();
     }
-    request.check();
   }
 
-  private static boolean awaitCounted(Request request, WrittenRows.Wait wait, long millisMax) {
+  private static boolean awaitCounted(Request request, CompletableFuture<?> wait, long millisMax) {
     request.contention().beginLockWait();
     try {
-      return request.await(wait.end(), millisMax);
+      return request.await(wait, millisMax);
     } finally {
       request.contention().endLockWait();
     }

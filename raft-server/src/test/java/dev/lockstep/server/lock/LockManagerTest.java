@@ -48,8 +48,7 @@ final class LockManagerTest {
     "COMMIT, SHARED STABLE UPDATE",
     "ROW, ROW CHANGED_ROW",
     "CHANGED_ROW, ''",
-    "WRITTEN, ''",
-    "OVERWRITE, WRITTEN",
+    "SHARED_ROW, ''",
     "WRITER, WRITER",
     "WRITER_USE, WRITER",
     "ADMISSION, ADMISSION"
@@ -83,48 +82,6 @@ final class LockManagerTest {
     manager.setIdle(bob, () -> true);
 
     assertThat(change).isCompletedWithValue(Outcome.GRANTED);
-  }
-
-  @Test
-  void writtenRowOutlastsAPause() {
-    holds(alice, LockMode.WRITTEN, "a");
-    manager.setIdle(alice, () -> true);
-    CompletableFuture<Outcome> write = waits(bob, LockMode.OVERWRITE, "a");
-
-    clock.pass(60_000);
-    assertThat(write).isNotDone();
-    assertThat(manager.hasWrittenRows()).isTrue();
-
-    manager.close(alice);
-    assertThat(write).isCompletedWithValue(Outcome.GRANTED);
-    assertThat(manager.hasWrittenRows()).isFalse();
-  }
-
-  @Test
-  void writerThatWaitsThroughAPauseHoldsNobodyBack() {
-    holds(alice, LockMode.WRITTEN, "a");
-    manager.setIdle(alice, () -> true);
-    holds(bob, LockMode.WRITER, "all");
-    LockRequest parked =
-        manager.acquire(bob, List.of(lock(LockMode.OVERWRITE, "a"), lock(LockMode.CHANGE, "a")));
-
-    holds(carol, LockMode.STABLE, "a");
-    CompletableFuture<Outcome> writer = waits(carol, LockMode.WRITER_USE, "all");
-    clock.pass(100);
-
-    assertThat(writer).isCompletedWithValue(Outcome.GRANTED);
-    assertThat(parked.outcome()).isNotDone();
-  }
-
-  @Test
-  void writeOfARangeWaitsOnlyForOlderOwners() {
-    holds(alice, LockMode.WRITTEN, "a");
-    CompletableFuture<Outcome> write = waits(bob, LockMode.OVERWRITE, "a");
-    holds(carol, LockMode.WRITTEN, "a");
-
-    manager.close(alice);
-
-    assertThat(write).isCompletedWithValue(Outcome.GRANTED);
   }
 
   @Test

@@ -24,17 +24,18 @@ import java.util.stream.Stream;
  * @param timeoutMillis the limit of {@code WAIT seconds}, or 0 if there is none
  * @param tables the tables, aliases or columns after OF; empty for all tables
  */
-record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> tables) {
+record LockRequest(
+    LockingClause.Strength strength,
+    RowLock.WhenTaken whenTaken,
+    int timeoutMillis,
+    List<String> tables) {
 
-  /**
-   * Combines the clauses of a query. Returns null if all are FOR SHARE, which needs no lock because
-   * a commit fails if its reads have changed.
-   */
-  static LockRequest of(List<LockingClause> clauses) throws StatementException {
+  /** Combines the shared clauses of a query, or all others. Returns null if it has none. */
+  static LockRequest of(List<LockingClause> clauses, boolean shared) throws StatementException {
     LockRequest all = null;
     for (LockingClause clause : clauses) {
       LockRequest request = of(clause);
-      if (!clause.isShared()) {
+      if (clause.isShared() == shared) {
         all = all == null ? request : all.and(request);
       }
     }
@@ -48,7 +49,8 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
         clause.targets().stream()
             .map(target -> Objects.requireNonNullElse(target.schema(), target.name()))
             .toList();
-    return new LockRequest(whenTaken(clause.policy(), timeoutMillis), timeoutMillis, tables);
+    return new LockRequest(
+        clause.strength(), whenTaken(clause.policy(), timeoutMillis), timeoutMillis, tables);
   }
 
   private LockRequest and(LockRequest later) throws StatementException {
@@ -59,7 +61,9 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
         tables.isEmpty() || later.tables.isEmpty()
             ? List.of()
             : Stream.concat(tables.stream(), later.tables.stream()).distinct().toList();
-    return new LockRequest(whenTaken, timeoutMillis, both);
+    LockingClause.Strength stronger =
+        strength.compareTo(later.strength) < 0 ? strength : later.strength;
+    return new LockRequest(stronger, whenTaken, timeoutMillis, both);
   }
 
   private static RowLock.WhenTaken whenTaken(LockingClause.Policy policy, int timeoutMillis) {
@@ -103,6 +107,7 @@ record LockRequest(RowLock.WhenTaken whenTaken, int timeoutMillis, List<String> 
     List<RowLock.Key> keys = LockedTables.keys(tree, tables, catalog);
     RowLock lock =
         new RowLock(
+            strength,
             whenTaken,
             timeoutMillis,
             keys,

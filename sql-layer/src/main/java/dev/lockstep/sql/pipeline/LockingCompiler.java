@@ -3,6 +3,7 @@ package dev.lockstep.sql.pipeline;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
+import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -76,11 +77,11 @@ final class LockingCompiler {
   private AnalyzedStatement analyze(
       ParsedStatement statement, QueryTree query, List<LockingClause> clauses)
       throws StatementException, SQLException {
-    LockRequest request = LockRequest.of(clauses);
+    LockRequest request = LockRequest.of(clauses, /* shared= */ false);
 
     if (statement.tree().explained() instanceof StatementTree.Read read
         && isSame(read.query(), query)) {
-      return analyzeWithout(clauses, statement.sql()).map(each -> lockRows(each, request));
+      return analyzeWithout(clauses, statement.sql()).map(each -> lockRows(each, clauses, request));
     }
     if (request == null) {
       throw Refusal.unsupported(
@@ -152,12 +153,13 @@ final class LockingCompiler {
     }
   }
 
-  private AnalyzedStatement lockRows(AnalyzedStatement query, LockRequest request)
+  private AnalyzedStatement lockRows(
+      AnalyzedStatement query, List<LockingClause> clauses, LockRequest request)
       throws StatementException, SQLException {
     if (query.kind() == StatementKind.EXPLAIN) {
       return query;
     } else if (request == null) {
-      return query.withSharedLock();
+      return query.withSharedLock(sharedRows(query, clauses));
     }
     if (query.nodeValues() == NodeValues.WITH_ROWS) {
       throw Refusal.unsupported(
@@ -167,9 +169,33 @@ final class LockingCompiler {
     if (query.systemRead() != null || query.writes()) {
       return query;
     }
+    AnalyzedStatement locking = query.withLock(lockOf(query, request));
+    return clauses.stream().anyMatch(LockingClause::isShared)
+        ? locking.withSharedLock(null)
+        : locking;
+  }
+
+  private RowLock lockOf(AnalyzedStatement query, LockRequest request)
+      throws StatementException, SQLException {
     StatementTree.Read compiled =
         (StatementTree.Read) ParsedStatement.of(query.sql(), Dialect.SQLITE).tree();
-    return query.withLock(request.lock(query.sql(), compiled.query(), catalog));
+    return request.lock(query.sql(), compiled.query(), catalog);
+  }
+
+  /** Returns null if the rows of a query with FOR SHARE cannot be traced, as in a view. */
+  private RowLock sharedRows(AnalyzedStatement query, List<LockingClause> clauses)
+      throws SQLException {
+    if (query.nodeValues() != NodeValues.NONE
+        || query.systemRead() != null
+        || query.writes()
+        || query.program() != null) {
+      return null;
+    }
+    try {
+      return lockOf(query, LockRequest.of(clauses, /* shared= */ true));
+    } catch (StatementException untraceable) {
+      return null;
+    }
   }
 
   /** Removes the clauses, together with the blanks and comments around them. */

@@ -33,8 +33,11 @@ public record Hints(String remainder, StatementTree tree, List<String> warnings)
   private static final Pattern DEFINITION = Pattern.compile("(?i)CREATE|ALTER|DROP");
 
   /** SQLite ignores an unknown pragma. Unlike a query, it has no result set. */
+  /** The text that runs in place of a skipped statement. */
+  public static final String NO_EFFECT = "PRAGMA no_effect";
+
   private static final AnalyzedStatement NOTHING =
-      new StatementBuilder("PRAGMA no_effect", StatementKind.PRAGMA_READ).build();
+      new StatementBuilder(NO_EFFECT, StatementKind.PRAGMA_READ).build();
 
   /** Creates the result for a text that has not been parsed. */
   public Hints(String remainder, List<String> warnings) {
@@ -92,7 +95,7 @@ public record Hints(String remainder, StatementTree tree, List<String> warnings)
         new ArrayList<>(translation.isEmpty() ? List.of(NOTHING) : translation);
     if (!warnings.isEmpty()) {
       AnalyzedStatement first = all.get(0);
-      first = warnings.contains(Utilities.LOCK) ? first.withSharedLock() : first;
+      first = warnings.contains(Utilities.LOCK) ? first.withSharedLock(null) : first;
       all.set(0, first.withMode(first.mode().withWarnings(warnings), first.columns()));
     }
     return all;

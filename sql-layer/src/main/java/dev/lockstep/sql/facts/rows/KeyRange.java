@@ -202,6 +202,60 @@ public final class KeyRange {
     return layout != null && layout.keyNamedBy(intervals) != null;
   }
 
+  /** Whether this range fixes the rowid, or the primary key of a table without one. */
+  public boolean namesRow() {
+    return layout != null && Arrays.equals(layout.keyNamedBy(intervals), layout.uniqueKeys.get(0));
+  }
+
+  /** Returns a value that identifies the first unique key that this range fixes, and its values. */
+  public Object uniqueKey() {
+    int[] key = layout.keyNamedBy(intervals);
+    if (layout.isRowid(key[0])) {
+      return intervals[0].low();
+    }
+    List<Object> parts = new ArrayList<>(2 * key.length);
+    for (int axis : key) {
+      parts.add(layout.axes.get(axis));
+      parts.add(intervals[axis].low());
+    }
+    return parts;
+  }
+
+  /** Returns this range of {@linkplain #namesRow one row} without the values of its other keys. */
+  public KeyRange rowAlone() {
+    Interval[] key = new Interval[intervals.length];
+    Arrays.stream(layout.uniqueKeys.get(0)).forEach(axis -> key[axis] = intervals[axis]);
+    return of(layout, key, columns, false);
+  }
+
+  /** Returns these rows with the columns that FOR KEY SHARE protects. */
+  public KeyRange withKeyColumns() {
+    return new KeyRange(table, layout, intervals, keyColumns(), open);
+  }
+
+  /** Returns these rows with the columns that FOR NO KEY UPDATE may change. */
+  public KeyRange withoutKeyColumns() {
+    return new KeyRange(table, layout, intervals, Table.ALL & ~keyColumns(), open);
+  }
+
+  private long keyColumns() {
+    return layout == null ? Table.EXISTS : layout.keyColumns();
+  }
+
+  long columns() {
+    return columns;
+  }
+
+  /** Whether this range has a least rowid and no greatest, as new rows with chosen rowids do. */
+  boolean reachesTableEnd() {
+    return limitsRowid() && intervals[0].high() == SqliteValues.UNKNOWN;
+  }
+
+  /** Whether the two ranges have a column in common, if they have a row in common. */
+  public boolean sharesColumn(KeyRange other) {
+    return (columns & other.columns) != 0;
+  }
+
   /**
    * Returns false if the two ranges select their rows by entirely different indexed columns, as
    * {@code id = 1} and {@code mail = 'a'} do. Their keys then say nothing about whether they share
@@ -275,7 +329,7 @@ public final class KeyRange {
 
   /** Returns a range with the same rows that covers all columns. */
   public KeyRange withAllColumns() {
-    return new KeyRange(table, layout, intervals, Table.ALL, open);
+    return columns == Table.ALL ? this : new KeyRange(table, layout, intervals, Table.ALL, open);
   }
 
   /** Returns this range without its constraint on the rowid. */

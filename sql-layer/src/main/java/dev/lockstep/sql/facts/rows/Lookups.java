@@ -176,6 +176,21 @@ final class Lookups {
         table.axisNames(), range, table, "", rowsMax, connection, row -> pointAt(row, table));
   }
 
+  /** Returns some columns of the first row of a range; nothing if the range is empty. */
+  static List<List<Object>> firstRow(
+      Table table, List<String> columns, KeyRange range, ScriptConnection connection)
+      throws SQLException {
+    RowReader<List<Object>> values =
+        row -> {
+          List<Object> all = new ArrayList<>(columns.size());
+          for (int i = 0; i < columns.size(); i++) {
+            all.add(Stepping.value(row, i));
+          }
+          return all;
+        };
+    return read(String.join(", ", columns), range, table, "", 1, connection, values);
+  }
+
   private static <T> List<T> read(
       String expression,
       KeyRange range,

@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -86,8 +87,35 @@ public final class Schema {
     if (table == null) {
       table = read(name);
       tables.put(name, table);
+      readForeignKeys(table);
     }
     return table;
+  }
+
+  /** Call once the table is in {@link #tables}, since foreign keys can form a cycle. */
+  private void readForeignKeys(Table child) throws SQLException {
+    Map<Integer, List<Row>> keys = new LinkedHashMap<>();
+    String lookup =
+        "SELECT id, k.\"table\", k.\"from\", ifnull(k.\"to\", ifnull((SELECT name FROM"
+            + " pragma_table_info(k.\"table\") WHERE pk = k.seq + 1), ''))"
+            + " FROM pragma_foreign_key_list(?) k ORDER BY id, seq";
+    for (Row row : query(lookup, child.name)) {
+      keys.computeIfAbsent(row.number(0), id -> new ArrayList<>()).add(row);
+    }
+    for (List<Row> key : keys.values()) {
+      Table parent = hasTable(key.get(0).text(1)) ? table(key.get(0).text(1)) : null;
+      List<String> from = key.stream().map(row -> row.text(2)).toList();
+      List<String> to = key.stream().map(row -> row.text(3)).toList();
+      if (parent != null && parent.canBeSelected() && parent.columns.containsAll(to)) {
+        child.foreignKeys.add(
+            new Table.ForeignKey(
+                from.stream().map(Table::quoted).toList(),
+                child.bitsOf(from),
+                parent,
+                to.stream().map(Table::quoted).toList(),
+                parent.bitsOf(to)));
+      }
+    }
   }
 
   private Table read(String name) throws SQLException {

@@ -86,6 +86,9 @@ public final class StatementRanges {
   /** The ranges of each statement if this is a program, otherwise null. Set once. */
   private Map<String, StatementRanges> parts;
 
+  /** This UPDATE or DELETE in parts, or null. Set once. */
+  private SearchedWrite searchedWrite;
+
   /** The pattern parameters whose prefixes bound the scans. */
   private final List<PatternParameter> patterns;
 
@@ -140,7 +143,9 @@ public final class StatementRanges {
     StatementRanges ranges = find(sql, code, schema, exact != null);
     ranges.sequences = sequencesOf(code, schema);
     ranges.returnedRowid = ranges.findReturnedRowid(sql, schema);
+    ranges.searchedWrite = SearchedWrite.of(sql, ranges, code);
     if (ranges.withPrefixes != null) {
+      ranges.withPrefixes.searchedWrite = ranges.searchedWrite;
       ranges.withPrefixes.sequences = ranges.sequences;
       ranges.withPrefixes.returnedRowid = ranges.returnedRowid;
     }
@@ -186,6 +191,11 @@ public final class StatementRanges {
   /** Returns the ranges of a program's statements by their SQL, or null if this is no program. */
   public Map<String, StatementRanges> parts() {
     return parts;
+  }
+
+  /** Returns null unless this is an UPDATE or DELETE that can be restricted to its rows. */
+  public SearchedWrite searchedWrite() {
+    return searchedWrite;
   }
 
   /** Whether the statement only computes values. */
@@ -451,6 +461,18 @@ public final class StatementRanges {
     List<Scan> written = writes.stream().map(RowWrite::rows).toList();
     Binding.bind(written, orNone(parameterRows), false).forEach(changes::addAll);
     return changes;
+  }
+
+  /** Like {@link #coarseChanges}, but without the rows that the statement adds. */
+  public List<KeyRange> changesOfStoredRows(List<Object[]> parameterRows) {
+    if (isOpaque()) {
+      return List.of(KeyRange.EVERYTHING);
+    }
+    List<Scan> stored =
+        writes.stream().filter(write -> write.kind() != Kind.INSERT).map(RowWrite::rows).toList();
+    return Binding.bind(stored, orNone(parameterRows), false).stream()
+        .flatMap(List::stream)
+        .toList();
   }
 
   /**

@@ -39,6 +39,17 @@ final class Table {
    */
   record Axis(int column, String collation) {}
 
+  /**
+   * A foreign key.
+   *
+   * @param columns the child's columns as SQL
+   * @param bits the bit set of those columns
+   * @param parentColumns the referenced columns as SQL
+   * @param parentBits the bit set of the referenced columns
+   */
+  record ForeignKey(
+      List<String> columns, long bits, Table parent, List<String> parentColumns, long parentBits) {}
+
   final String name;
   final List<String> columns = new ArrayList<>();
 
@@ -50,6 +61,9 @@ final class Table {
    * the primary key of a WITHOUT ROWID table.
    */
   final List<int[]> uniqueKeys = new ArrayList<>();
+
+  /** The foreign keys whose parent tables exist. */
+  final List<ForeignKey> foreignKeys = new ArrayList<>(0);
 
   /** The numbers of the NOT NULL columns. */
   final Set<Integer> notNull = new HashSet<>();
@@ -96,6 +110,25 @@ final class Table {
    */
   static long bit(int column) {
     return column < 0 ? 0 : 1L << (column % (Long.SIZE - 2));
+  }
+
+  /** Returns the bit set of the columns with these names. */
+  long bitsOf(List<String> names) {
+    return names.stream()
+        .filter(each -> !each.equals(rowidName))
+        .mapToLong(each -> bit(columns.indexOf(each)))
+        .reduce(0, (some, others) -> some | others);
+  }
+
+  /** Returns the bit set of the columns of unique keys, with {@link #EXISTS}. */
+  long keyColumns() {
+    long bits = EXISTS;
+    for (int[] key : uniqueKeys) {
+      for (int axis : key) {
+        bits |= bit(axes.get(axis).column());
+      }
+    }
+    return bits;
   }
 
   static String quoted(String name) {

@@ -32,8 +32,9 @@ import java.util.stream.Collectors;
  * @param planRequest what an EXPLAIN needs to show a readable plan, or null
  * @param access the change to users or privileges, or null
  * @param lock the row lock requested by FOR UPDATE, or null
- * @param sharesLock whether it has FOR SHARE or is a LOCK TABLE. Neither locks anything, so the
- *     commit must certify what the transaction reads from then on
+ * @param sharesLock whether it has FOR SHARE or is a LOCK TABLE
+ * @param sharedRows the rows that FOR SHARE locks at READ COMMITTED. If it is null although the
+ *     statement {@code sharesLock}, the commit must certify the transaction's queries
  * @param cost the estimated cost
  * @param mode the conversions and warnings added by the SQL mode
  * @param waitClause the query's WAIT clause, which is not part of {@code sql}; or null
@@ -63,6 +64,7 @@ public record AnalyzedStatement(
     AccessChange access,
     RowLock lock,
     boolean sharesLock,
+    RowLock sharedRows,
     StatementCost cost,
     ModeEffects mode,
     WaitClause waitClause,
@@ -155,9 +157,9 @@ public record AnalyzedStatement(
     return copy().lock(rows).build();
   }
 
-  /** Returns a copy that {@link #sharesLock}. */
-  public AnalyzedStatement withSharedLock() {
-    return copy().sharesLock(true).build();
+  /** Returns a copy that {@link #sharesLock}, with these {@link #sharedRows}. */
+  public AnalyzedStatement withSharedLock(RowLock rows) {
+    return copy().sharesLock(true).sharedRows(rows).build();
   }
 
   /** Returns a copy with the given WAIT clause. */

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.pipeline.statement;
 
+import dev.lockstep.sql.syntax.LockingClause;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.Collection;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
  * The row locks requested by {@code SELECT … FOR UPDATE}. The query is kept in pieces, so that key
  * columns and key filters can be spliced in.
  *
+ * @param strength the words after FOR
  * @param whenTaken how to treat rows locked by other transactions
  * @param timeoutMillis how long to wait for locks, or 0 if the query sets no limit
  * @param keys the row keys of the tables to lock
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
  * @param write the enclosing UPDATE or DELETE, or null
  */
 public record RowLock(
+    LockingClause.Strength strength,
     WhenTaken whenTaken,
     int timeoutMillis,
     List<Key> keys,
@@ -87,9 +90,15 @@ public record RowLock(
     keys = List.copyOf(keys);
   }
 
+  /** Whether this is FOR SHARE or FOR KEY SHARE. */
+  public boolean isShared() {
+    return strength == LockingClause.Strength.SHARE || strength == LockingClause.Strength.KEY_SHARE;
+  }
+
   /** Returns a copy of this lock for a query that is a subquery of the given UPDATE or DELETE. */
   public RowLock within(LockingWrite enclosing) {
-    return new RowLock(whenTaken, timeoutMillis, keys, items, source, condition, rest, enclosing);
+    return new RowLock(
+        strength, whenTaken, timeoutMillis, keys, items, source, condition, rest, enclosing);
   }
 
   /**
@@ -110,6 +119,16 @@ public record RowLock(
    */
   public String queryOf(Map<String, ? extends Collection<?>> found) {
     return countsRows(items, rest) ? null : from(items, "IN", found);
+  }
+
+  /** Whether the query has no join and no subquery, so that its rows alone decide its result. */
+  public boolean readsOneTable() {
+    String sql =
+        source + " " + condition + " " + rest + " " + items.substring(items.indexOf(' ') + 1);
+    return keys.size() == 1
+        && source.indexOf(',') < 0
+        && SqlTokens.of(sql).stream()
+            .noneMatch(token -> token.isWord(sql, "SELECT") || token.isWord(sql, "JOIN"));
   }
 
   /** Returns the statement that has this lock, with another form of the locking query in it. */

@@ -26,6 +26,7 @@ public final class StatementBuilder {
   private AccessChange access;
   private RowLock lock;
   private boolean sharesLock;
+  private RowLock sharedRows;
   private StatementCost cost = StatementCost.UNKNOWN;
   private ModeEffects mode = ModeEffects.NONE;
   private WaitClause waitClause;
@@ -59,6 +60,7 @@ public final class StatementBuilder {
     access = original.access();
     lock = original.lock();
     sharesLock = original.sharesLock();
+    sharedRows = original.sharedRows();
     cost = original.cost();
     mode = original.mode();
     waitClause = original.waitClause();
@@ -147,6 +149,11 @@ public final class StatementBuilder {
     return this;
   }
 
+  StatementBuilder sharedRows(RowLock value) {
+    sharedRows = value;
+    return this;
+  }
+
   StatementBuilder sharesLock(boolean value) {
     sharesLock = value;
     return this;
@@ -207,6 +214,7 @@ public final class StatementBuilder {
         access,
         lock,
         sharesLock,
+        sharedRows,
         cost,
         mode,
         waitClause,

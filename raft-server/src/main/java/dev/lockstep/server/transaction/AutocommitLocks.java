@@ -1,0 +1,150 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.server.lock.LockOwner;
+import dev.lockstep.server.lock.LockOwner.Role;
+import dev.lockstep.server.lock.LockRequest;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The row locks of one autocommit write, until it is answered.
+ *
+ * <p>At READ COMMITTED the write locks its {@link Footprint}, so that no transaction takes a row in
+ * it. If a transaction already has one, a {@link DryRun} shows which rows the write really needs.
+ * If those are taken, it lets go of the footprint, waits for them, and begins anew.
+ *
+ * <p>Confined to the thread that runs the write, except for {@link #close}.
+ */
+public final class AutocommitLocks implements AutoCloseable {
+  private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
+
+  /** A dry run may be slow only because the machine is busy. */
+  private static final int DRY_RUNS_MAX = 3;
+
+  private final TransactionRegistry registry;
+  private final TransactionContext context;
+  private final boolean waitsForRows;
+  private final Supplier<ExecuteCommand> command;
+  private final ProposedWrites.Write write;
+
+  /** Stands for the rows that the write cannot name, and so may pass. */
+  private volatile ProposedWrites.Write bypass;
+
+  private volatile boolean isClosed;
+  private boolean hadTurn;
+  private int slowDryRuns;
+  private boolean passesRows;
+
+  /**
+   * Begins a write. Does not block.
+   *
+   * @param command builds the write; any thread may call it
+   */
+  public AutocommitLocks(
+      TransactionRegistry registry, boolean waitsForRows, Supplier<ExecuteCommand> command) {
+    this.registry = registry;
+    this.context = registry.context();
+    this.waitsForRows = waitsForRows;
+    this.command = command;
+    this.write =
+        context.proposed.begin(waitsForRows ? Role.AUTOCOMMIT : Role.BYPASS, this::footprint);
+  }
+
+  private Footprint footprint() throws SQLException {
+    return Footprint.of(StepRanges.of(command.get().statements(), context::rangesOf));
+  }
+
+  /**
+   * Takes the locks as far as it can. Returns null if the write may be proposed, and otherwise what
+   * to wait for before the next call. Blocks.
+   *
+   * @param schemaVersion the version under which the write was analysed
+   */
+  public CompletableFuture<?> advance(int schemaVersion, ValueLimit limit)
+      throws SQLException, TransactionLostException {
+    if (!waitsForRows) {
+      return endOf(write.bypass());
+    }
+    LockManager locks = context.locks;
+    LockOwner owner = write.owner();
+    write.locksItself();
+    if (!hadTurn) {
+      hadTurn = true;
+      LockRequest turn = locks.acquireInTurn(owner, write.footprint());
+      if (turn != null) {
+        return turn.outcome();
+      }
+    }
+    locks.acquireAtOnce(owner, write.footprint());
+    if (!locks.isTaken(owner, write.footprint())) {
+      return null;
+    }
+    if (passesRows) {
+      return endOf(bypass().bypass());
+    }
+    RowWatch.Needs needs = findNeeds(schemaVersion, limit);
+    if (needs == null) {
+      return AT_ONCE;
+    }
+    passesRows = !needs.isExact();
+    if (!passesRows && !locks.isTaken(owner, needs.all())) {
+      return null;
+    }
+    locks.release(owner, mode -> true);
+    LockRequest rows = locks.acquire(owner, needs.all());
+    return rows == null ? AT_ONCE : rows.outcome();
+  }
+
+  /** Returns null if the dry run must be repeated. */
+  private RowWatch.Needs findNeeds(int schemaVersion, ValueLimit limit)
+      throws SQLException, TransactionLostException {
+    ExecuteCommand built = command.get();
+    StepRanges ranges = StepRanges.of(built.statements(), context::rangesOf);
+    if (ranges.hasHiddenEffects()) {
+      return RowWatch.Needs.UNKNOWN;
+    }
+    DryRun run = DryRun.watched(registry, built, ranges, schemaVersion, limit);
+    return switch (run.verdict()) {
+      case SHORT -> run.needs();
+      case REFUSED -> RowWatch.Needs.UNKNOWN;
+      case LONG, WRITER_BUSY -> ++slowDryRuns < DRY_RUNS_MAX ? null : predictedNeeds();
+    };
+  }
+
+  private RowWatch.Needs predictedNeeds() throws SQLException {
+    List<Lock> changes =
+        write.footprint().stream().filter(lock -> lock.mode() == LockMode.CHANGED_ROW).toList();
+    return new RowWatch.Needs(changes, List.of(), false);
+  }
+
+  private ProposedWrites.Write bypass() {
+    if (bypass == null) {
+      bypass = context.proposed.begin(Role.BYPASS, this::footprint);
+      if (isClosed) {
+        bypass.close();
+      }
+    }
+    return bypass;
+  }
+
+  private static CompletableFuture<?> endOf(LockRequest request) {
+    return request == null ? null : request.outcome();
+  }
+
+  /** Releases the locks. Idempotent and thread-safe; never blocks. */
+  @Override
+  public void close() {
+    isClosed = true;
+    write.close();
+    if (bypass != null) {
+      bypass.close();
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlTokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The ranges in which a log entry may meet row locks. */
+record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
+  /** More ranges than this are merged into their hulls. */
+  private static final int RANGES_MAX = 1_024;
+
+  /** Predicts the footprint of an autocommit write. */
+  static Footprint of(StepRanges write) {
+    if (ScriptContext.containsDefinition(write.statements())) {
+      return ofMigration(write.statements().stream());
+    }
+    List<KeyRange> changes = new ArrayList<>();
+    for (int i = 0; i < write.statements().size(); i++) {
+      StatementCommand statement = write.statements().get(i);
+      if (StepRanges.writes(statement)) {
+        changes.addAll(write.ranges().get(i).changesOfStoredRows(statement.call().parameterRows()));
+      }
+    }
+    return new Footprint(write.reads(), changes);
+  }
+
+  /** Returns the footprint of a transaction's commit. */
+  static Footprint of(ExecutedSteps steps) {
+    return steps.definesSchema()
+        ? ofMigration(steps.list().stream().flatMap(step -> step.step.statements().stream()))
+        : new Footprint(steps.reads(), steps.changes());
+  }
+
+  /** No ranges are known after DDL, so each name in a write counts as a table. */
+  private static Footprint ofMigration(Stream<StatementCommand> statements) {
+    List<KeyRange> tables =
+        statements
+            .filter(statement -> statement.kind() == StatementCommand.Kind.CHANGE)
+            .map(statement -> statement.call().sql())
+            .distinct()
+            .flatMap(
+                sql ->
+                    SqlTokens.of(sql).stream()
+                        .filter(Footprint::isName)
+                        .map(name -> name.unquoted(sql)))
+            .distinct()
+            .map(KeyRange::wholeTable)
+            .toList();
+    return new Footprint(List.of(), tables);
+  }
+
+  private static boolean isName(SqlToken token) {
+    return token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.QUOTED;
+  }
+
+  List<Lock> locks() {
+    return Stream.concat(
+            locks(LockMode.CHANGED_ROW, changes),
+            locks(LockMode.SHARED_ROW, reads).filter(read -> read.range().table() != null))
+        .toList();
+  }
+
+  private static Stream<Lock> locks(LockMode mode, List<KeyRange> ranges) {
+    List<KeyRange> rows = ranges.stream().filter(range -> !range.isCounter()).distinct().toList();
+    return (rows.size() > RANGES_MAX ? KeyRange.hulls(rows) : rows)
+        .stream().map(range -> new Lock(mode, range));
+  }
+}

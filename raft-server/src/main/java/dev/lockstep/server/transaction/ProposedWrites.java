@@ -1,0 +1,135 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.lock.LockOwner;
+import dev.lockstep.server.lock.LockOwner.Role;
+import dev.lockstep.server.lock.LockRequest;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The writes on their way through the log that hold no row locks of a transaction: autocommit
+ * writes, and the commits of transactions that have not waited for rows. Each locks its {@link
+ * Footprint} until it is answered, in the role {@link Role#AUTOCOMMIT} or {@link Role#BYPASS}.
+ *
+ * <p>While no transaction cares, a write only enters a set. A transaction that is about to lock its
+ * first row counts itself, and then locks the footprints of that set. A write enters the set, and
+ * then reads the count. So one of the two sees the other. Thread-safe.
+ */
+public final class ProposedWrites {
+  /** Computes a footprint. May block to analyse SQL. */
+  interface Source {
+    Footprint get() throws SQLException;
+  }
+
+  private final TransactionContext context;
+
+  private final Set<Write> unlocked = ConcurrentHashMap.newKeySet();
+
+  /** The transactions at READ COMMITTED that lock rows. */
+  private final AtomicInteger holders = new AtomicInteger();
+
+  /** Those of the holders that need to know if their locks are broken. */
+  private final AtomicInteger relyingHolders = new AtomicInteger();
+
+  ProposedWrites(TransactionContext context) {
+    this.context = context;
+  }
+
+  /** Whether a write must lock its footprint before it is proposed. Does not block. */
+  public boolean mustLock(boolean waitsForRows) {
+    return (waitsForRows ? holders : relyingHolders).get() > 0;
+  }
+
+  /** Counts a transaction until {@link #removeHolder}. Call {@link #lockAll} next. */
+  void addHolder(boolean relies) {
+    holders.incrementAndGet();
+    relyingHolders.addAndGet(relies ? 1 : 0);
+  }
+
+  void removeHolder(boolean relies) {
+    holders.decrementAndGet();
+    relyingHolders.addAndGet(relies ? -1 : 0);
+  }
+
+  /** Locks the footprints of the writes that have begun before a new holder was counted. */
+  void lockAll(boolean relies) throws SQLException {
+    for (Write write : unlocked) {
+      if (relies || write.role == Role.AUTOCOMMIT) {
+        write.lockAtOnce();
+      }
+    }
+  }
+
+  /** Begins a write. Ask {@link #mustLock} afterwards. Does not block. */
+  Write begin(Role role, Source source) {
+    Write write = new Write(role, source);
+    unlocked.add(write);
+    return write;
+  }
+
+  /** One write, from before it is proposed until it is closed. */
+  final class Write implements AutoCloseable {
+    private final Role role;
+    private final Source source;
+    private volatile List<Lock> footprint;
+    private LockOwner owner;
+    private boolean isClosed;
+
+    private Write(Role role, Source source) {
+      this.role = role;
+      this.source = source;
+    }
+
+    List<Lock> footprint() throws SQLException {
+      if (footprint == null) {
+        footprint = source.get().locks();
+      }
+      return footprint;
+    }
+
+    /** Returns the owner of the write's locks, which gets none once the write is closed. */
+    synchronized LockOwner owner() {
+      if (owner == null) {
+        owner = new LockOwner(context.lastOwnerId.incrementAndGet(), role);
+        if (isClosed) {
+          context.locks.close(owner);
+        }
+      }
+      return owner;
+    }
+
+    private void lockAtOnce() throws SQLException {
+      context.locks.acquireAtOnce(owner(), footprint());
+      unlocked.remove(this);
+    }
+
+    /** Says that the write takes its locks itself, before it is proposed. */
+    void locksItself() {
+      unlocked.remove(this);
+    }
+
+    /** See {@link dev.lockstep.server.lock.LockManager#bypass}. */
+    LockRequest bypass() throws SQLException {
+      LockRequest request = context.locks.bypass(owner(), footprint());
+      locksItself();
+      return request;
+    }
+
+    @Override
+    public void close() {
+      unlocked.remove(this);
+      LockOwner locking;
+      synchronized (this) {
+        isClosed = true;
+        locking = owner;
+      }
+      if (locking != null) {
+        context.locks.close(locking);
+      }
+    }
+  }
+}

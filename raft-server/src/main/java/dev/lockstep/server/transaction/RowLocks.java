@@ -1,0 +1,191 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.Isolation;
+import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.server.lock.LockOwner;
+import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.RowCapture;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The locks on the rows that a transaction has written. FOR UPDATE waits for them at every level.
+ * At READ COMMITTED, so do all writes of that level, and the transaction may rely on that while its
+ * locks {@linkplain #areIntact are intact}. Confined to the thread that runs the transaction,
+ * except for {@link #close}.
+ */
+final class RowLocks {
+  /** The most rows that a transaction's writes lock. As many new keys come on top. */
+  static final int ROWS_MAX = RowCapture.ROWS_MAX;
+
+  private final TransactionContext context;
+  private final LockManager manager;
+  private final LockOwner owner;
+  private final boolean isReadCommitted;
+  private final boolean relies;
+
+  private volatile Set<Lock> rows = new HashSet<>();
+  private int newKeys;
+
+  /** Whether a write has changed rows that it could not lock, or has not waited for a lock. */
+  private boolean hasGaps;
+
+  /** Whether the transaction has had locks at another leader, or relies on other means. */
+  private boolean isDistrusted;
+
+  // Guarded by this.
+  private boolean isHolder;
+  private boolean isClosed;
+  private ProposedWrites.Write bypass;
+
+  RowLocks(TransactionContext context, LockOwner owner, TransactionStart start) {
+    this.context = context;
+    this.manager = context.locks;
+    this.owner = owner;
+    this.isReadCommitted = start.isolation() == Isolation.READ_COMMITTED;
+    this.relies = !start.certifiesQueries();
+  }
+
+  boolean isReadCommitted() {
+    return isReadCommitted;
+  }
+
+  /** Whether the transaction has locked all its rows, and nobody has passed a lock. */
+  boolean areIntact() {
+    return !hasGaps && !isDistrusted && !owner.isBroken();
+  }
+
+  /** Makes the commit certify all steps, because they rely on more than these locks can promise. */
+  void distrust() {
+    isDistrusted = true;
+  }
+
+  /** Records a write whose rows are unknown. */
+  void noteGap() {
+    hasGaps = true;
+  }
+
+  /** Call before a step that may lock rows, without the write connection. May block. */
+  void prepare() throws SQLException {
+    synchronized (this) {
+      if (!isReadCommitted || isHolder || isClosed) {
+        return;
+      }
+      isHolder = true;
+      context.proposed.addHolder(relies);
+    }
+    context.proposed.lockAll(relies);
+  }
+
+  /**
+   * Takes the locks of a write at READ COMMITTED. They last only as long as the request, unless
+   * they are {@linkplain #keep kept}.
+   *
+   * @param waits false if the write passes the locks of others
+   * @return null, or the request to wait for
+   */
+  LockRequest acquire(RowWatch.Needs needs, boolean waits) {
+    if (needs.kept().isEmpty() && needs.awaited().isEmpty()) {
+      return null;
+    } else if (waits) {
+      return manager.acquire(owner, needs.all());
+    }
+    hasGaps |= manager.isTaken(owner, needs.kept());
+    return null;
+  }
+
+  /** Keeps the locks of a write that has become a step. */
+  void keep(RowWatch.Needs needs) {
+    List<Lock> kept = new ArrayList<>(needs.kept().size());
+    hasGaps |= !needs.isExact();
+    // A range stands for many rows, so it must not be the lock that finds no room.
+    needs.kept().stream()
+        .filter(lock -> !lock.range().isOneRow() && rows.size() < 2 * ROWS_MAX && rows.add(lock))
+        .forEach(kept::add);
+    for (Lock lock : needs.kept()) {
+      if (lock.isNewKey() ? newKeys++ < ROWS_MAX : rows.size() < ROWS_MAX && rows.add(lock)) {
+        kept.add(lock);
+      } else {
+        // Certification finds a duplicate key anyway.
+        hasGaps |= !lock.isNewKey() && !rows.contains(lock);
+      }
+    }
+    manager.keep(owner, kept);
+  }
+
+  /** Locks what a serializable write has changed, so that FOR UPDATE cannot take it. */
+  void pin(List<KeyRange> changes, StepRanges step) {
+    Set<String> appendedTables = step.appendedTables();
+    List<Lock> locks = new ArrayList<>(changes.size());
+    // Large batches may use half of the pins, so that the rest is left for later statements.
+    for (KeyRange change : step.existingRowsAmong(changes, ROWS_MAX / 2 - rows.size())) {
+      // Where SQLite generates rowids, a change that names no single row is an insert.
+      boolean named =
+          change.table() != null && (change.isOneRow() || !appendedTables.contains(change.table()));
+      Lock lock = new Lock(LockMode.CHANGED_ROW, change);
+      if (named && rows.size() < ROWS_MAX && rows.add(lock)) {
+        locks.add(lock);
+      }
+    }
+    manager.acquireAtOnce(owner, locks);
+  }
+
+  /** Begins an attempt to commit, which may have to wait for locks. */
+  void beginCommit() {
+    if (relies) {
+      manager.unseal(owner);
+    }
+  }
+
+  /** See {@link LockManager#seal}. */
+  boolean seal() {
+    return areIntact() && manager.seal(owner);
+  }
+
+  /**
+   * Before the commit of a transaction that has not waited for all its rows, breaks their locks.
+   */
+  void bypassOthers(ExecutedSteps steps) throws LockWaitException, SQLException {
+    if (isReadCommitted && !hasGaps) {
+      return;
+    }
+    Footprint footprint = Footprint.of(steps);
+    ProposedWrites.Write write = context.proposed.begin(LockOwner.Role.BYPASS, () -> footprint);
+    ProposedWrites.Write former;
+    synchronized (this) {
+      former = isClosed ? write : bypass;
+      bypass = write;
+    }
+    if (former != null) {
+      former.close();
+    }
+    LockRequest request = context.proposed.mustLock(false) ? write.bypass() : null;
+    if (request != null) {
+      throw new LockWaitException(request);
+    }
+  }
+
+  /** Called once, by any thread. */
+  void close() {
+    // An idle connection keeps its finished transaction in memory.
+    rows = new HashSet<>();
+    ProposedWrites.Write write;
+    synchronized (this) {
+      isClosed = true;
+      write = bypass;
+      bypass = null;
+      if (isHolder) {
+        context.proposed.removeHolder(relies);
+      }
+    }
+    if (write != null) {
+      write.close();
+    }
+  }
+}
