@@ -1,5 +1,6 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.server.transaction.SchemaChange;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.TransactionRequest.Commit;
@@ -87,7 +88,7 @@ public final class CommitRequests {
       return ended == null ? e.failure() : ended;
     } catch (TransactionLostException e) {
       transaction.ended();
-      answer = ConflictReports.of(request, e, database.topology());
+      answer = ConflictReports.of(request, e, transaction.active(), database.topology());
     } catch (SQLException e) {
       throw new IllegalStateException("a commit analyses no text", e);
     } finally {
@@ -209,6 +210,6 @@ public final class CommitRequests {
     int position = failure.statement();
     boolean namesStep = failure.message().startsWith(ScriptFailures.changed(position).message());
     return ConflictReports.explain(
-        request, failure, namesStep ? active.statements().conflictAt(position) : null);
+        request, failure, namesStep ? active.statements().conflictAt(position) : null, SchemaChange.NONE);
   }
 }

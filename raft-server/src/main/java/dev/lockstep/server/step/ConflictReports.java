@@ -1,5 +1,7 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.SchemaChange;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.query.StatementStatistics;
@@ -20,8 +22,8 @@ final class ConflictReports {
   private ConflictReports() {}
 
   /** Returns the answer to a request whose transaction is lost. */
-  static Failure of(Request request, TransactionLostException lost, Topology topology) {
-    return explain(request, Failures.of(lost, topology), lost.conflict());
+  static Failure of(Request request, TransactionLostException lost, ActiveTransaction active, Topology topology) {
+    return explain(request, Failures.of(lost, topology), lost.conflict(), active.schema().partInConflict());
   }
 
   /** Returns the answer to a resumption whose step has given another result. */
@@ -31,7 +33,7 @@ final class ConflictReports {
         Failures.transactionLost(
             "could not serialize access: the transaction had to be resumed, and what it has read"
                 + " has changed"),
-        new Conflict(sql, tables, Conflict.Remedy.RETRY));
+        new Conflict(sql, tables, Conflict.Remedy.RETRY), SchemaChange.NONE);
   }
 
   /**
@@ -39,7 +41,7 @@ final class ConflictReports {
    *
    * @param conflict null if no statement is to blame
    */
-  static Failure explain(Request request, Failure failure, Conflict conflict) {
+  static Failure explain(Request request, Failure failure, Conflict conflict, SchemaChange ddl) {
     if (conflict == null || conflict.sql() == null) {
       return failure;
     }
@@ -49,7 +51,8 @@ final class ConflictReports {
         failure.sqlState(),
         failure.vendorCode(),
         failure.message()
-            + adviceOf(conflict.remedy())
+            + (ddl == SchemaChange.CAUSE ? "" : adviceOf(conflict.remedy()))
+            + causeOf(ddl)
             + "\n  Statement: "
             + textOf(conflict.sql())
             + tablesOf(conflict.tables()),
@@ -65,6 +68,14 @@ final class ConflictReports {
       case READ_COMMITTED ->
           ", lock the query's rows with FOR UPDATE, or connect with isolation=readCommitted if"
               + " they may change";
+    };
+  }
+
+  private static String causeOf(SchemaChange ddl) {
+    return switch (ddl) {
+      case NONE -> "";
+      case POSSIBLE_CAUSE -> "\n  Possible cause: another client's DDL has changed the schema";
+      case CAUSE -> "\n  Cause: another client's DDL has changed an object that the statement uses";
     };
   }
 

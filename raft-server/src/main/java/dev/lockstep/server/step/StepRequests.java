@@ -257,7 +257,7 @@ public final class StepRequests {
       return ended == null || answer instanceof ServerMessage.Stepped ? answer : ended;
     } catch (TransactionLostException e) {
       transaction.ended();
-      return ConflictReports.of(request, e, database.topology());
+      return ConflictReports.of(request, e, transaction.active(), database.topology());
     } catch (SQLException e) {
       return analysisFailed(e);
     } finally {

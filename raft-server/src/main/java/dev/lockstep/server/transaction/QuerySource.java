@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
  * the thread that runs the transaction.
  */
 final class QuerySource {
+  private final SchemaDependencies dependencies;
   private final StatementAnalyzer analyzer;
   private final Translation.Translator translator;
 
@@ -26,11 +27,13 @@ final class QuerySource {
   private Translation latest;
 
   QuerySource(
+      SchemaDependencies dependencies,
       StatementAnalyzer analyzer,
       Translation.Translator translator,
       boolean followsDefinition,
       int version,
       Translation first) {
+    this.dependencies = dependencies;
     this.analyzer = analyzer;
     this.translator = translator;
     this.followsDefinition = followsDefinition;
@@ -40,7 +43,7 @@ final class QuerySource {
 
   /** Returns an independent source of the same request, with its translator wrapped. */
   QuerySource copy(UnaryOperator<Translation.Translator> wrapper) {
-    return new QuerySource(analyzer, wrapper.apply(translator), followsDefinition, version, latest);
+    return new QuerySource(dependencies, analyzer, wrapper.apply(translator), followsDefinition, version, latest);
   }
 
   Translation latest() {
@@ -58,9 +61,12 @@ final class QuerySource {
    * @param schemaVersion the version of the committed schema on that connection
    */
   Translation translate(Connection connection, int schemaVersion) throws SQLException {
-    return isOutdated(schemaVersion)
-        ? translator.translate(texts -> analyze(texts, connection, schemaVersion))
-        : latest;
+    if (!isOutdated(schemaVersion)) {
+      return latest;
+    }
+    Translation there = translator.translate(texts -> analyze(texts, connection, schemaVersion));
+    dependencies.noteTranslation(!latest.meansSameAs(there));
+    return there;
   }
 
   /** Makes a translation the {@link #latest}. */

@@ -42,6 +42,9 @@ final class SchemaDependencies {
   /** The translation that the statements of that request were made from. */
   private Translation translation;
 
+  /** Whether the last step that this request has translated again has changed its meaning. */
+  private boolean hasLastTranslationDiffered;
+
   SchemaDependencies(WriterAccess writer, int analysedVersion) {
     this.writer = writer;
     this.validated = writer.schema();
@@ -60,6 +63,7 @@ final class SchemaDependencies {
 
   void noteValidated() {
     validated = writer.schema();
+    hasLastTranslationDiffered = false;
   }
 
   /** Returns the digest for the commit's entry: of all definitions, if the format allows that. */
@@ -79,9 +83,30 @@ final class SchemaDependencies {
     return validated.isStandard() != writer.schema().isStandard();
   }
 
+  /** Notes whether a request that was just translated again means something else than before. */
+  void noteTranslation(boolean differs) {
+    hasLastTranslationDiffered = differs;
+  }
+
+  /** Returns the part of DDL in the conflict that has just ended the transaction. */
+  SchemaChange partInConflict() {
+    if (hasLastTranslationDiffered || hasModeChanged()) {
+      return SchemaChange.CAUSE;
+    }
+    int digest = writer.schema().wholeDigest();
+    return isOutdated() && (digest == 0 || digest != validated.wholeDigest())
+        ? SchemaChange.POSSIBLE_CAUSE
+        : SchemaChange.NONE;
+  }
+
   void plan(QuerySource planned) {
     source = planned;
     translation = planned.latest();
+  }
+
+  void beginPlan() {
+    hasLastTranslationDiffered = false;
+    forgetPlanned();
   }
 
   void forgetPlanned() {

@@ -47,7 +47,7 @@ public final class TransactionSchema {
 
   /** Begins to plan a request, and returns the version of the committed schema at that time. */
   public int beginPlan(StatementAnalyzer analyzer) {
-    dependencies.forgetPlanned();
+    dependencies.beginPlan();
     return transaction.definesSchema() ? access.schema().version() : analyzer.schemaVersion();
   }
 
@@ -62,7 +62,12 @@ public final class TransactionSchema {
       int version,
       Translation first) {
     dependencies.plan(
-        new QuerySource(analyzer, translator, transaction.definesSchema(), version, first));
+        new QuerySource(dependencies, analyzer, translator, transaction.definesSchema(), version, first));
+  }
+
+  /** Returns the part of another client's DDL in the conflict that has ended the transaction. */
+  public SchemaChange partInConflict() {
+    return dependencies.partInConflict();
   }
 
   /** Notes that the planned INSERT gets a drawn key, whose column has this digest. */

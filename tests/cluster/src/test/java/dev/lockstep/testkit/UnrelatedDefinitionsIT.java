@@ -131,7 +131,19 @@ final class UnrelatedDefinitionsIT {
 
     assertThatExceptionOfType(SQLException.class)
         .isThrownBy(user::commit)
+        .withMessageContaining("Cause: another client's DDL")
         .satisfies(failure -> assertThat(failure.getSQLState()).isEqualTo("40001"));
+  }
+
+  @Test
+  void constraintThatAWriteViolatesIsNamedAsThePossibleCause() throws SQLException {
+    execute(user, DEPOSIT);
+
+    execute(migration, "ALTER TABLE account ADD CHECK (balance < 5)");
+
+    assertThatExceptionOfType(SQLException.class)
+        .isThrownBy(user::commit)
+        .withMessageContaining("another client's DDL");
   }
 
   @Test
