@@ -36,6 +36,8 @@ final class SchemaDependencies {
   /** The oldest schema version under which a statement may have been analysed. */
   private int analysedVersion;
 
+  private boolean hasSteps;
+
   /** The source of the request in progress; null for a write without a guard. */
   private QuerySource source;
 
@@ -105,6 +107,10 @@ final class SchemaDependencies {
   }
 
   void beginPlan() {
+    if (!hasSteps) {
+      // DDL that came while the first step waited for a lock has outdated nothing.
+      validated = writer.schema();
+    }
     hasLastTranslationDiffered = false;
     forgetPlanned();
   }
@@ -134,6 +140,7 @@ final class SchemaDependencies {
 
   /** Gives a step the source of the planned request. A request can become several steps. */
   void record(ExecutedStep step) {
+    hasSteps = true;
     step.source = source == null ? null : source.copy(UnaryOperator.identity());
   }
 
