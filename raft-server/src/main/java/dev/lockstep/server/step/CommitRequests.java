@@ -1,6 +1,5 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.server.transaction.SchemaChange;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.TransactionRequest.Commit;
@@ -19,6 +18,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
+import dev.lockstep.server.transaction.SchemaChange;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
@@ -210,6 +210,9 @@ public final class CommitRequests {
     int position = failure.statement();
     boolean namesStep = failure.message().startsWith(ScriptFailures.changed(position).message());
     return ConflictReports.explain(
-        request, failure, namesStep ? active.statements().conflictAt(position) : null, SchemaChange.NONE);
+        request,
+        failure,
+        namesStep ? active.statements().conflictAt(position) : null,
+        SchemaChange.NONE);
   }
 }

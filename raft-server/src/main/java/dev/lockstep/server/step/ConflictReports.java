@@ -1,13 +1,13 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.SchemaChange;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.Conflict;
+import dev.lockstep.server.transaction.SchemaChange;
 import dev.lockstep.server.transaction.TransactionLostException;
 import java.util.List;
 
@@ -22,8 +22,10 @@ final class ConflictReports {
   private ConflictReports() {}
 
   /** Returns the answer to a request whose transaction is lost. */
-  static Failure of(Request request, TransactionLostException lost, ActiveTransaction active, Topology topology) {
-    return explain(request, Failures.of(lost, topology), lost.conflict(), active.schema().partInConflict());
+  static Failure of(
+      Request request, TransactionLostException lost, ActiveTransaction active, Topology topology) {
+    return explain(
+        request, Failures.of(lost, topology), lost.conflict(), active.schema().partInConflict());
   }
 
   /** Returns the answer to a resumption whose step has given another result. */
@@ -33,7 +35,8 @@ final class ConflictReports {
         Failures.transactionLost(
             "could not serialize access: the transaction had to be resumed, and what it has read"
                 + " has changed"),
-        new Conflict(sql, tables, Conflict.Remedy.RETRY), SchemaChange.NONE);
+        new Conflict(sql, tables, Conflict.Remedy.RETRY),
+        SchemaChange.NONE);
   }
 
   /**

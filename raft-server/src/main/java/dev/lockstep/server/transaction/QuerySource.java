@@ -43,7 +43,8 @@ final class QuerySource {
 
   /** Returns an independent source of the same request, with its translator wrapped. */
   QuerySource copy(UnaryOperator<Translation.Translator> wrapper) {
-    return new QuerySource(dependencies, analyzer, wrapper.apply(translator), followsDefinition, version, latest);
+    return new QuerySource(
+        dependencies, analyzer, wrapper.apply(translator), followsDefinition, version, latest);
   }
 
   Translation latest() {

@@ -62,7 +62,8 @@ public final class TransactionSchema {
       int version,
       Translation first) {
     dependencies.plan(
-        new QuerySource(dependencies, analyzer, translator, transaction.definesSchema(), version, first));
+        new QuerySource(
+            dependencies, analyzer, translator, transaction.definesSchema(), version, first));
   }
 
   /** Returns the part of another client's DDL in the conflict that has ended the transaction. */
