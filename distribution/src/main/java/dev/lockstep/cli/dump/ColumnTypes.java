@@ -1,7 +1,6 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.DumpedObject.Kind;
-import dev.lockstep.sql.legacy.schema.TypeView;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.TypeName;
@@ -27,7 +26,7 @@ final class ColumnTypes {
 
   ColumnTypes(DumpedSchema schema) {
     for (DumpedObject type : schema.all(Kind.TYPE)) {
-      userTypes.add(Words.of(TypeView.definitionIn(type.stored())).unquoted(2));
+      userTypes.add(Words.of(type.written()).unquoted(2));
     }
   }
 

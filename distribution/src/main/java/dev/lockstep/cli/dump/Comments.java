@@ -2,6 +2,7 @@ package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class Comments {
         continue;
       }
       Audience audience =
-          relation.kind() == DumpedObject.Kind.TABLE ? Audience.BOTH : views.audienceOf(relation);
+          relation.kind() == SchemaObject.Kind.TABLE ? Audience.BOTH : views.audienceOf(relation);
       String subject =
           comment.column() == null
               ? relation.kind() + " " + relation.quotedName()

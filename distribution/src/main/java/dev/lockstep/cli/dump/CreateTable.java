@@ -109,11 +109,11 @@ final class CreateTable {
   /** Returns the clauses of a serial column whose sequence is a statement of its own. */
   private List<String> impliedBySerial(Column column) {
     List<String> clauses = new ArrayList<>();
-    String stored = column.stored().defaultValue();
+    String stored = column.stored().defaultText();
     if (stored != null && written.clause(TableModel.Kind.DEFAULT, column.name()) == null) {
       clauses.add("DEFAULT " + sequences.inPostgres(stored));
     }
-    if (column.stored().isNotNull() && !written.isNotNull(column.name())) {
+    if (column.isNotNull() && !written.isNotNull(column.name())) {
       clauses.add("NOT NULL");
     }
     return clauses;

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
 import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.Import;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import java.io.IOException;
 import java.io.Writer;
 import java.sql.SQLException;
@@ -74,7 +74,7 @@ final class DatabaseDump {
     for (DumpedObject table : tables) {
       out.gap();
       out.statement(Audience.BOTH, table.stored());
-      rows.write(DumpedTable.read(table, snapshot), /* keepsRowids= */ true);
+      rows.write(DumpedTable.read(table), /* keepsRowids= */ true);
     }
     writeVirtualTables(Audience.BOTH);
     out.gap();
@@ -88,7 +88,7 @@ final class DatabaseDump {
     writeCommon(Audience.BOTH);
     writeStored(schema.all(Kind.VIEW));
     writeRebuilds(Audience.BOTH);
-    writeStored(schema.inOrderOfCreation(Kind.SQLITE_TRIGGER));
+    writeStored(schema.inOrderOfCreation(Kind.TRIGGER));
   }
 
   private void writeStored(List<DumpedObject> objects) throws IOException {

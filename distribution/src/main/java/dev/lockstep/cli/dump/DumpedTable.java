@@ -1,5 +1,6 @@
 package dev.lockstep.cli.dump;
 
+import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.text.SourceText;
@@ -15,35 +16,28 @@ import java.util.stream.Collectors;
  * @param name PostgreSQL's name, without quotes
  */
 record DumpedTable(String name, TableModel written, TableModel stored, List<Column> columns) {
-  private static final String COLUMNS =
-      "SELECT type, \"notnull\", dflt_value, hidden FROM pragma_table_xinfo(?) ORDER BY cid";
-
   /** A column, with PostgreSQL's name. */
-  record Column(String name, Definition.Column written, Stored stored) {
+  record Column(String name, Definition.Column written, CatalogTable.Column stored) {
+    /** Whether SQLite refuses NULL. In place of a rowid, it takes the next number. */
+    boolean isNotNull() {
+      return stored.notNull() && !stored.rowid();
+    }
+
     String quotedName() {
       return SqlNames.quoted(name);
     }
   }
 
-  /** What SQLite knows about a column. The default may be null. */
-  record Stored(String declaration, boolean isNotNull, String defaultValue, boolean isGenerated) {}
-
-  static DumpedTable read(DumpedObject object, Snapshot snapshot) throws SQLException {
+  static DumpedTable read(DumpedObject object) throws SQLException {
     TableModel written =
         new TableModel(new SourceText(object.written()), (Definition.CreateTable) object.tree());
-    List<Stored> stored =
-        snapshot.list(
-            COLUMNS,
-            row ->
-                new Stored(
-                    row.getString(1), row.getInt(2) != 0, row.getString(3), row.getInt(4) != 0),
-            object.name());
+    List<CatalogTable.Column> stored = object.model().columns();
     List<Column> columns = new ArrayList<>();
     for (Definition.Column column : written.columns()) {
       String name = PostgresText.folded(written.text(column.span()));
       columns.add(new Column(name, column, stored.get(columns.size())));
     }
-    return new DumpedTable(object.postgresName(), written, TableModel.of(object.stored()), columns);
+    return new DumpedTable(object.postgresName(), written, object.model().table(), columns);
   }
 
   String quotedName() {

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.DumpedObject.Kind;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.text.ClientTokens;
 import dev.lockstep.sql.syntax.text.SqlNames;

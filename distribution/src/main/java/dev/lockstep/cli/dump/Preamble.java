@@ -1,13 +1,11 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
-import dev.lockstep.sql.legacy.schema.TypeView;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +58,7 @@ final class Preamble {
       }
     }
     for (DumpedObject view : schema.all(Kind.SCHEMA_NAME)) {
-      Words words = Words.of(view.stored());
-      String name = SqlNames.quoted(words.unquoted(words.size() - 3));
+      String name = SqlNames.quoted(view.model().name());
       out.statement(Audience.BOTH, "CREATE SCHEMA IF NOT EXISTS " + name);
       out.statement(Audience.POSTGRESQL, "SET search_path = " + name + ", public");
     }
@@ -69,7 +66,7 @@ final class Preamble {
     // A domain may be based on an enum.
     for (String start : List.of("CREATE TYPE", "CREATE DOMAIN")) {
       for (DumpedObject type : schema.all(Kind.TYPE)) {
-        String definition = TypeView.definitionIn(type.stored());
+        String definition = type.written();
         if (definition.startsWith(start)) {
           out.statement(Audience.BOTH, text.respelled(definition));
         }

@@ -4,6 +4,7 @@ import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
 import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -160,7 +161,7 @@ final class Sequences {
       DumpedTable.Column column = table == null ? null : table.columns().get(owner.position() - 1);
       DumpedObject object = schema.relation(each.getKey());
       Sequence sequence = null;
-      if (object != null && object.kind() == DumpedObject.Kind.SEQUENCE) {
+      if (object != null && object.kind() == SchemaObject.Kind.SEQUENCE) {
         sequence = readTable(object, each.getValue(), column == null ? null : identityOf(column));
       } else if (table != null) {
         long last = Math.max(counters.getOrDefault(table.name(), 0L), greatestKey(table, column));

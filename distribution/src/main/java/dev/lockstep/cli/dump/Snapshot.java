@@ -1,6 +1,8 @@
 package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -56,6 +58,10 @@ final class Snapshot implements AutoCloseable {
 
   boolean isStandardMode() {
     return isStandardMode;
+  }
+
+  Schema readSchema() throws SQLException {
+    return new SchemaReader().readFromNode(connection);
   }
 
   /** Returns all rows of a small result. */

@@ -41,7 +41,7 @@ final class TableRows {
   void write(DumpedTable table, boolean keepsRowids) throws IOException, SQLException {
     List<Column> columns = new ArrayList<>();
     for (DumpedTable.Column column : table.columns()) {
-      if (!column.stored().isGenerated()) {
+      if (!column.stored().generated()) {
         columns.add(column(column.name(), column.stored().declaration()));
       }
     }

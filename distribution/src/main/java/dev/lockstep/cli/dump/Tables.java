@@ -1,8 +1,8 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -40,7 +40,7 @@ final class Tables {
     this.out = out;
     this.report = report;
     for (DumpedObject table : schema.all(Kind.TABLE)) {
-      tables.put(table.name(), DumpedTable.read(table, snapshot));
+      tables.put(table.name(), DumpedTable.read(table));
     }
   }
 
@@ -86,7 +86,7 @@ final class Tables {
   private void writeZonedDefaults(DumpedTable table) throws IOException {
     for (DumpedTable.Column column : table.columns()) {
       TableModel.Clause clause = table.written().clause(TableModel.Kind.DEFAULT, column.name());
-      if (clause != null && String.valueOf(column.stored().defaultValue()).contains("lockstep_")) {
+      if (clause != null && String.valueOf(column.stored().defaultText()).contains("lockstep_")) {
         String value = table.written().text(((Constraint.Default) clause.rule()).value().span());
         out.statement(
             Audience.LOCKSTEP,

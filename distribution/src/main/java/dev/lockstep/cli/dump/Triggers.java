@@ -1,8 +1,8 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -17,7 +17,7 @@ final class Triggers {
       throws IOException {
     out.gap();
     // SQLite's triggers fire by the order of their creation.
-    for (DumpedObject trigger : schema.inOrderOfCreation(Kind.SQLITE_TRIGGER)) {
+    for (DumpedObject trigger : schema.inOrderOfCreation(Kind.TRIGGER)) {
       DumpedObject target = schema.relation(trigger.table());
       if (target.kind() == Kind.VIEW && views.audienceOf(target) == null) {
         report.leftOut("trigger " + trigger.name() + " of view " + target.name());

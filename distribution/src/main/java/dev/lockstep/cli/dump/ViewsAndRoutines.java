@@ -1,9 +1,9 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.DumpedObject.Kind;
 import dev.lockstep.cli.dump.format.Audience;
 import dev.lockstep.cli.dump.format.DumpWriter;
 import dev.lockstep.cli.dump.format.RoutineSignature;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.UnquotedNames;

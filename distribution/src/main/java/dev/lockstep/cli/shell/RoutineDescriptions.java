@@ -19,7 +19,7 @@ final class RoutineDescriptions {
 
   RoutineDescriptions(Shell shell) throws SQLException {
     this.shell = shell;
-    this.routines = new SchemaReader().read(shell.connection(), stored -> null).routines();
+    this.routines = new SchemaReader().readFromNode(shell.connection()).routines();
   }
 
   void printList() {

@@ -292,6 +292,11 @@ final class Catalog {
    * @param table as for {@link #primaryKeys}
    */
   List<ForeignKey> foreignKeys(String table) throws SQLException {
+    return foreignKeys(table, null);
+  }
+
+  /** Like {@link #foreignKeys(String)}, for the keys to one parent, whose case does not count. */
+  List<ForeignKey> foreignKeys(String table, String parentTable) throws SQLException {
     return query(
         "SELECT t.name, f.\"from\", coalesce(p.name, f.\"table\"), coalesce((SELECT k.name FROM"
             + " pragma_table_info(p.name, 'main') k WHERE CASE WHEN f.\"to\" IS NULL THEN k.pk ="
@@ -312,7 +317,7 @@ final class Catalog {
                 "pragma_table_list t, pragma_foreign_key_list(t.name, 'main') f LEFT JOIN"
                     + " pragma_table_list p ON p.schema = 'main' AND p.name = f.\"table\" COLLATE"
                     + " NOCASE AND p.type = 'table'")
-            + " ORDER BY t.name, f.id, f.seq",
+            + " AND lower(f.\"table\") LIKE lower(?) ESCAPE '\\' ORDER BY t.name, f.id, f.seq",
         row -> {
           String child = row.getString(1);
           String parent = row.getString(3);
@@ -332,7 +337,8 @@ final class Catalog {
               row.getString(8),
               declared.deferrability());
         },
-        exactly(table));
+        exactly(table),
+        exactly(parentTable));
   }
 
   /**

@@ -14,19 +14,22 @@ import java.util.stream.Collectors;
  * Reads {@code information_schema} and {@code pg_catalog}, which have PostgreSQL's names and types
  * and leave out Lockstep's storage. Their rows have no index, so this class joins them itself.
  * Patterns are JDBC's, and null matches everything.
+ *
+ * <p>Names of tables are literals and not parameters, because the node then describes no others.
  */
 final class PostgresCatalog {
-  private static final String RELATIONS =
+  private static final String TABLES =
       """
-      SELECT name, type FROM (
-        SELECT table_name AS name,
-          CASE table_type WHEN 'VIEW' THEN 'VIEW' ELSE 'TABLE' END AS type
-        FROM information_schema.tables
-        WHERE table_schema NOT IN ('information_schema', 'pg_catalog')
-        UNION ALL SELECT sequencename, 'SEQUENCE' FROM pg_catalog.pg_sequences
-        UNION ALL SELECT indexname, 'INDEX' FROM pg_catalog.pg_indexes) AS relation
-      WHERE name LIKE ? ORDER BY 2, 1
+      SELECT table_name, CASE table_type WHEN 'VIEW' THEN 'VIEW' ELSE 'TABLE' END
+      FROM information_schema.tables
+      WHERE table_schema NOT IN ('information_schema', 'pg_catalog') AND table_name LIKE %1$s
       """;
+
+  private static final String SEQUENCES =
+      "SELECT sequencename, 'SEQUENCE' FROM pg_catalog.pg_sequences WHERE sequencename LIKE %1$s";
+
+  private static final String INDEXES =
+      "SELECT indexname, 'INDEX' FROM pg_catalog.pg_indexes WHERE indexname LIKE %1$s";
 
   private static final String COLUMNS =
       """
@@ -36,16 +39,16 @@ final class PostgresCatalog {
         is_nullable, column_default, is_identity, generation_expression
       FROM information_schema.columns
       WHERE table_schema NOT IN ('information_schema', 'pg_catalog')
-        AND table_name LIKE ? AND column_name LIKE ? ORDER BY 1, 3
+        AND table_name LIKE %s AND column_name LIKE ? ORDER BY 1, 3
       """;
 
   private static final String KEY_TYPES =
       "SELECT table_name, constraint_name, constraint_type"
-          + " FROM information_schema.table_constraints";
+          + " FROM information_schema.table_constraints WHERE %s";
 
   private static final String KEY_COLUMNS =
       "SELECT table_name, constraint_name, column_name FROM information_schema.key_column_usage"
-          + " ORDER BY table_name, constraint_name, ordinal_position";
+          + " WHERE %s ORDER BY table_name, constraint_name, ordinal_position";
 
   private static final String ROUTINES =
       """
@@ -122,16 +125,46 @@ final class PostgresCatalog {
     return catalog.query(query, row -> row.getString(1));
   }
 
-  List<Relation> relations(String pattern) throws SQLException {
-    return catalog.query(
-        RELATIONS,
-        row -> new Relation(row.getString(1), row.getString(2)),
-        Catalog.pattern(pattern));
+  /** Returns the relations of some of JDBC's types, or of all for null. */
+  List<Relation> relations(String pattern, List<String> types) throws SQLException {
+    String query =
+        TABLES
+            + (types == null || types.contains("SEQUENCE") ? " UNION ALL " + SEQUENCES : "")
+            + (types == null || types.contains("INDEX") ? " UNION ALL " + INDEXES : "")
+            + " ORDER BY 2, 1";
+    return catalog
+        .query(
+            query.formatted(literal(Catalog.pattern(pattern))),
+            row -> new Relation(row.getString(1), row.getString(2)))
+        .stream()
+        .filter(relation -> types == null || types.contains(relation.type()))
+        .toList();
+  }
+
+  /** Returns the names of the indexes of a table, or of all tables for null. */
+  List<String> indexNames(String table) throws SQLException {
+    return names(
+        "SELECT indexname FROM pg_catalog.pg_indexes WHERE " + isTable("tablename", table));
+  }
+
+  /** The name may be as SQLite stores it. Unless it was quoted, the views have it in lower case. */
+  private static String isTable(String column, String table) {
+    if (table == null) {
+      return "TRUE";
+    }
+    StringBuilder folded = new StringBuilder();
+    table.chars().forEach(c -> folded.append((char) (c < 128 ? Character.toLowerCase(c) : c)));
+    return "%s IN (%s, %s)".formatted(column, literal(table), literal(folded.toString()));
+  }
+
+  /** Neither a statement nor a name can hold a NUL character. */
+  private static String literal(String name) {
+    return name.indexOf('\0') >= 0 ? "NULL" : "'" + name.replace("'", "''") + "'";
   }
 
   List<Column> columns(String tablePattern, String columnPattern) throws SQLException {
     return catalog.query(
-        COLUMNS,
+        COLUMNS.formatted(literal(Catalog.pattern(tablePattern))),
         row ->
             new Column(
                 row.getString(1),
@@ -142,7 +175,6 @@ final class PostgresCatalog {
                 row.getString(row.getString(10) == null ? 8 : 10),
                 row.getString(9).equals("YES"),
                 row.getString(10) != null),
-        Catalog.pattern(tablePattern),
         Catalog.pattern(columnPattern));
   }
 
@@ -159,14 +191,14 @@ final class PostgresCatalog {
         : PostgresTypeInfo.ofEnum(name, isArray);
   }
 
-  /** Returns the keys of all tables, ordered by table and name. */
-  List<Key> keys() throws SQLException {
+  /** Returns the keys of a table, or of all for null, ordered by table and name. */
+  List<Key> keys(String table) throws SQLException {
     Map<List<String>, String> types = new HashMap<>();
-    for (List<String> row : triples(KEY_TYPES)) {
+    for (List<String> row : triples(KEY_TYPES.formatted(isTable("table_name", table)))) {
       types.put(row.subList(0, 2), row.get(2));
     }
     Map<List<String>, Key> keys = new LinkedHashMap<>();
-    for (List<String> row : triples(KEY_COLUMNS)) {
+    for (List<String> row : triples(KEY_COLUMNS.formatted(isTable("table_name", table)))) {
       // A key may have been added between the two queries.
       String type = types.get(row.subList(0, 2));
       if (type != null) {

@@ -5,6 +5,7 @@ import dev.lockstep.jdbc.metadata.Catalog.IndexColumn;
 import dev.lockstep.jdbc.metadata.PostgresCatalog.Key;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,31 +25,49 @@ final class PostgresKeys {
   private final PostgresCatalog described;
   private final Map<String, List<Key>> byTable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-  PostgresKeys(Catalog stored, PostgresCatalog described) throws SQLException {
+  /** Whether {@link #byTable} has the keys of all tables, and not only of those asked for. */
+  private boolean isComplete;
+
+  PostgresKeys(Catalog stored, PostgresCatalog described) {
     this.stored = stored;
     this.described = described;
-    for (Key key : described.keys()) {
+  }
+
+  private void readAll() throws SQLException {
+    for (Key key : described.keys(null)) {
       byTable.computeIfAbsent(key.table(), table -> new ArrayList<>()).add(key);
     }
+    isComplete = true;
+  }
+
+  private List<Key> keysOf(String table) throws SQLException {
+    if (!byTable.containsKey(table)) {
+      byTable.put(table, new ArrayList<>(isComplete ? List.of() : described.keys(table)));
+    }
+    return byTable.get(table);
   }
 
   /** Returns the primary and unique keys of the table with exactly this name. */
-  List<Key> uniqueKeys(String table) {
-    return byTable.values().stream()
-        .flatMap(List::stream)
+  List<Key> uniqueKeys(String table) throws SQLException {
+    return described.keys(table).stream()
         .filter(key -> !key.isForeign() && (table == null || key.table().equals(table)))
         .toList();
   }
 
   /** Returns the columns of the foreign keys that lead from one table to another. */
   List<ForeignKey> foreignKeys(String child, String parent) throws SQLException {
+    if (child == null && parent == null) {
+      readAll();
+    }
     Map<List<String>, List<ForeignKey>> keys = new LinkedHashMap<>();
-    for (ForeignKey column : stored.foreignKeys(child)) {
+    for (ForeignKey column : stored.foreignKeys(child, parent)) {
       keys.computeIfAbsent(List.of(column.table(), column.name()), id -> new ArrayList<>())
           .add(column);
     }
     List<ForeignKey> named = new ArrayList<>();
-    keys.values().forEach(columns -> named.addAll(named(columns)));
+    for (List<ForeignKey> columns : keys.values()) {
+      named.addAll(named(columns));
+    }
     named.removeIf(
         column ->
             (child != null && !column.table().equals(child))
@@ -56,17 +75,17 @@ final class PostgresKeys {
     return named;
   }
 
-  private List<ForeignKey> named(List<ForeignKey> columns) {
+  private List<ForeignKey> named(List<ForeignKey> columns) throws SQLException {
     ForeignKey first = columns.get(0);
     Key own = find(first.table(), true, names(columns, ForeignKey::column), first.name());
     if (own == null) {
       return List.of();
     }
     // Two keys may have the same columns, so each is taken once.
-    byTable.get(own.table()).remove(own);
+    keysOf(first.table()).remove(own);
     Key target =
         find(first.parent(), false, names(columns, ForeignKey::parentColumn), first.parentKey());
-    List<Key> ofParent = byTable.getOrDefault(first.parent(), List.of());
+    List<Key> ofParent = keysOf(first.parent());
     String parent = ofParent.isEmpty() ? first.parent() : ofParent.get(0).table();
     return columns.stream()
         .map(
@@ -86,8 +105,9 @@ final class PostgresKeys {
   }
 
   /** Returns a key with these columns, if possible that of the given name; or null. */
-  private Key find(String table, boolean isForeign, Set<String> columns, String name) {
-    return byTable.getOrDefault(table, List.of()).stream()
+  private Key find(String table, boolean isForeign, Set<String> columns, String name)
+      throws SQLException {
+    return keysOf(table).stream()
         .filter(key -> key.isForeign() == isForeign)
         .filter(key -> key.columns().size() == columns.size() && columns.containsAll(key.columns()))
         .min(Comparator.comparing(key -> !key.name().equalsIgnoreCase(name)))
@@ -121,22 +141,22 @@ final class PostgresKeys {
   }
 
   private List<IndexColumn> named(List<IndexColumn> columns, String table) throws SQLException {
-    List<String> relations =
-        described.relations(null).stream().map(PostgresCatalog.Relation::name).toList();
+    Map<String, String> indexes = inAnyCase(described.indexNames(table));
     Map<String, List<String>> ofTables =
         described.columns(Catalog.exactly(table), null).stream()
             .collect(
                 Collectors.groupingBy(
                     PostgresCatalog.Column::table,
                     Collectors.mapping(PostgresCatalog.Column::name, Collectors.toList())));
+    Map<String, String> tables = inAnyCase(ofTables.keySet());
     List<IndexColumn> named = new ArrayList<>();
     for (IndexColumn each : columns) {
-      String owner = spelled(each.table(), relations);
-      if (ofTables.containsKey(owner)) {
+      String owner = tables.get(each.table());
+      if (owner != null) {
         named.add(
             new IndexColumn(
                 owner,
-                spelled(each.index(), relations),
+                indexes.getOrDefault(each.index(), each.index()),
                 each.unique(),
                 each.position(),
                 spelled(each.column(), ofTables.get(owner)),
@@ -145,6 +165,12 @@ final class PostgresKeys {
       }
     }
     return named;
+  }
+
+  private static Map<String, String> inAnyCase(Collection<String> names) {
+    Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    names.forEach(name -> spellings.put(name, name));
+    return spellings;
   }
 
   private static String spelled(String name, List<String> spellings) {

@@ -130,11 +130,10 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
         schema,
         rows -> {
           Map<String, Remarks> remarks = remarks(pattern);
-          for (Relation each : described.relations(orAll(pattern))) {
-            if (types == null || Arrays.asList(types).contains(each.type())) {
-              String remark = remarks.getOrDefault(each.name(), Remarks.NONE).ofTable();
-              rows.add(each.name(), each.type(), remark, "", "", "", "", "");
-            }
+          List<String> wanted = types == null ? null : Arrays.asList(types);
+          for (Relation each : described.relations(orAll(pattern), wanted)) {
+            String remark = remarks.getOrDefault(each.name(), Remarks.NONE).ofTable();
+            rows.add(each.name(), each.type(), remark, "", "", "", "", "");
           }
         });
   }
@@ -215,7 +214,7 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
     return keys().uniqueKeys(orAll(table)).stream().filter(Key::isPrimary).toList();
   }
 
-  private PostgresKeys keys() throws SQLException {
+  private PostgresKeys keys() {
     return new PostgresKeys(stored, described);
   }
 

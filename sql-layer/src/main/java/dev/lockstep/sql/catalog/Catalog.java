@@ -357,8 +357,12 @@ public final class Catalog {
 
   /** Returns a table that has a constraint of this name, or null. */
   public TableModel tableWithConstraint(String name) throws SQLException {
+    String lower = SqlNames.lower(name);
+    boolean mayBeClipped = name.getBytes(StandardCharsets.UTF_8).length >= 57;
     return schema().objects(Kind.TABLE).stream()
-        .filter(table -> mayHaveConstraint(table, SqlNames.lower(name)))
+        .filter(
+            table ->
+                table.constraintNames().contains(lower) || beginsLike(lower, table, mayBeClipped))
         .map(SchemaObject::table)
         .filter(table -> new ConstraintNames(table).find(name) != null)
         .findFirst()
@@ -366,12 +370,11 @@ public final class Catalog {
   }
 
   /** A generated name begins with the table's name, of which it may keep as few as 7 characters. */
-  private static boolean mayHaveConstraint(SchemaObject table, String name) {
-    String start = SqlNames.lower(table.name()) + "_";
-    boolean mayBeClipped = name.getBytes(StandardCharsets.UTF_8).length >= 57;
-    return name.startsWith(
-            mayBeClipped ? start.substring(0, Math.min(7, start.length() - 1)) : start)
-        || table.constraintNames().contains(name);
+  private static boolean beginsLike(String name, SchemaObject table, boolean mayBeClipped) {
+    String start = table.id().storedName();
+    return mayBeClipped
+        ? name.regionMatches(0, start, 0, Math.min(7, start.length()))
+        : name.startsWith(start) && name.startsWith("_", start.length());
   }
 
   /** Returns the name of another table or a view that refers to the given table, or null. */

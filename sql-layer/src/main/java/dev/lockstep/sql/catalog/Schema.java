@@ -33,6 +33,7 @@ public final class Schema {
 
   private final List<SchemaObject> objects;
   private final Map<ObjectId, SchemaObject> byId;
+  private final Map<String, SchemaObject> byStoredForm;
   private final Supplier<Map<ObjectId, List<SchemaObject>>> byOwner = Lazy.of(this::groupByOwner);
   private final Supplier<Set<String>> temporaryNames = Lazy.of(this::findTemporaryNames);
   private final Supplier<String> name = Lazy.of(this::findName);
@@ -45,7 +46,11 @@ public final class Schema {
   public Schema(List<SchemaObject> objects) {
     this.objects = List.copyOf(objects);
     this.byId = new HashMap<>(objects.size() * 2);
-    objects.forEach(object -> byId.put(object.id(), object));
+    this.byStoredForm = new HashMap<>(objects.size() * 2);
+    for (SchemaObject object : objects) {
+      byId.put(object.id(), object);
+      byStoredForm.put(object.stored().sql(), object);
+    }
   }
 
   /** Returns {@code public}, or the second name that a migration has given to it. */
@@ -78,8 +83,7 @@ public final class Schema {
 
   /** Returns the object that has this stored form, or null. */
   public SchemaObject object(StoredDefinition stored) {
-    SchemaObject object = byId.get(new ObjectId(stored.type().equals("trigger"), stored.name()));
-    return object != null && object.stored().sql().equals(stored.sql()) ? object : null;
+    return byStoredForm.get(stored.sql());
   }
 
   /**
@@ -120,6 +124,11 @@ public final class Schema {
     return NAMED.contains(used.kind())
         && !user.id().equals(used.id())
         && user.usedNames().contains(SqlNames.lower(used.name()));
+  }
+
+  /** Returns the lower-case names of the temporary tables, views and sequences. */
+  public Set<String> temporaryNames() {
+    return temporaryNames.get();
   }
 
   public boolean isTemporary(SchemaObject object) {

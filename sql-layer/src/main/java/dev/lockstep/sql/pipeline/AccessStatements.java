@@ -8,6 +8,7 @@ import static dev.lockstep.sql.runtime.stored.AccessTable.TABLE;
 import static dev.lockstep.sql.runtime.stored.AccessTable.UPDATE;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.AccessChange;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -18,6 +19,7 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.AccessCommand;
 import dev.lockstep.sql.syntax.DatabaseCommand;
@@ -30,8 +32,6 @@ import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -324,7 +324,7 @@ public final class AccessStatements {
     }
     List<String> tables = new ArrayList<>();
     for (ObjectName table : command.tables()) {
-      tables.add(existingTable(table, catalog.connection()));
+      tables.add(existingTable(table, catalog));
       if (!grants
           && Privilege.UPDATE.in(rights)
           && catalog.sequences().find(table.name()) != null) {
@@ -468,19 +468,14 @@ public final class AccessStatements {
   }
 
   /** Returns the name of a table or view in lower case, or throws if there is none. */
-  private static String existingTable(ObjectName table, Connection connection)
+  private static String existingTable(ObjectName table, Catalog catalog)
       throws StatementException, SQLException {
     String name = SqlNames.lower(table.name());
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "SELECT 1 FROM sqlite_schema WHERE type IN ('table', 'view') AND lower(name) = ?"
-                + " AND name NOT LIKE 'sqlite\\_lockstep\\_%' ESCAPE '\\'")) {
-      statement.setString(1, name);
-      try (ResultSet row = statement.executeQuery()) {
-        if (!row.next()) {
-          throw Refusal.of(SqlState.UNDEFINED_TABLE, "no such table: " + name);
-        }
-      }
+    SchemaObject object = catalog.schema().relation(name);
+    if (object == null
+        || object.stored().type().equals("index")
+        || name.startsWith(InternalTables.PREFIX)) {
+      throw Refusal.of(SqlState.UNDEFINED_TABLE, "no such table: " + name);
     }
     return name;
   }

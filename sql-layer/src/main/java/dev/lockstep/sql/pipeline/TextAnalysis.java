@@ -74,7 +74,7 @@ public final class TextAnalysis implements AutoCloseable {
 
   private void begin() {
     schema = new ScriptSchema(connection, present, cancellation);
-    temporary = new TemporarySchema(connection, schema);
+    temporary = new TemporarySchema(present.mode().catalog(), schema);
     written = new WrittenSchema(schema, schema.texts());
     dispatcher = new Dispatcher(written, schema);
   }

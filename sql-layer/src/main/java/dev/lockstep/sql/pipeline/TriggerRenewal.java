@@ -1,6 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -155,8 +156,11 @@ record TriggerRenewal(ScriptSchema schema) {
   }
 
   private List<StoredDefinition> triggers(boolean derived) throws StatementException, SQLException {
-    return schema.model().stored("trigger").stream()
-        .filter(trigger -> Routines.isDerivedTrigger(trigger.name()) == derived)
+    return schema
+        .model()
+        .objects(derived ? SchemaObject.Kind.DERIVED_TRIGGER : SchemaObject.Kind.TRIGGER)
+        .stream()
+        .map(SchemaObject::stored)
         .toList();
   }
 

@@ -133,7 +133,7 @@ final class CatalogFunctions {
   private static String constraint(DescribedSchema schema) throws SQLException {
     Map<String, String> texts = new TreeMap<>();
     List<DescribedConstraint> all = schema.constraints();
-    all.forEach(each -> texts.put(each.oid(), each.definition(schema, all)));
+    all.forEach(each -> texts.put(each.oid(), each.definition(schema)));
     KeyViews.domainChecks(schema)
         .forEach(each -> texts.put(each.oid(), "CHECK (" + each.condition() + ")"));
     return lookup("?1", texts);

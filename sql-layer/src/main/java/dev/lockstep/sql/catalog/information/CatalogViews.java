@@ -82,6 +82,18 @@ final class CatalogViews {
           Map.entry("constraint_column_usage", ConstraintViews::usedColumns),
           Map.entry("check_constraints", ConstraintViews::checks));
 
+  /** The column that names the table of each row, in views whose rows depend on no other table. */
+  private static final Map<String, String> TABLE_COLUMNS =
+      Map.of(
+          "tables", "table_name",
+          "views", "table_name",
+          "columns", "table_name",
+          "table_constraints", "table_name",
+          "key_column_usage", "table_name",
+          "pg_tables", "tablename",
+          "pg_views", "viewname",
+          "pg_indexes", "tablename");
+
   /** One of these views. */
   private record Name(String schema, String view) {}
 
@@ -95,6 +107,11 @@ final class CatalogViews {
 
   private static Map<String, Source> viewsOf(String owner) {
     return owner.equals(NAME) ? OF_CATALOG : OF_INFORMATION_SCHEMA;
+  }
+
+  /** Returns the column by which a {@link TableFilter} can limit a view, or null. */
+  static String tableColumn(String view) {
+    return TABLE_COLUMNS.get(SqlNames.lower(view));
   }
 
   /** Returns the names of the views of {@code pg_catalog}. */
@@ -139,10 +156,11 @@ final class CatalogViews {
   private static View<?> ownColumns(DescribedSchema schema)
       throws StatementException, SQLException {
     List<OwnColumn> columns = new ArrayList<>();
-    for (Name name : all()) {
+    DescribedSchema empty = schema.empty();
+    for (Name name : all().stream().filter(each -> schema.wants(each.view())).toList()) {
       int position = 0;
       for (Map.Entry<String, String> column :
-          viewsOf(name.schema()).get(name.view()).of(schema).types().entrySet()) {
+          viewsOf(name.schema()).get(name.view()).of(empty).types().entrySet()) {
         columns.add(
             new OwnColumn(name, column.getKey(), ++position, DescribedType.of(column.getValue())));
       }

@@ -40,7 +40,7 @@ final class ConstraintViews {
         .name("constraint", DescribedConstraint::name)
         .name(
             "unique_constraint",
-            each -> each.parentKey(all).map(DescribedConstraint::name).orElse(null))
+            each -> each.parentKey(schema).map(DescribedConstraint::name).orElse(null))
         .text(
             "match_option",
             each -> SqlNames.same("FULL", each.foreignKey().match()) ? "FULL" : "NONE")
@@ -59,7 +59,7 @@ final class ConstraintViews {
         .name("table", use -> use.table().name())
         .text("column_name", Use::column)
         .number("ordinal_position", Use::position)
-        .number("position_in_unique_constraint", use -> positionInParent(use, all));
+        .number("position_in_unique_constraint", use -> positionInParent(use, schema));
   }
 
   /** Lists the parent's columns for a foreign key, and the constraint's own for any other. */
@@ -72,7 +72,7 @@ final class ConstraintViews {
               ? each.table()
               : schema.table(each.foreignKey().parent().name());
       if (table != null) {
-        uses(each, table, each.foreignKey() == null ? each.columns() : each.parentColumns(all))
+        uses(each, table, each.foreignKey() == null ? each.columns() : each.parentColumns(schema))
             .forEach(uses::add);
       }
     }
@@ -88,14 +88,14 @@ final class ConstraintViews {
         .mapToObj(i -> new Use(constraint, table, table.folded(columns.get(i)), i + 1));
   }
 
-  private static Integer positionInParent(Use use, List<DescribedConstraint> all) {
+  private static Integer positionInParent(Use use, DescribedSchema schema) {
     DescribedConstraint key = use.constraint();
     return key.foreignKey() == null
         ? null
-        : key.parentKey(all)
+        : key.parentKey(schema)
             .map(
                 parent ->
-                    parent.columns().indexOf(key.parentColumns(all).get(use.position() - 1)) + 1)
+                    parent.columns().indexOf(key.parentColumns(schema).get(use.position() - 1)) + 1)
             .orElse(use.position());
   }
 }

@@ -29,7 +29,7 @@ record DescribedConstraint(
   }
 
   /** Returns the constraint as {@code pg_get_constraintdef} spells it. */
-  String definition(DescribedSchema schema, List<DescribedConstraint> all) {
+  String definition(DescribedSchema schema) {
     if (isCheck()) {
       return "CHECK ((" + table.condition(name) + "))";
     }
@@ -40,7 +40,7 @@ record DescribedConstraint(
           .append(
               parent == null
                   ? Sequence.spelled(foreignKey().parent().name())
-                  : Oids.of(parent) + "(" + parent.spelled(parentColumns(all)) + ")");
+                  : Oids.of(parent) + "(" + parent.spelled(parentColumns(schema)) + ")");
       for (Definition.Event event : List.of(Definition.Event.UPDATE, Definition.Event.DELETE)) {
         sql.append(action(event).equals("NO ACTION") ? "" : " ON " + event + " " + action(event));
       }
@@ -74,10 +74,9 @@ record DescribedConstraint(
   }
 
   /** Finds the key that a foreign key refers to. There is none if it refers to a unique index. */
-  Optional<DescribedConstraint> parentKey(List<DescribedConstraint> all) {
+  Optional<DescribedConstraint> parentKey(DescribedSchema schema) {
     List<String> named = namedParentColumns();
-    return all.stream()
-        .filter(key -> SqlNames.same(key.table.name(), foreignKey().parent().name()))
+    return schema.constraintsOfParent(foreignKey().parent().name()).stream()
         .filter(
             key ->
                 key.rule instanceof Constraint.PrimaryKey
@@ -86,9 +85,11 @@ record DescribedConstraint(
         .findFirst();
   }
 
-  List<String> parentColumns(List<DescribedConstraint> all) {
+  List<String> parentColumns(DescribedSchema schema) {
     List<String> named = namedParentColumns();
-    return named.isEmpty() ? parentKey(all).map(DescribedConstraint::columns).orElse(named) : named;
+    return named.isEmpty()
+        ? parentKey(schema).map(DescribedConstraint::columns).orElse(named)
+        : named;
   }
 
   private List<String> namedParentColumns() {

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.catalog.information;
 
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Detail;
@@ -47,11 +47,11 @@ record DescribedIndex(
             key.name(), new DescribedIndex(key.table(), key.name(), true, primary, keys, null));
       }
     }
-    for (StoredDefinition index : schema.storedIndexes()) {
-      DescribedTable table = schema.table(index.table());
-      String name = DescribedSchema.nameOf(index);
-      if (table != null && !indexes.containsKey(name)) {
-        indexes.put(name, of(table, name, schema.written(index)));
+    for (DescribedTable table : schema.tables()) {
+      for (SchemaObject index : schema.indexesOf(table)) {
+        indexes.computeIfAbsent(
+            DescribedSchema.nameOf(index.stored()),
+            name -> of(table, name, DescribedTable.parse(index)));
       }
     }
     return List.copyOf(indexes.values());

@@ -21,28 +21,44 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads the user's objects from a schema, for one statement. */
+/** Describes the user's objects for one statement. Its lists have only the wanted tables. */
 final class DescribedSchema {
   private final Schema model;
   private final Catalog catalog;
-  private final Map<String, DescribedTable> tables = new TreeMap<>(SqlNames.ORDER);
+  private final Predicate<String> wanted;
+
+  /** The tables that have been described, which include the parents of wanted ones. */
+  private final Map<String, DescribedTable> described = new TreeMap<>(SqlNames.ORDER);
+
+  private final Map<String, List<DescribedConstraint>> constraintsByTable =
+      new TreeMap<>(SqlNames.ORDER);
 
   /** Null until a view needs them. */
-  private List<DescribedColumn> columns;
+  private List<DescribedTable> tables;
 
+  private List<DescribedColumn> columns;
   private List<DescribedConstraint> constraints;
 
-  DescribedSchema(Catalog catalog) throws StatementException, SQLException {
+  /** Takes a test of the names of tables and views. */
+  DescribedSchema(Catalog catalog, Predicate<String> wanted) throws SQLException {
     this.catalog = catalog;
     this.model = catalog.schema();
-    for (SchemaObject each : model.objects(Kind.TABLE, Kind.VIRTUAL_TABLE, Kind.VIEW)) {
-      if (!model.isTemporary(each)) {
-        tables.put(each.name(), new DescribedTable(each));
-      }
-    }
+    this.wanted = wanted;
+  }
+
+  /** Returns a description of no objects, from which the views' columns can be learned. */
+  DescribedSchema empty() throws SQLException {
+    return new DescribedSchema(
+        new Catalog(catalog.connection(), catalog.dialect(), () -> Schema.EMPTY), wanted);
+  }
+
+  boolean wants(String table) {
+    return wanted.test(table);
   }
 
   /** Returns {@code public}, and its second name if it has one. */
@@ -54,13 +70,9 @@ final class DescribedSchema {
     return catalog;
   }
 
-  List<StoredDefinition> storedIndexes() throws SQLException {
-    return model.stored("index");
-  }
-
-  /** Returns a stored object's text as it was written, if that is known. */
-  ParsedStatement written(StoredDefinition object) throws StatementException, SQLException {
-    return DescribedTable.parse(model.object(object));
+  /** Returns the indexes of a table that belong to none of its keys. */
+  List<SchemaObject> indexesOf(DescribedTable table) throws SQLException {
+    return catalog.indexesOf(table.name());
   }
 
   /** Returns an index's name as PostgreSQL has it: in lower case, unless it is quoted. */
@@ -70,16 +82,31 @@ final class DescribedSchema {
   }
 
   List<DescribedTable> tables() {
-    return List.copyOf(tables.values());
+    if (tables == null) {
+      tables =
+          model.objects(Kind.TABLE, Kind.VIRTUAL_TABLE, Kind.VIEW).stream()
+              .map(SchemaObject::name)
+              .filter(wanted)
+              .sorted(SqlNames.ORDER)
+              .map(this::table)
+              .filter(Objects::nonNull)
+              .toList();
+    }
+    return tables;
   }
 
   List<DescribedTable> views() {
-    return tables.values().stream().filter(DescribedTable::isView).toList();
+    return tables().stream().filter(DescribedTable::isView).toList();
   }
 
-  /** Returns a table or view, or null. */
+  /** Returns a table or view, even if it is not wanted; or null. */
   DescribedTable table(String name) {
-    return tables.get(name);
+    SchemaObject object = model.relation(name);
+    boolean isOfTheUser =
+        object != null
+            && List.of(Kind.TABLE, Kind.VIRTUAL_TABLE, Kind.VIEW).contains(object.kind())
+            && !model.isTemporary(object);
+    return isOfTheUser ? described.computeIfAbsent(name, key -> new DescribedTable(object)) : null;
   }
 
   List<DescribedColumn> columns() throws SQLException {
@@ -91,9 +118,9 @@ final class DescribedSchema {
 
   private List<DescribedColumn> readColumns() throws SQLException {
     List<DescribedColumn> all = new ArrayList<>();
-    for (DescribedTable table : tables.values()) {
+    for (DescribedTable table : tables()) {
       // A view has no columns while one of its tables is missing.
-      if (catalog.compiles(everythingOf(table))) {
+      if (table.isOrdinary() || catalog.compiles(everythingOf(table))) {
         all.addAll(columnsOf(table));
       }
     }
@@ -108,7 +135,8 @@ final class DescribedSchema {
         int index = own.size();
         String type =
             index < inferred.size() ? ofView(column, inferred.get(index)) : ofTable(column, table);
-        Sequence owned = catalog.sequences().ownedBy(table.name(), column.name());
+        Sequence owned =
+            table.mayOwnSequences() ? model.sequences().ownedBy(table.name(), column.name()) : null;
         own.add(
             new DescribedColumn(
                 table, column, index + 1, DescribedType.of(type), domainOf(column, table), owned));
@@ -170,27 +198,41 @@ final class DescribedSchema {
 
   List<DescribedConstraint> constraints() throws SQLException {
     if (constraints == null) {
-      constraints = readConstraints();
+      List<DescribedConstraint> all = new ArrayList<>();
+      for (DescribedTable table : tables()) {
+        all.addAll(readConstraints(table));
+      }
+      for (DescribedConstraint each : all) {
+        DescribedTable parent =
+            each.foreignKey() == null ? null : table(each.foreignKey().parent().name());
+        if (parent != null) {
+          readConstraints(parent);
+        }
+      }
+      constraints = all;
     }
     return constraints;
   }
 
-  private List<DescribedConstraint> readConstraints() throws SQLException {
-    List<DescribedConstraint> all = new ArrayList<>();
-    tables.values().forEach(table -> all.addAll(table.constraints()));
-    for (StoredDefinition index : storedIndexes()) {
-      DescribedTable table = tables.get(index.table());
-      List<String> columns = catalog.uniqueIndexes(index.table()).get(index.name());
-      // ADD UNIQUE creates an index. Unlike that of CREATE INDEX, it has no written text.
-      if (table != null
-          && columns != null
-          && !columns.contains("")
-          && model.object(index).writtenText() == null) {
-        String name = nameOf(index);
-        all.add(
-            new DescribedConstraint(table, name, new Constraint.Unique(List.of(), null), columns));
+  /** Returns the constraints of a table to which one of the {@link #constraints} refers. */
+  List<DescribedConstraint> constraintsOfParent(String table) {
+    return constraintsByTable.getOrDefault(table, List.of());
+  }
+
+  private List<DescribedConstraint> readConstraints(DescribedTable table) throws SQLException {
+    if (!constraintsByTable.containsKey(table.name())) {
+      List<DescribedConstraint> own = new ArrayList<>(table.constraints());
+      Map<String, List<String>> unique = catalog.uniqueIndexes(table.name());
+      for (SchemaObject index : indexesOf(table)) {
+        List<String> columns = unique.get(index.name());
+        // ADD UNIQUE creates an index. Unlike that of CREATE INDEX, it has no written text.
+        if (columns != null && !columns.contains("") && index.writtenText() == null) {
+          Constraint.Rule rule = new Constraint.Unique(List.of(), null);
+          own.add(new DescribedConstraint(table, nameOf(index.stored()), rule, columns));
+        }
       }
+      constraintsByTable.put(table.name(), own);
     }
-    return all;
+    return constraintsByTable.get(table.name());
   }
 }

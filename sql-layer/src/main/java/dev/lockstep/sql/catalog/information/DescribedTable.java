@@ -5,11 +5,9 @@ import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableModel;
-import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.TreeWalker;
@@ -20,6 +18,7 @@ import dev.lockstep.sql.syntax.text.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,7 +36,7 @@ final class DescribedTable {
 
   private final String name;
 
-  DescribedTable(SchemaObject object) throws StatementException {
+  DescribedTable(SchemaObject object) {
     this.object = object;
     this.stored = object.stored();
     this.written = parse(object);
@@ -60,11 +59,10 @@ final class DescribedTable {
   }
 
   /** Returns the tree of the written text, or else of the stored form. */
-  static ParsedStatement parse(SchemaObject object) throws StatementException {
+  static ParsedStatement parse(SchemaObject object) {
     ParsedStatement parsed = object.parsedWritten();
     parsed = parsed == null ? object.parsedStored() : parsed;
-    // If the parser cannot read either, a second attempt reports why.
-    return parsed == null ? ParsedStatement.of(object.stored().sql(), Dialect.SQLITE) : parsed;
+    return Objects.requireNonNull(parsed, () -> "cannot read " + object.stored().label());
   }
 
   String name() {
@@ -74,6 +72,14 @@ final class DescribedTable {
   /** Returns a name of this definition as PostgreSQL has it: in lower case, unless it is quoted. */
   String folded(String identifier) {
     return quoted.getOrDefault(SqlNames.lower(identifier), SqlNames.lower(identifier));
+  }
+
+  boolean isOrdinary() {
+    return object.kind() == SchemaObject.Kind.TABLE;
+  }
+
+  boolean mayOwnSequences() {
+    return object.counterColumn() != null || !object.sequencesByColumn().isEmpty();
   }
 
   boolean isView() {

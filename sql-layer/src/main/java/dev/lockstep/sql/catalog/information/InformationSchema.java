@@ -16,12 +16,12 @@ import dev.lockstep.sql.type.function.SetFunction;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -46,7 +46,8 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   private final Set<Expression> unread = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final List<QueryTree.Named> views = new ArrayList<>();
-  private final Map<String, View<?>> built = new HashMap<>();
+  private final Map<QueryTree.Named, Predicate<String>> filters = new IdentityHashMap<>();
+  private final Map<QueryTree.Named, View<?>> built = new IdentityHashMap<>();
   private boolean needsAllColumns;
 
   /** Null until a view or a lookup needs it. */
@@ -76,7 +77,7 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
 
   /** Whether the translation holds rows of the catalog. */
   public boolean wasRead() {
-    return described != null;
+    return described != null || !built.isEmpty();
   }
 
   @Override
@@ -110,11 +111,12 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   }
 
   private View<?> view(QueryTree.Named table) throws StatementException, SQLException {
-    String name = SqlNames.lower(table.name());
-    if (!built.containsKey(name)) {
-      built.put(name, CatalogViews.named(ownerOf(table), name, schema()));
+    if (!built.containsKey(table)) {
+      Predicate<String> filter = filters.get(table);
+      DescribedSchema wanted = filter == null ? schema() : new DescribedSchema(catalog, filter);
+      built.put(table, CatalogViews.named(ownerOf(table), SqlNames.lower(table.name()), wanted));
     }
-    return built.get(name);
+    return built.get(table);
   }
 
   @Override
@@ -160,9 +162,22 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
 
   private DescribedSchema schema() throws StatementException, SQLException {
     if (described == null) {
-      described = new DescribedSchema(catalog);
+      described = new DescribedSchema(catalog, TableFilter.ALL);
     }
     return described;
+  }
+
+  @Override
+  protected void select(QueryTree.Select select) {
+    for (QueryTree.Join join : select.from()) {
+      if (join.source() instanceof QueryTree.Named named && describes(named)) {
+        String column = CatalogViews.tableColumn(named.name());
+        if (column != null) {
+          filters.put(named, TableFilter.of(select, join, column));
+        }
+      }
+    }
+    super.select(select);
   }
 
   @Override

@@ -56,7 +56,7 @@ final class KeyViews {
             each ->
                 parent.apply(each) == null
                     ? null
-                    : parent.apply(each).positions(each.parentColumns(all)))
+                    : parent.apply(each).positions(each.parentColumns(schema)))
         .text(
             "conbin",
             each -> each.isCheck() ? "(" + each.table().condition(each.name()) + ")" : null)

@@ -1,6 +1,8 @@
 package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -17,15 +19,16 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,9 +46,19 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
           .map(SqlNames::lower)
           .toList();
 
-  /** Whether a definition, or the schema before it, mentions such a type. */
-  boolean mayBeAffectedBy(String sql) throws StatementException, SQLException {
-    return NAMES.stream().anyMatch(SqlNames.lower(sql)::contains) || mentionsTypes();
+  /** Whether a definition, or a table or domain of the schema before it, has such a type. */
+  static boolean mayBeAffectedBy(String sql, Schema before) {
+    return namesType(sql)
+        || before.objects(Kind.TYPE).stream().anyMatch(type -> namesType(type.definition()))
+        || before.objects(Kind.TABLE).stream().anyMatch(table -> hasType(table.stored()));
+  }
+
+  private static boolean namesType(String sql) {
+    return NAMES.stream().anyMatch(SqlNames.lower(sql)::contains);
+  }
+
+  private static boolean hasType(StoredDefinition table) {
+    return TypeRegistry.INDEXED.stream().anyMatch(type -> table.sql().contains(type.storedName()));
   }
 
   /**
@@ -78,13 +91,13 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
     }
   }
 
-  /** Creates the missing companions, and drops those that serve nothing any more. */
-  void renew() throws StatementException, SQLException {
-    List<StoredDefinition> objects = workspace.objects();
+  /** Creates the missing companions of the changed tables, and drops those that serve nothing. */
+  void renew(Schema before) throws StatementException, SQLException {
+    List<StoredDefinition> objects = ofChangedTables(before, workspace.objects());
     Map<String, String> missing = new TreeMap<>();
     for (StoredDefinition table : objects) {
       if (table.type().equals("table")
-          && TypeRegistry.INDEXED.stream().anyMatch(type -> table.sql().contains(type.storedName()))
+          && hasType(table)
           && SqlParser.tryParse(table.sql()) instanceof Definition.CreateTable) {
         addCompanions(TableModel.of(table.sql()), objects, missing);
       }
@@ -99,16 +112,18 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
     }
   }
 
-  private boolean mentionsTypes() throws StatementException, SQLException {
-    try (Statement statement = workspace.schema().createStatement();
-        ResultSet row =
-            statement.executeQuery(
-                NAMES.stream()
-                    .map(name -> "sql LIKE '%" + name + "%'")
-                    .collect(
-                        Collectors.joining(" OR ", "SELECT 1 FROM sqlite_schema WHERE ", "")))) {
-      return row.next();
+  /** Returns the objects of each table whose definition or indexes are not as before. */
+  private static List<StoredDefinition> ofChangedTables(Schema before, List<StoredDefinition> now) {
+    Set<StoredDefinition> differing =
+        new HashSet<>(before.stored("table", "view", "trigger", "index"));
+    for (StoredDefinition object : now) {
+      if (!differing.remove(object)) {
+        differing.add(object);
+      }
     }
+    Set<String> tables = new TreeSet<>(SqlNames.ORDER);
+    differing.forEach(object -> tables.add(object.table()));
+    return now.stream().filter(object -> tables.contains(object.table())).toList();
   }
 
   private static boolean isCompanion(StoredDefinition object) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.handler;
 
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
@@ -70,13 +71,14 @@ public final class Dispatcher {
         throw e.tracedBack(unqualified, sql);
       }
     }
-    boolean concernsCompanions = companions.mayBeAffectedBy(sql);
+    Schema before = workspace.model();
+    boolean concernsCompanions = CompanionIndexes.mayBeAffectedBy(sql, before);
     if (concernsCompanions) {
       companions.makeRoomFor(tree);
     }
     dispatch(sql, tree);
     if (concernsCompanions) {
-      companions.renew();
+      companions.renew(before);
     }
   }
 

@@ -179,7 +179,8 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
     for (ForeignKey key : catalog.referencesTo(parent.table())) {
       boolean hasColumn =
           key.parentColumns().isEmpty()
-              ? TableModel.of(catalog.definition(parent.table()).sql())
+              ? catalog
+                      .storedTable(parent.table())
                       .clause(TableModel.Kind.PRIMARY_KEY, parent.name())
                   != null
               : key.parentColumns().stream().anyMatch(name -> SqlNames.same(name, parent.name()));

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.catalog.TableEditor;
@@ -16,6 +17,7 @@ import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -92,8 +94,7 @@ final class Numbering {
 
   /** Returns the table of this name if it has a counter to take care of, and else null. */
   private TableModel withCounter(String name) throws StatementException, SQLException {
-    StoredDefinition stored = catalog().definition(name);
-    TableModel table = stored == null ? null : TableModel.of(stored.sql());
+    TableModel table = catalog().storedTable(name);
     // An import renames its tables at the end, and their counters must follow.
     return table != null
             && table.hasAutoincrement()
@@ -186,10 +187,11 @@ final class Numbering {
 
   /** Whether a serial column is the primary key only because the table was written without one. */
   private boolean hasImpliedKey(StoredDefinition table) throws StatementException, SQLException {
-    String written = patch.texts().find(table);
+    SchemaObject object = patch.workspace().model().relation(table.name());
+    ParsedStatement written = object.parsedWritten();
     return written != null
-        && TableModel.of(table.sql()).hasAutoincrement()
-        && TableModel.parse(written, Dialect.EXTENDED)
+        && object.counterColumn() != null
+        && new TableModel(new SourceText(written.sql()), (Definition.CreateTable) written.tree())
             .clauses(TableModel.Kind.PRIMARY_KEY)
             .isEmpty();
   }
@@ -197,7 +199,7 @@ final class Numbering {
   private void replaceKey(
       SourceText text, StoredDefinition table, Constraint added, Constraint.PrimaryKey key)
       throws StatementException, SQLException {
-    TableModel model = TableModel.of(table.sql());
+    TableModel model = catalog().storedTable(table.name());
     if (key.sortKeys().size() > 1
         || !SqlNames.same(model.rowidAlias(), key.sortKeys().get(0).operand(0).bare().name())) {
       steps.define("ALTER TABLE " + Words.name(table.name()) + " DROP PRIMARY KEY");

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.source.SqlTexts;
@@ -16,7 +17,6 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.SourceText;
@@ -119,11 +119,11 @@ record TypeStore(SchemaPatch patch) {
   /** Returns the columns whose stored definitions pass a test. */
   List<Column> columns(Predicate<String> test) throws StatementException, SQLException {
     List<Column> columns = new ArrayList<>();
-    for (StoredDefinition table : patch.workspace().objects()) {
-      if (test.test(table.sql())
-          && SqlParser.tryParse(table.sql()) instanceof Definition.CreateTable tree) {
-        tree.columns().stream()
-            .filter(column -> test.test(column.span().in(table.sql())))
+    for (SchemaObject table : patch.workspace().model().objects(SchemaObject.Kind.TABLE)) {
+      String stored = table.stored().sql();
+      if (test.test(stored)) {
+        table.table().columns().stream()
+            .filter(column -> test.test(column.span().in(stored)))
             .forEach(column -> columns.add(new Column(table.name(), column.name())));
       }
     }

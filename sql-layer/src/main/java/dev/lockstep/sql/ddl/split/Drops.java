@@ -18,7 +18,6 @@ import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ObjectName;
-import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
@@ -87,8 +86,10 @@ public final class Drops {
     if (!name.endsWith("_idx") || catalog.isUsed(name)) {
       return List.of();
     }
-    for (StoredDefinition stored : schema.ofType("index")) {
-      if (SqlParser.tryParse(stored.sql()) instanceof Definition.CreateIndex index
+    for (SchemaObject object : catalog.schema().objects(SchemaObject.Kind.INDEX)) {
+      StoredDefinition stored = object.stored();
+      if (object.parsedStored() != null
+          && object.parsedStored().tree() instanceof Definition.CreateIndex index
           && SqlNames.same(name, NewIndex.simpleName(index.table(), index.key().sortKeys(), "idx"))
           && SqlNames.same(
               stored.name(),

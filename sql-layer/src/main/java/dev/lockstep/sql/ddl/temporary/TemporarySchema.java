@@ -1,5 +1,8 @@
 package dev.lockstep.sql.ddl.temporary;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -8,16 +11,12 @@ import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.FormatGate;
-import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.syntax.text.ClientTokens;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Tracks the {@link TemporaryObjects} through the statements of one request. The other stages see
@@ -42,7 +42,7 @@ public final class TemporarySchema {
     List<AnalyzedStatement> translate(String sql) throws StatementException, SQLException;
   }
 
-  private final Connection database;
+  private final Catalog database;
   private final Workspace workspace;
 
   /** The lower-case names that have a marker; null until a statement needs them. */
@@ -53,7 +53,7 @@ public final class TemporarySchema {
    *
    * @param database has the schema from before the request
    */
-  public TemporarySchema(Connection database, Workspace workspace) {
+  public TemporarySchema(Catalog database, Workspace workspace) {
     this.database = database;
     this.workspace = workspace;
   }
@@ -66,7 +66,7 @@ public final class TemporarySchema {
       return rest.translate(sql);
     }
     if (marked == null) {
-      marked = new TreeSet<>(TemporaryObjects.names(database));
+      marked = new TreeSet<>(database.schema().temporaryNames());
     }
     Creation creation = Creation.of(Words.of(sql));
     if (creation != null) {
@@ -115,7 +115,7 @@ public final class TemporarySchema {
     marked.addAll(created);
     if (!created.isEmpty() || marked.contains(alteredBy(Words.of(sql)))) {
       // The table's new name after a rename, or else the sequences of its serial columns.
-      added.addAll(newNames.containsAll(marked) ? names(SequenceUpdate.IS_SEQUENCE) : newNames);
+      added.addAll(newNames.containsAll(marked) ? sequences() : newNames);
       added.removeAll(oldNames);
     }
     List<AnalyzedStatement> statements = new ArrayList<>();
@@ -178,8 +178,15 @@ public final class TemporarySchema {
       return sql;
     }
     Set<String> temporary = new HashSet<>();
+    Schema schema = workspace.model();
     for (String table : marked) {
-      temporary.addAll(names("type <> 'trigger' AND lower(tbl_name) = " + Words.string(table)));
+      if (schema.relation(table) != null) {
+        temporary.add(table);
+      }
+      workspace
+          .catalog()
+          .indexesOf(table)
+          .forEach(index -> temporary.add(lowerName(index.stored())));
     }
     return Qualifiers.resolve(words, temporary);
   }
@@ -189,19 +196,19 @@ public final class TemporarySchema {
   }
 
   private Set<String> relations() throws StatementException, SQLException {
-    return names("type IN ('table', 'view') AND name NOT GLOB 'sqlite_*'");
+    return workspace.model().stored("table", "view").stream()
+        .map(TemporarySchema::lowerName)
+        .collect(Collectors.toSet());
   }
 
-  private Set<String> names(String condition) throws StatementException, SQLException {
-    Set<String> names = new HashSet<>();
-    try (Statement statement = workspace.schema().createStatement();
-        ResultSet row =
-            statement.executeQuery("SELECT name FROM sqlite_schema WHERE " + condition)) {
-      while (row.next()) {
-        names.add(SqlNames.lower(row.getString(1)));
-      }
-    }
-    return names;
+  private Set<String> sequences() throws StatementException, SQLException {
+    return workspace.model().objects(SchemaObject.Kind.SEQUENCE).stream()
+        .map(sequence -> lowerName(sequence.stored()))
+        .collect(Collectors.toSet());
+  }
+
+  private static String lowerName(StoredDefinition object) {
+    return SqlNames.lower(object.name());
   }
 
   private static AnalyzedStatement createMarker(String name) {

@@ -67,13 +67,6 @@ final class DecodedObject implements SchemaObject {
     this.functionTrigger = Lazy.of(() -> routineView().trigger());
   }
 
-  /** Whether this object was decoded from the same row and text. */
-  boolean isOf(StoredDefinition row, @Nullable String text, boolean isShadow) {
-    return stored.equals(row)
-        && Objects.equals(keptText, text)
-        && isShadow == (kind == Kind.SHADOW_TABLE);
-  }
-
   private RoutineView routineView() {
     return Objects.requireNonNull(routineView, "neither a routine nor a function trigger");
   }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,19 @@ public final class SchemaReader {
   /** The indexes of keys have no definition. With the alias, a node gives the stored forms. */
   private static final String DEFINITIONS =
       "SELECT type, name, tbl_name, sql FROM main.sqlite_schema AS stored_schema"
-          + " WHERE sql IS NOT NULL ORDER BY rowid";
+          + " WHERE sql IS NOT NULL";
+
+  private static final String IN_ORDER = " ORDER BY rowid";
+
+  /** A resumed transaction must read the same rows again, and internal tables come and go. */
+  private static final String OF_THE_USER = " AND substr(name, 1, 7) <> 'sqlite_'" + IN_ORDER;
+
+  private static final String SHOWN_TEXTS =
+      "SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL" + OF_THE_USER;
 
   private static final String SHADOW_TABLES =
-      "SELECT name FROM temp.pragma_table_list WHERE schema = 'main' AND type = 'shadow'";
+      "SELECT name FROM temp.pragma_table_list WHERE schema = 'main' AND type = 'shadow' ORDER BY"
+          + " name";
 
   /** Gives the user's text for a stored form, or null. */
   public interface Texts {
@@ -63,8 +73,30 @@ public final class SchemaReader {
     return read(connection, stored -> texts.get(stored.sql()));
   }
 
+  /**
+   * Reads through the driver, without internal objects. A node shows the written texts in place of
+   * the stored forms.
+   */
+  public Schema readFromNode(Connection node) throws SQLException {
+    Map<List<String>, String> texts = new HashMap<>();
+    try (Statement statement = node.createStatement();
+        ResultSet row = statement.executeQuery(SHOWN_TEXTS)) {
+      while (row.next()) {
+        texts.put(List.of(row.getString(1), row.getString(2)), row.getString(3));
+      }
+    }
+    return read(
+        node,
+        DEFINITIONS + OF_THE_USER,
+        stored -> texts.get(List.of(stored.type(), stored.name())));
+  }
+
   public Schema read(Connection connection, Texts texts) throws SQLException {
-    List<StoredDefinition> definitions = definitions(connection, 0);
+    return read(connection, DEFINITIONS + IN_ORDER, texts);
+  }
+
+  private Schema read(Connection connection, String query, Texts texts) throws SQLException {
+    List<StoredDefinition> definitions = definitions(connection, query);
     Set<String> shadowTables = new HashSet<>();
     if (definitions.stream().anyMatch(DecodedObject::isVirtualTable)) {
       try (Statement statement = connection.createStatement();
@@ -90,7 +122,8 @@ public final class SchemaReader {
         shadowTables.add(object.name());
       }
     }
-    definitions.addAll(definitions(connection, definitions.size()));
+    String newOnes = DEFINITIONS + IN_ORDER + " LIMIT -1 OFFSET " + definitions.size();
+    definitions.addAll(definitions(connection, newOnes));
     return schemaOf(definitions, shadowTables, texts);
   }
 
@@ -101,23 +134,24 @@ public final class SchemaReader {
     for (StoredDefinition stored : definitions) {
       String text = texts.of(stored);
       boolean isShadow = stored.type().equals("table") && shadowTables.contains(stored.name());
-      objects.add(
-          known.object(stored) instanceof DecodedObject same && same.isOf(stored, text, isShadow)
-              ? same
-              : new DecodedObject(stored, text, isShadow));
+      SchemaObject old = known.object(stored);
+      boolean isUnchanged =
+          old != null
+              && old.stored().equals(stored)
+              && (old.kind().storesItsText() || Objects.equals(old.writtenText(), text))
+              && isShadow == (old.kind() == SchemaObject.Kind.SHADOW_TABLE);
+      objects.add(isUnchanged ? old : new DecodedObject(stored, text, isShadow));
     }
     Schema schema = objects.equals(known.objects()) ? known : new Schema(objects);
     previous = schema;
     return schema;
   }
 
-  private static List<StoredDefinition> definitions(Connection connection, int skipped)
+  private static List<StoredDefinition> definitions(Connection connection, String query)
       throws SQLException {
     List<StoredDefinition> definitions = new ArrayList<>();
     try (Statement statement = connection.createStatement();
-        ResultSet row =
-            statement.executeQuery(
-                DEFINITIONS + (skipped == 0 ? "" : " LIMIT -1 OFFSET " + skipped))) {
+        ResultSet row = statement.executeQuery(query)) {
       while (row.next()) {
         definitions.add(
             new StoredDefinition(

@@ -3,7 +3,6 @@ package dev.lockstep.sql.routine.procedure;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
@@ -21,7 +20,7 @@ final class TriggerVariables {
       throws SQLException {
     CatalogTable table = unit.catalog.table(trigger.table());
     String sql = table.createTable();
-    Definition.CreateTable tree = (Definition.CreateTable) SqlParser.tryParse(sql);
+    Definition.CreateTable tree = table.model().tree();
     String tableName = folded(table.name(), tree.head().name().span().in(sql));
     List<Field> fields = new ArrayList<>();
     for (Field each : Field.of(table)) {

@@ -9,7 +9,6 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Definition.Event;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Resolution;
-import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -181,7 +180,7 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
         }
         super.expression(node);
       }
-    }.statement(SqlParser.tryParse(table.createTable()));
+    }.statement(table.model().tree());
     return names;
   }
 }

@@ -46,11 +46,6 @@ public final class TemporaryObjects {
     return sql.startsWith("CREATE VIEW \"" + MARKER);
   }
 
-  /** Returns the lower-case names of the temporary tables and views. */
-  public static List<String> names(Connection connection) throws SQLException {
-    return texts(connection, NAMES);
-  }
-
   /** Drops all temporary objects and their markers. The commit must follow. */
   public static void dropAll(InternalTables.Writer writer) throws SQLException {
     // Triggers go first, so that no cascade of a drop fires them.

@@ -1,0 +1,67 @@
+package dev.lockstep.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The translators learn about objects from the model. The list of exceptions may only shrink. */
+final class SchemaReadersTest {
+  private static final Path SOURCES = Path.of("../../sql-layer/src/main/java/dev/lockstep/sql");
+
+  /** These packages hold the reader, or concern replicas, bytecode and whole files. */
+  private static final List<String> EXEMPT = List.of("legacy", "runtime", "facts", "file");
+
+  private static final Pattern QUERY =
+      Pattern.compile(
+          "(FROM|JOIN) (main\\.)?sqlite_(schema|master)|(pragma_|PRAGMA (main\\.)?)"
+              + "(table_|index_|foreign_key_list)|StoredDefinition\\.(ofTypes|tables)\\("
+              + "|WrittenTexts\\.find\\(");
+
+  private static final List<String> EXCEPTIONS =
+      List.of(
+          // They need what only SQLite knows: views' columns, root pages, and its own indexes.
+          "AccessSchema",
+          "PlanNames",
+          "SchemaCopy",
+          "SqliteCompiler",
+          "TableLayout",
+          "TableReader",
+          // They serve SQLite's mode, or the switch from it.
+          "AffinityTypes",
+          "ModeSwitch",
+          // They write SQL that reads the schema when it runs.
+          "DroppedObject",
+          "Recompilation",
+          "SchemaQuery",
+          "TableDefinition",
+          // They could use the model.
+
+          "ExportedTexts",
+          "InsertTarget",
+          "KnownNames",
+          "MissingParent",
+          "RandomNames",
+          "SystemStatements");
+
+  @Test
+  void noFurtherClassesQuerySqlitesSchema() throws IOException {
+    List<String> readers = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(SOURCES)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (!EXEMPT.contains(SOURCES.relativize(file).getName(0).toString())
+            && QUERY.matcher(Files.readString(file)).find()) {
+          readers.add(file.getFileName().toString().replace(".java", ""));
+        }
+      }
+    }
+
+    assertThat(readers).contains("TableReader").isSubsetOf(EXCEPTIONS);
+  }
+}
