@@ -10,6 +10,7 @@ import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.UncheckedSqlException;
+import dev.lockstep.sql.legacy.OldClockChecks;
 import dev.lockstep.sql.lower.StatementLowering;
 import dev.lockstep.sql.lower.analytical.AnalyticalForms;
 import dev.lockstep.sql.lower.analytical.QueryTranslation;
@@ -63,7 +64,12 @@ public final class StandardTranslator {
 
   private StandardTranslator(Catalog catalog, boolean isForStored) {
     this.catalog = catalog;
-    this.binder = new Binder(catalog, isForStored, table -> !OldClockChecks.areIn(table, this));
+    this.binder = new Binder(catalog, isForStored, table -> !hasOldClockChecks(table));
+  }
+
+  private boolean hasOldClockChecks(CatalogTable table) throws StatementException, SQLException {
+    return OldClockChecks.areIn(
+        table, check -> translateCheck(check, Dialect.UNAMBIGUOUS_SQLITE, table).sql());
   }
 
   /** Returns one for existing definitions, which keep their operators on JSONB and arrays. */

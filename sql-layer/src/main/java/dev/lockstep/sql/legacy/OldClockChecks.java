@@ -1,4 +1,4 @@
-package dev.lockstep.sql.pipeline.standard;
+package dev.lockstep.sql.legacy;
 
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
@@ -6,7 +6,6 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
@@ -16,10 +15,15 @@ import java.util.List;
  * Finds the CHECK constraints of version 0.2.0 that could refuse a {@code now()} with a fraction.
  * They compare it with whole seconds, from the clock or from a column's default.
  */
-final class OldClockChecks {
+public final class OldClockChecks {
+  /** Translates a stored condition as today's version does. */
+  public interface Translator {
+    String translate(String condition) throws StatementException, SQLException;
+  }
+
   private OldClockChecks() {}
 
-  static boolean areIn(CatalogTable table, StandardTranslator translator)
+  public static boolean areIn(CatalogTable table, Translator translator)
       throws StatementException, SQLException {
     if (table.createTable() == null || !mayReadClock(table.createTable())) {
       return false;
@@ -36,12 +40,7 @@ final class OldClockChecks {
                         node ->
                             node.form() == Form.COLUMN
                                 && coarse.contains(SqlNames.lower(node.name())));
-        if (readsDefault
-            || (mayReadClock(check)
-                && !translator
-                    .translateCheck(check, Dialect.UNAMBIGUOUS_SQLITE, table)
-                    .sql()
-                    .equals(check))) {
+        if (readsDefault || (mayReadClock(check) && !translator.translate(check).equals(check))) {
           return true;
         }
       }
