@@ -6,7 +6,7 @@ import dev.lockstep.cli.dump.format.RoutineSignature;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.UnquotedNames;
+import dev.lockstep.sql.syntax.FoldedStatement;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
@@ -121,7 +121,7 @@ final class ViewsAndRoutines {
   /** Whether the dialect would give the view or its columns other names than they have. */
   private static boolean hasNamesOfSqlite(DumpedObject view, List<String> columns) {
     String sql = view.written();
-    String folded = UnquotedNames.folded(sql);
+    String folded = FoldedStatement.of(sql).sql();
     return !view.name().equals(view.postgresName())
         || columns.stream()
             .filter(name -> sql.contains(name) && !sql.contains(SqlNames.quoted(name)))

@@ -15,11 +15,10 @@ import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.type.Typed;
 import dev.lockstep.sql.type.function.Application;
 import dev.lockstep.sql.type.function.Operators;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.StringJoiner;
 
 /** Binds comparisons, whose sides may be rows, subqueries, or quantified lists and arrays. */
 record ComparisonBinder(ExpressionBinder expressions) {
@@ -118,29 +117,23 @@ record ComparisonBinder(ExpressionBinder expressions) {
     operands.add(
         ExpressionBinder.checked(expressions.requireValue(expressions.operand(node, 0, scope))));
     String test = Operators.symbolOf(node) + " " + Operators.nameOf(node);
-    String element = "%s";
+    List<Expression> casts = new ArrayList<>();
     Expression list = array.ungrouped();
     while ((list.form() == Form.CAST || list.form() == Form.POSTFIX_CAST)
         && TypeNames.elementOf(list.name()) != null) {
-      String type = Objects.requireNonNull(TypeNames.elementOf(list.name())).replace("%", "%%");
-      element = element.replace("%s", "CAST(%s AS " + type + ")");
+      casts.add(list);
       list = list.operand(0).ungrouped();
     }
     if (list.form() != Form.ARRAY || list.operands().isEmpty() || !isMembership(node)) {
       operands.add(expressions.value(array, scope));
       return expressions.apply(node, operands, List.of(), scope);
     }
-    StringJoiner members =
-        new StringJoiner(", ", test.equals("= ANY") ? "?1 IN (" : "?1 NOT IN (", ")");
     for (Expression member : list.operands()) {
       operands.add(expressions.value(member, scope));
-      members.add(element.formatted("?" + operands.size()));
     }
+    Template members = Paraphrases.inList(!test.equals("= ANY"), list.operands().size(), casts);
     Application call =
         new Application(test, node, operands, List.of(), operands, expressions.site());
-    return expressions
-        .inliner()
-        .inline(Template.of(members.toString()), call, scope)
-        .inlinedFor(node);
+    return expressions.inliner().inline(members, call, scope).inlinedFor(node);
   }
 }

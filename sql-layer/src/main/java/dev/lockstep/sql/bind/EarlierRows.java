@@ -22,14 +22,14 @@ import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.function.Application;
+import dev.lockstep.sql.type.paraphrase.Name;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Lets the subqueries of RETURNING see the changed table as it was before the statement, as in
@@ -98,17 +98,15 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
             && insert.target().resolution() != Resolution.REPLACE
             && insert.upserts().stream().allMatch(upsert -> upsert.assignments().isEmpty());
     require(addsOneRow);
-    return over(otherRows(), value);
+    return overOtherRows(List.of(), value);
   }
 
   /** Shows a result the only row of a DELETE. */
   Bound beforeDelete(boolean findsOneRow, Bound value) throws StatementException, SQLException {
     require(findsOneRow && !cascadesToItself());
-    String deleted =
-        table.columns().stream()
-            .map(column -> rowName() + "." + Words.name(column.name()))
-            .collect(Collectors.joining(", "));
-    return over(otherRows() + " UNION ALL SELECT " + deleted, value);
+    List<Name> deleted =
+        table.columns().stream().map(column -> Name.of(table.name(), column.name())).toList();
+    return overOtherRows(deleted, value);
   }
 
   /** Accepts a result whose subqueries read only columns that an UPDATE leaves alone. */
@@ -172,31 +170,20 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
                     && !List.of("NO ACTION", "RESTRICT").contains(key.onDelete()));
   }
 
-  private String otherRows() throws StatementException, SQLException {
+  /** Puts a result under a common table that has the table's name and other rows. */
+  private Bound overOtherRows(List<Name> deleted, Bound value)
+      throws StatementException, SQLException {
     require(
         catalog().isTable(table.name())
             && !catalog().isWithoutRowid(table.name())
             && table.column("_rowid_") == null);
-    return "SELECT * FROM main.%s AS lockstep_earlier WHERE lockstep_earlier._rowid_ <> %s._rowid_"
-        .formatted(Words.name(table.name()), rowName());
-  }
-
-  private String rowName() {
-    return Words.name(table.name());
-  }
-
-  /** Puts a result under a common table that has the table's name and other rows. */
-  private Bound over(String rows, Bound value) throws StatementException, SQLException {
     // SQLite resolves the names of a common table where it is used, so one source could see
     // another.
     List<Bound> parts = new ArrayList<>();
     value.forEach(parts::add);
     require(!hidesRow || parts.stream().filter(Bound::isSubquery).allMatch(EarlierRows::isFlat));
     List<Bound> operands = List.of(value);
-    Template definition =
-        Template.of(
-            "(WITH %s AS NOT MATERIALIZED (%s) SELECT ?1 AS lockstep_result)"
-                .formatted(Words.name(table.name()), rows));
+    Template definition = Paraphrases.overOtherRows(Name.of(table.name()), deleted);
     Application call =
         new Application(
             "RETURNING", value.written(), operands, List.of(), operands, expressions.site());

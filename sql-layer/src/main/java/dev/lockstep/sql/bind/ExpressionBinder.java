@@ -22,6 +22,7 @@ import dev.lockstep.sql.type.function.Operators;
 import dev.lockstep.sql.type.function.Overload;
 import dev.lockstep.sql.type.function.Overloads;
 import dev.lockstep.sql.type.function.SetFunctions;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,11 +149,11 @@ final class ExpressionBinder {
     if (lowered != null) {
       return lowered;
     }
-    String lookup = views.definitionOf(node);
+    Template lookup = views.definitionOf(node);
     if (lookup != null) {
       List<Bound> name = values(node.operands(), scope);
       Application call = new Application(node.name(), node, name, List.of(), name, site);
-      return inliner.inline(Template.of(lookup), call, scope).inlinedFor(node);
+      return inliner.inline(lookup, call, scope).inlinedFor(node);
     } else if (WholeRows.isNullTest(node, scope)) {
       return rows.nullTest(node, scope);
     }
@@ -205,7 +206,7 @@ final class ExpressionBinder {
         if (node.name().equals("current_database") && node.operands().isEmpty()) {
           yield queries.names().aboutSession(node, scope);
         }
-        String column = SetFunctions.isCall(node) ? scope.columnFor(node) : null;
+        Template column = SetFunctions.isCall(node) ? scope.columnFor(node) : null;
         yield column == null
             ? operation(node, scope)
             : queries.names().inlined(column, node, scope);
@@ -295,7 +296,7 @@ final class ExpressionBinder {
     if (definition != null) {
       return inliner.inline(definition, call, scope).inlinedFor(node);
     } else if (synonym != null) {
-      Bound argument = inliner.inline(Template.of(synonym.argument()), call, scope);
+      Bound argument = inliner.inline(Paraphrases.argumentOf(synonym), call, scope);
       return apply(
               node.as(Form.CALL, synonym.function()),
               List.of(argument.at(operands.get(0).place())),

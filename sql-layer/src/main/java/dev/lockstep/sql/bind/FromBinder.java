@@ -16,10 +16,10 @@ import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.CommonTypes;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.function.SetFunctions;
+import dev.lockstep.sql.type.paraphrase.Name;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +27,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Binds one FROM clause: first its sources, and later the conditions. */
@@ -214,13 +213,13 @@ final class FromBinder {
     if (SetFunctions.isCall(named) && !queries.expressions().site().isStored()) {
       return new SetBinder(queries, before).inFrom(join, named);
     }
-    String view =
+    Template view =
         named.schema() == null && outer.commonTable(named.name()) != null
             ? null
-            : queries.expressions().views().queryOf(named);
+            : queries.expressions().views().queryOf(named, Name.all(join.columns()));
     if (view != null) {
       return new BoundJoin.Inlined(
-          query(view, join.columns()),
+          query(view),
           Objects.requireNonNullElse(join.alias(), SqlNames.lower(named.name())),
           false);
     }
@@ -229,20 +228,11 @@ final class FromBinder {
     return rows == null ? null : new BoundJoin.Inlined(rows, Inliner.ROWS, false);
   }
 
-  /** Binds the query of a view, whose columns may get other names. */
-  private BoundQuery query(String view, List<String> names)
-      throws StatementException, SQLException {
-    String columns = names.stream().map(Words::name).collect(Collectors.joining(", "));
-    Template template =
-        Template.of(
-            names.isEmpty()
-                ? view
-                : "(WITH lockstep_view (%s) AS %s SELECT * FROM lockstep_view)"
-                    .formatted(columns, view));
+  private BoundQuery query(Template view) throws StatementException, SQLException {
     return queries
         .expressions()
         .inliner()
-        .within(template, List.of(), () -> queries.query(template.body().query(), new Scope(null)));
+        .within(view, List.of(), () -> queries.query(view.body().query(), new Scope(null)));
   }
 
   /** Applies the list of columns after an alias. */

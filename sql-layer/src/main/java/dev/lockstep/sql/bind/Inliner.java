@@ -10,6 +10,7 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.type.function.Application;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -109,7 +110,7 @@ final class Inliner {
   }
 
   static Bound parenthesized(Bound value) throws StatementException {
-    Template group = Template.of("(?1)");
+    Template group = Paraphrases.parentheses();
     Bound inner = value.at(group.body().operand(0).span());
     return new Bound(group.body(), group.sql(), value.type(), List.of(inner))
         .inlinedFor(value.written())

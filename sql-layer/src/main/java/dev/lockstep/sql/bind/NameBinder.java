@@ -6,44 +6,25 @@ import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.legacy.LateralRows;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.function.Application;
 import dev.lockstep.sql.type.function.DomainCasts;
 import dev.lockstep.sql.type.function.MissingFunctions;
+import dev.lockstep.sql.type.paraphrase.Name;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the meaning of a name in an expression. */
 final class NameBinder {
-  private static final String USER =
-      "(" + SettingFunction.NAME + "('" + SettingFunction.USER + "', FALSE))";
-
-  /** The functions without parentheses. SQLite does not reserve the words, so a column wins. */
-  private static final Map<String, String> BARE_FUNCTIONS =
-      Map.of(
-          "localtime",
-          "CURRENT_TIME",
-          "current_schema",
-          "(current_schema())",
-          "current_user",
-          USER,
-          "session_user",
-          USER,
-          "current_role",
-          USER);
-
   private final ExpressionBinder expressions;
   private final NameErrors errors;
   private final StandardNames standard;
@@ -75,11 +56,10 @@ final class NameBinder {
     Site site = expressions.site();
     // A stored definition would keep the name when it is restored into another database.
     boolean isKnown = site.destination() == Site.Destination.STATEMENT;
-    Optional<String> database = isKnown ? site.catalog().databaseName() : Optional.empty();
-    if (database.isEmpty()) {
+    if (!isKnown || site.catalog().databaseName().isEmpty()) {
       MissingFunctions.refuse(name);
     }
-    return inlined("CAST(" + Words.string(database.orElseThrow()) + " AS TEXT)", node, scope);
+    return inlined(Paraphrases.databaseName(site.catalog()), node, scope);
   }
 
   /** Binds a key of ORDER BY in which a name refers to a result, whichever columns there are. */
@@ -100,7 +80,7 @@ final class NameBinder {
     if (sortResult != null && node.span().equals(sortName)) {
       return column(node, sortResult);
     } else if (node.isWord("LOCALTIMESTAMP") && !expressions.site().isStored()) {
-      return inlined("CAST(CURRENT_TIMESTAMP AS TIMESTAMP)", node, scope);
+      return inlined(Paraphrases.localTimestamp(), node, scope);
     } else if (node.isWord(DomainCasts.ANY_COLUMN) && expressions.inliner().isInlining()) {
       return inlined(anyColumn(scope), node, scope);
     }
@@ -121,15 +101,14 @@ final class NameBinder {
     return column(node, column);
   }
 
-  private static String anyColumn(@Nullable Scope scope) {
+  private static Template anyColumn(@Nullable Scope scope) throws StatementException {
     if (scope == null) {
-      return "NULL";
+      return Paraphrases.nullValue();
     } else if (scope.slots(null).isEmpty()) {
       return anyColumn(scope.outer());
     }
     Scope.Slot first = scope.slots(null).get(0);
-    String table = first.source().alias();
-    return (table == null ? "" : Words.name(table) + ".") + Words.name(first.column().name());
+    return Paraphrases.column(Name.of(first.source().alias(), first.column().name()));
   }
 
   private Bound otherThanColumn(Expression node, Scope scope)
@@ -140,8 +119,7 @@ final class NameBinder {
     } else if (hasRowAddresses
         && SqlNames.same("ctid", node.name())
         && scope.resolve(node.qualifier(), "_rowid_") != null) {
-      String table = node.qualifier() == null ? "" : Words.name(node.qualifier()) + ".";
-      return inlined(table + "_rowid_", node, scope);
+      return inlined(Paraphrases.column(Name.ofRowid(node.qualifier())), node, scope);
     }
     Reference assumed = scope.assume(node.qualifier(), node.name());
     Bound value = assumed == null || isFunction(node) ? withoutColumn(node, scope) : null;
@@ -153,28 +131,28 @@ final class NameBinder {
       return wholeRow(node, scope);
     } else if (node.isWord("user")) {
       // The word is a common name of columns, aliases and tables, which all come first.
-      return inlined(USER, node, scope);
+      return inlined(Paraphrases.user(), node, scope);
     }
     throw errors.noColumn(node, scope);
   }
 
   private static boolean isFunction(Expression node) {
-    return node.isWord("current_catalog")
-        || (node.isWord(node.name()) && BARE_FUNCTIONS.containsKey(SqlNames.lower(node.name())));
+    return node.isWord("current_catalog") || Paraphrases.isBareFunction(node);
   }
 
   /** Binds a function without parentheses, or the value of one in FROM. Else returns null. */
   @Nullable Bound withoutColumn(Expression node, Scope scope)
       throws StatementException, SQLException {
     if (isFunction(node)) {
-      String definition = BARE_FUNCTIONS.get(SqlNames.lower(node.name()));
-      return definition == null ? aboutSession(node, scope) : inlined(definition, node, scope);
+      return Paraphrases.isBareFunction(node)
+          ? inlined(Paraphrases.bareFunction(node), node, scope)
+          : aboutSession(node, scope);
     }
     Source source = node.qualifier() == null ? scope.source(node.name()) : null;
     return source == null || source.role() != Source.Role.SCALAR
         ? null
         : inlined(
-            Words.name(node.name()) + "." + Words.name(source.relation().columns().get(0).name()),
+            Paraphrases.column(Name.of(node.name(), source.relation().columns().get(0).name())),
             node,
             scope);
   }
@@ -196,11 +174,11 @@ final class NameBinder {
         new WholeRow(alias, source.relation()));
   }
 
-  Bound inlined(String definition, Expression node, Scope scope)
+  Bound inlined(Template definition, Expression node, Scope scope)
       throws StatementException, SQLException {
     Application call =
         new Application(node.name(), node, List.of(), List.of(), List.of(), expressions.site());
-    return expressions.inliner().inline(Template.of(definition), call, scope).inlinedFor(node);
+    return expressions.inliner().inline(definition, call, scope).inlinedFor(node);
   }
 
   /** Returns the type of a CASE that reads a column of a translated LATERAL subquery, or null. */

@@ -9,15 +9,14 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.text.NearestNames;
 import dev.lockstep.sql.syntax.text.Span;
-import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.function.FunctionTable;
+import dev.lockstep.sql.type.paraphrase.NameProbes;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -101,7 +100,7 @@ final class NameErrors {
         Refusal.of(SqlState.UNDEFINED_TABLE, "no such table: " + qualified(schema, name)),
         lastPart(place, name),
         NearestNames.nearest(name, known),
-        "EXPLAIN SELECT * FROM " + SqlNames.quoted(name));
+        NameProbes.ofTable(name));
   }
 
   /** Points the catalog's refusal of a call at the function's name. */
@@ -110,7 +109,7 @@ final class NameErrors {
     String probe = null;
     if (FunctionTable.find(call.name()) == null
         && refusal.error().sqlState().equals(SqlState.UNDEFINED_FUNCTION.code())) {
-      probe = "EXPLAIN SELECT " + SqlNames.quoted(call.name()) + "()";
+      probe = NameProbes.ofFunction(call.name());
       meant =
           NearestNames.nearest(
               call.name(),
@@ -124,15 +123,8 @@ final class NameErrors {
 
   /** Returns a query of a column from some of the named tables, or null if there are none. */
   private @Nullable String probe(String column, Predicate<CatalogTable> filter) {
-    String tables =
-        named.values().stream()
-            .filter(filter)
-            .map(table -> SqlNames.quoted(table.name()))
-            .collect(Collectors.joining(", "));
-    // SQLite would take an unknown "name" for a string.
-    return tables.isEmpty()
-        ? null
-        : "EXPLAIN SELECT `" + column.replace("`", "``") + "` FROM " + tables;
+    List<String> tables = named.values().stream().filter(filter).map(CatalogTable::name).toList();
+    return tables.isEmpty() ? null : NameProbes.ofColumn(column, tables);
   }
 
   private StatementException error(

@@ -3,8 +3,11 @@ package dev.lockstep.sql.bind;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.type.function.SetFunction;
+import dev.lockstep.sql.type.paraphrase.Name;
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +17,13 @@ public interface SchemaViews {
   /** For a statement that uses neither. */
   SchemaViews NONE = new SchemaViews() {};
 
-  /** Returns the query of a view in parentheses, or null for any other name. */
-  default @Nullable String queryOf(QueryTree.Named name) throws StatementException, SQLException {
+  /**
+   * Returns the query of a view in parentheses, or null for any other name.
+   *
+   * @param columns other names for the view's columns, or none
+   */
+  default @Nullable Template queryOf(QueryTree.Named name, List<Name> columns)
+      throws StatementException, SQLException {
     return null;
   }
 
@@ -27,10 +35,9 @@ public interface SchemaViews {
   }
 
   /**
-   * Returns the {@code Template} of a lookup such as {@code 't'::regclass}, or null for any other
-   * node.
+   * Returns the definition of a lookup such as {@code 't'::regclass}, or null for any other node.
    */
-  default @Nullable String definitionOf(Expression node) throws StatementException, SQLException {
+  default @Nullable Template definitionOf(Expression node) throws StatementException, SQLException {
     return null;
   }
 }

@@ -4,6 +4,7 @@ import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
@@ -30,7 +31,7 @@ final class Scope {
   private final List<Slot> slots = new ArrayList<>();
 
   /** The SQL of the columns that stand for the calls of set-returning functions. */
-  private final Map<Span, String> sets = new HashMap<>(0);
+  private final Map<Span, Template> sets = new HashMap<>(0);
 
   /** The lower-case aliases of the results, apart from those that repeat a column's name. */
   private final Set<String> aliases = new HashSet<>(0);
@@ -185,11 +186,11 @@ final class Scope {
   }
 
   /** Lets a column stand for the call of a set-returning function in this query's results. */
-  void define(Expression call, String column) {
+  void define(Expression call, Template column) {
     sets.put(call.span(), column);
   }
 
-  @Nullable String columnFor(Expression call) {
+  @Nullable Template columnFor(Expression call) {
     return sets.get(call.span());
   }
 

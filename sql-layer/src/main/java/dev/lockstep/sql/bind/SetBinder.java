@@ -15,10 +15,11 @@ import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.syntax.Template;
-import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.function.FunctionTable;
 import dev.lockstep.sql.type.function.SetFunction;
 import dev.lockstep.sql.type.function.SetFunctions;
+import dev.lockstep.sql.type.paraphrase.Name;
+import dev.lockstep.sql.type.paraphrase.SetQuery;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,8 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +34,11 @@ import org.jspecify.annotations.Nullable;
  * becomes the last source of its SELECT.
  */
 final class SetBinder {
-  /** Names the source of the sets in a select list. */
-  private static final String SELECTED = "lockstep_selected";
-
   private final QueryBinder queries;
   private final ExpressionBinder expressions;
   private final Scope scope;
   private final List<Bound> arguments = new ArrayList<>();
-  private final List<String> sets = new ArrayList<>();
+  private final SetQuery sets = new SetQuery();
 
   /** Takes the scope with the sources that the arguments can read. */
   SetBinder(QueryBinder queries, Scope scope) {
@@ -70,12 +66,10 @@ final class SetBinder {
       add(function, each);
       names.addAll(function.columns());
     }
-    List<String> values = new ArrayList<>(numbered("c", names.size()));
     if (names.equals(List.of(function.name())) && join.alias() != null) {
       names.set(0, join.alias());
     }
     if (call.withOrdinality()) {
-      values.add("ordinal");
       names.add("ordinality");
     }
     if (join.columns().size() > names.size()) {
@@ -84,7 +78,9 @@ final class SetBinder {
           join.span());
     }
     Collections.copy(names, join.columns());
-    return inline(Objects.requireNonNullElse(join.alias(), call.name()), values, names);
+    return inline(
+        Objects.requireNonNullElse(join.alias(), call.name()),
+        sets.inFrom(Name.all(names), call.withOrdinality()));
   }
 
   /** Adds the sets of a select list to the scope. Returns null if it has none. */
@@ -105,15 +101,15 @@ final class SetBinder {
             call.span());
       }
       String key = keyOf(call);
-      if (!numbers.containsKey(key)) {
-        add(function, call.operands());
-        numbers.put(key, sets.size());
+      Integer number = numbers.get(key);
+      if (number == null) {
+        number = add(function, call.operands());
+        numbers.put(key, number);
       }
-      scope.define(call, SELECTED + ".lockstep_" + numbers.get(key));
+      scope.define(call, SetQuery.column(number));
     }
-    BoundJoin.Inlined source =
-        inline(SELECTED, numbered("c", sets.size()), numbered("lockstep_", sets.size()));
-    scope.addQualified(new Source(SELECTED, source.query().result()));
+    BoundJoin.Inlined source = inline(SetQuery.SELECTED, sets.inResults());
+    scope.addQualified(new Source(SetQuery.SELECTED, source.query().result()));
     return source;
   }
 
@@ -126,24 +122,17 @@ final class SetBinder {
     return key.indexOf("?") < 0 ? key.toString() : call.span().toString();
   }
 
-  private void add(SetFunction function, List<Expression> operands)
+  /** Binds the arguments of a call, and returns the number of its set. */
+  private int add(SetFunction function, List<Expression> operands)
       throws StatementException, SQLException {
-    List<String> parameters = new ArrayList<>();
     for (Expression operand : operands) {
       arguments.add(expressions.value(operand, scope));
-      parameters.add("?" + arguments.size());
     }
-    sets.add(function.rows(parameters));
+    return sets.add(function, operands.size());
   }
 
-  private BoundJoin.Inlined inline(String alias, List<String> values, List<String> names)
+  private BoundJoin.Inlined inline(String alias, Template template)
       throws StatementException, SQLException {
-    String results =
-        IntStream.range(0, names.size())
-            .mapToObj(i -> values.get(i) + " AS " + Words.name(names.get(i)))
-            .collect(Collectors.joining(", "));
-    Template template =
-        Template.of("(SELECT " + results + " FROM (" + SetFunction.zip(sets) + "))");
     BoundQuery query =
         expressions
             .inliner()
@@ -187,9 +176,5 @@ final class SetBinder {
     } else {
       node.operands().forEach(operand -> addCalls(operand, calls));
     }
-  }
-
-  private static List<String> numbered(String prefix, int count) {
-    return IntStream.rangeClosed(1, count).mapToObj(i -> prefix + i).toList();
   }
 }

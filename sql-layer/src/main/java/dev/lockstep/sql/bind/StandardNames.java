@@ -10,8 +10,10 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.paraphrase.Name;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,8 +34,8 @@ final class StandardNames {
   /** The keys of GROUP BY that name a result, which comes before a column of an outer query. */
   private final Set<Expression> resultKeys = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** The SQL of the keys of GROUP BY and ORDER BY that SQLite would not understand. */
-  private final Map<Expression, String> respelledKeys = new IdentityHashMap<>();
+  /** The paraphrases of the keys of GROUP BY and ORDER BY that SQLite would not understand. */
+  private final Map<Expression, Template> respelledKeys = new IdentityHashMap<>();
 
   StandardNames(ExpressionBinder expressions) {
     this.expressions = expressions;
@@ -80,11 +82,11 @@ final class StandardNames {
     int implied = Scope.isRowid(key.name()) ? -1 : ImpliedNames.indexOf(key, results);
     if (labelled != null && (isInSet || Scope.isRowid(key.name()))) {
       int index = results.relation().columns().indexOf(labelled);
-      respelledKeys.put(key, Integer.toString(index + 1));
+      respelledKeys.put(key, Paraphrases.position(index));
     } else if (labelled != null) {
       resultKeys.add(key);
     } else if (implied >= 0) {
-      respelledKeys.put(key, Integer.toString(implied + 1));
+      respelledKeys.put(key, Paraphrases.position(implied));
     } else if (WholeRows.isNamedBy(key, scope)) {
       respelledKeys.put(key, WholeRows.asGroupKeys(expressions.rows().sourceOf(key, scope)));
     }
@@ -104,7 +106,7 @@ final class StandardNames {
                 && scope.hasAlias(name.name())
             ? scope.column(name.name())
             : null;
-    String qualified = column == null ? null : qualified(name, column, scope);
+    Template qualified = column == null ? null : qualified(name, column, scope);
     if (qualified != null) {
       respelledKeys.put(name, qualified);
     }
@@ -114,12 +116,13 @@ final class StandardNames {
   /** Returns null if the name is left to SQLite's rules. */
   @Nullable Bound bind(Expression node, Scope scope) throws StatementException, SQLException {
     NameBinder names = expressions.queries().names();
-    String key = respelledKeys.get(node);
+    Template key = respelledKeys.get(node);
     if (key != null) {
       return names.inlined(key, node, scope);
     } else if ((node.isWord("TRUE") || node.isWord("FALSE")) && !expressions.site().isStored()) {
-      String value = node.isWord("TRUE") ? "(1 = 1)" : "(1 = 0)";
-      return scope.hasOnlyAlias(node.name()) ? names.inlined(value, node, scope) : null;
+      return scope.hasOnlyAlias(node.name())
+          ? names.inlined(Paraphrases.truth(node.isWord("TRUE")), node, scope)
+          : null;
     } else if (!applyTo(node) || resultKeys.contains(node)) {
       return null;
     }
@@ -129,7 +132,7 @@ final class StandardNames {
     } else if (column.isOuter() && showsRowid(column.column())) {
       return null;
     }
-    String qualified = scope.mayHide(column) ? qualified(node, column, scope) : null;
+    Template qualified = scope.mayHide(column) ? qualified(node, column, scope) : null;
     return qualified == null ? names.column(node, column) : names.inlined(qualified, node, scope);
   }
 
@@ -145,9 +148,9 @@ final class StandardNames {
   }
 
   /** Returns a column with its table, or null if that is neither possible nor necessary. */
-  private @Nullable String qualified(Expression node, Reference column, Scope scope)
+  private @Nullable Template qualified(Expression node, Reference column, Scope scope)
       throws StatementException {
-    List<String> sides = new ArrayList<>();
+    List<Name> sides = new ArrayList<>();
     for (Source source : column.source().sides()) {
       String table = source.alias();
       if (table == null
@@ -155,9 +158,9 @@ final class StandardNames {
         refuseIfHidden(node, column, scope);
         return null;
       }
-      sides.add(Words.name(table) + "." + Words.name(node.name()));
+      sides.add(Name.of(table, node.name()));
     }
-    return sides.size() == 1 ? sides.get(0) : "coalesce(" + String.join(", ", sides) + ")";
+    return Paraphrases.firstNotNull(sides);
   }
 
   private void refuseIfHidden(Expression node, Reference column, Scope scope)

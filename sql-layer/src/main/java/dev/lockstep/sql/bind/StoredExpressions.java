@@ -11,12 +11,12 @@ import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
-import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
 import dev.lockstep.sql.type.function.FunctionTable;
 import dev.lockstep.sql.type.function.SqlFunction;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,10 +30,10 @@ record StoredExpressions(ExpressionBinder expressions) {
   /** Returns null for a node that is not lowered yet. */
   @Nullable Bound read(Expression node, Scope scope) throws StatementException, SQLException {
     if (node.isCallOf("replace")) {
-      String clock = Clocks.keywordOf(node.span().in(expressions.source()));
+      Clocks.Clock clock = Clocks.storedAs(node.span().in(expressions.source()));
       return clock == null
           ? null
-          : expressions.bind(Template.of(clock).body(), scope).inlinedFor(node);
+          : expressions.bind(Paraphrases.clock(clock).body(), scope).inlinedFor(node);
     }
     SqlType marked = node.form() == Form.CAST ? MarkedTypes.read(node.name()) : null;
     if (marked == null) {
@@ -92,14 +92,12 @@ record StoredExpressions(ExpressionBinder expressions) {
 
   /** Whether lowered SQL gives an instant. The marker around date arithmetic does not tell. */
   private static boolean isInstant(Bound node) {
-    String clock =
-        node.form() == Form.NOW
-            ? node.name()
-            : node.isCallOf("replace")
-                ? Clocks.keywordOf(node.syntax().span().in(node.source()))
-                : null;
-    if (clock != null) {
-      return clock.equals("CURRENT_TIMESTAMP");
+    Clocks.Clock clock =
+        node.isCallOf("replace") ? Clocks.storedAs(node.syntax().span().in(node.source())) : null;
+    if (node.form() == Form.NOW) {
+      return node.name().equals("CURRENT_TIMESTAMP");
+    } else if (clock != null) {
+      return clock == Clocks.Clock.CURRENT_TIMESTAMP;
     } else if (!(node.meaning() instanceof Meaning.Lowered)) {
       return node.type().hasZone();
     }

@@ -10,14 +10,14 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.function.Application;
+import dev.lockstep.sql.type.paraphrase.Name;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Binds the uses of a row that stand for uses of its columns: IS NULL, and a key of GROUP BY. */
 record WholeRows(ExpressionBinder expressions) {
@@ -75,30 +75,27 @@ record WholeRows(ExpressionBinder expressions) {
   Bound nullTest(Expression node, Scope scope) throws StatementException, SQLException {
     Expression row = node.operand(0).ungrouped();
     List<Bound> operands = new ArrayList<>();
-    List<String> values = new ArrayList<>();
+    boolean isNot =
+        node.detail() instanceof Detail.Is is ? is.not() : node.name().startsWith("NOT");
+    Template tests;
     if (row.form() == Form.ROW) {
       for (Expression member : row.operands()) {
         operands.add(expressions.value(member, scope));
         Widths.requireSingle(operands.get(operands.size() - 1));
-        values.add("?" + operands.size());
       }
+      tests = Paraphrases.valuesAreNull(operands.size(), isNot);
     } else {
-      values.addAll(columnsOf(sourceOf(row, scope)));
+      tests = Paraphrases.columnsAreNull(columnsOf(sourceOf(row, scope)), isNot);
     }
-    boolean isNot =
-        node.detail() instanceof Detail.Is is ? is.not() : node.name().startsWith("NOT");
-    String tests =
-        values.stream()
-            .map(value -> value + (isNot ? " IS NOT NULL" : " IS NULL"))
-            .collect(Collectors.joining(" AND ", "(", ")"));
     Application call =
         new Application("IS NULL", node, operands, List.of(), operands, expressions.site());
-    return expressions.inliner().inline(Template.of(tests), call, scope).inlinedFor(node);
+    return expressions.inliner().inline(tests, call, scope).inlinedFor(node);
   }
 
   /** Returns the list of keys, in parentheses, that groups as the rows of a source do. */
-  static String asGroupKeys(Source source) throws StatementException {
-    List<String> keys = new ArrayList<>(columnsOf(source));
+  static Template asGroupKeys(Source source) throws StatementException {
+    List<Name> keys = columnsOf(source);
+    Name rowid = null;
     Relation relation = source.relation();
     if (relation.optional() && relation.primaryKey().isEmpty()) {
       // The row that an outer join has not found differs from a row of NULLs.
@@ -107,12 +104,12 @@ record WholeRows(ExpressionBinder expressions) {
             "the row %s of an outer join has no key; group by its columns"
                 .formatted(source.alias()));
       }
-      keys.add(qualified(source, "_rowid_") + " IS NULL");
+      rowid = Name.of(source.alias(), "_rowid_");
     }
-    return "(" + String.join(", ", keys) + ")";
+    return Paraphrases.groupKeys(keys, rowid);
   }
 
-  private static List<String> columnsOf(Source source) throws StatementException {
+  private static List<Name> columnsOf(Source source) throws StatementException {
     List<String> names =
         source.relation().columns().stream()
             .filter(column -> !column.hidden())
@@ -124,10 +121,8 @@ record WholeRows(ExpressionBinder expressions) {
           "the row %s needs columns whose names tell them apart; name its columns instead"
               .formatted(source.alias()));
     }
-    return names.stream().map(name -> qualified(source, name)).toList();
-  }
-
-  private static String qualified(Source source, String column) {
-    return Words.name(Objects.requireNonNull(source.alias())) + "." + Words.name(column);
+    return names.stream()
+        .map(name -> Name.of(Objects.requireNonNull(source.alias()), name))
+        .toList();
   }
 }

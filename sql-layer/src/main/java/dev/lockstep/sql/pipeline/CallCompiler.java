@@ -18,7 +18,6 @@ import dev.lockstep.sql.routine.procedure.WritingCommonTables;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.WritingWith;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -117,9 +116,9 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
         .anyMatch(i -> shape.isSymbol(i + 1, '(') && routines.has(shape.text(i)));
   }
 
-  private static ParsedStatement tryParse(String sql) {
+  private ParsedStatement tryParse(String sql) {
     try {
-      return ParsedStatement.of(sql, Dialect.EXTENDED);
+      return compiler.clientText().parse(sql);
     } catch (StatementException invalid) {
       return null;
     }

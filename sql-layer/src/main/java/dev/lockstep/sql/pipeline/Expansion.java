@@ -66,8 +66,12 @@ record Expansion(StatementCompiler compiler) implements Translator {
   }
 
   static ParsedStatement parse(String sql) throws StatementException {
+    return parse(sql, new ClientText());
+  }
+
+  static ParsedStatement parse(String sql, ClientText text) throws StatementException {
     try {
-      return ParsedStatement.of(sql, Dialect.EXTENDED);
+      return text.parse(sql);
     } catch (StatementException failure) {
       ParsedStatement statement =
           failure.error().sqlState().equals(Refusal.SYNTAX) ? inSqlitesDialect(sql) : null;

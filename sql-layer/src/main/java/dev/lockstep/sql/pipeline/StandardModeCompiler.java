@@ -62,7 +62,7 @@ final class StandardModeCompiler {
       throws StatementException, SQLException {
     ParsedStatement written;
     try {
-      written = Expansion.parse(shape.sql());
+      written = Expansion.parse(shape.sql(), compiler.clientText());
     } catch (StatementException e) {
       // The text may be in SQLite's dialect, apart from a locking clause.
       AnalyzedStatement locking = locks.analyze(shape);

@@ -32,6 +32,7 @@ public final class StatementCompiler {
   private final DatabaseMode mode;
   private final StandardModeCompiler inStandardMode;
   private final SqliteModeCompiler inSqliteMode;
+  private final ClientText clientText = new ClientText();
 
   /** Whether the connection has the system tables. */
   private boolean hasSystem;
@@ -63,6 +64,10 @@ public final class StatementCompiler {
 
   public ClientDialect dialect() {
     return mode.catalog().dialect();
+  }
+
+  ClientText clientText() {
+    return clientText;
   }
 
   SqliteCompiler sqlite() {

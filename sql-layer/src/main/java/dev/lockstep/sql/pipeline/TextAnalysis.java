@@ -21,7 +21,6 @@ import dev.lockstep.sql.syntax.Respelling;
 import dev.lockstep.sql.syntax.SelectBy;
 import dev.lockstep.sql.syntax.SelectInto;
 import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.syntax.UnquotedNames;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
@@ -237,7 +236,7 @@ public final class TextAnalysis implements AutoCloseable {
           DefaultSchema.withoutPrefixes(
               Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)), schema.name());
       if (present.dialect().isPostgresql()) {
-        plain = UnquotedNames.folded(plain);
+        plain = present.clientText().withFoldedNames(plain);
       }
       return DEFINITION.matcher(plain).lookingAt()
           ? Respelling.ofDefinition(plain)
@@ -344,6 +343,7 @@ public final class TextAnalysis implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
+    present.clientText().forget();
     schema.close();
   }
 }

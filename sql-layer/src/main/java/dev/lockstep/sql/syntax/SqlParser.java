@@ -4,7 +4,6 @@ import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlToken;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -101,8 +100,17 @@ public final class SqlParser {
     return queries.from.sources();
   }
 
-  List<SqlToken> unquotedNames() {
-    return tokens.unquotedNames;
+  SqlParser foldingNames() {
+    tokens.foldNames();
+    return this;
+  }
+
+  String foldedText() {
+    return tokens.sql();
+  }
+
+  boolean hasHints() {
+    return !tokens.hints.all().isEmpty();
   }
 
   Map<Span, String> synonyms() {

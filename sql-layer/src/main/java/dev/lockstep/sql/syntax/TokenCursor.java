@@ -38,9 +38,6 @@ final class TokenCursor {
   /** The spellings read so far that SQLite lacks, with SQLite's own. */
   final Map<Span, String> synonyms = new LinkedHashMap<>();
 
-  /** The names without quotes that have been read so far. */
-  final List<SqlToken> unquotedNames = new ArrayList<>();
-
   final HintParser hints = new HintParser(this);
 
   private final String sql;
@@ -50,10 +47,14 @@ final class TokenCursor {
   /** For each opening parenthesis, the index of the token after the closing one. */
   private final int[] groupEnds;
 
+  /** The text, with the names read so far in lower case. Null unless names are folded. */
+  private StringBuilder folded;
+
   private int position;
   private int depth;
 
   TokenCursor(String sql, Dialect dialect) throws StatementException {
+    Parses.note(sql);
     this.sql = sql;
     this.dialect = dialect;
     tokenize();
@@ -169,8 +170,9 @@ final class TokenCursor {
     position = earlier;
   }
 
+  /** Returns the text, with the names that have been folded so far. */
   String sql() {
-    return sql;
+    return folded == null ? sql : folded.toString();
   }
 
   /** Whether the statement's last token is this word. */
@@ -305,10 +307,20 @@ final class TokenCursor {
   }
 
   private String nextName() throws StatementException {
-    if (type() == SqlToken.Type.WORD) {
-      unquotedNames.add(tokens.get(position));
+    if (folded == null || type() != SqlToken.Type.WORD) {
+      return next();
     }
-    return next();
+    int start = start();
+    String name = SqlNames.lower(next());
+    for (int i = 0; i < name.length(); i++) {
+      folded.setCharAt(start + i, name.charAt(i));
+    }
+    return name;
+  }
+
+  /** From now on, reads names without quotes in lower case. */
+  void foldNames() {
+    folded = new StringBuilder(sql);
   }
 
   /** Reads {@code [schema.]name}. */
@@ -426,7 +438,8 @@ final class TokenCursor {
   }
 
   String textSince(int start) {
-    return since(start).in(sql);
+    Span span = since(start);
+    return folded == null ? span.in(sql) : folded.substring(span.start(), span.end());
   }
 
   /** Whether the last token lacks its closing quote, and so would swallow any further text. */

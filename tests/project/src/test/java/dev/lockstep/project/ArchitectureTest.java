@@ -13,7 +13,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.syntax.SqlParser;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,13 +39,24 @@ final class ArchitectureTest {
     onlyTheJdkAnd("dev.lockstep.jdbc..", "dev.lockstep.protocol..").check(CLASSES);
   }
 
+  /** The driver's packages from the ground up. Its root package is above them all. */
   @Test
-  void driverNetworkCodeKnowsNeitherTransactionsNorJdbcObjects() {
-    noClasses()
-        .that(resideInAnyPackage("dev.lockstep.jdbc.link", "dev.lockstep.jdbc.error"))
-        .should()
-        .dependOnClassesThat(resideInAnyPackage("dev.lockstep.jdbc", "dev.lockstep.jdbc.client"))
-        .check(CLASSES);
+  void packagesOfTheDriverUseOnlyLowerOnes() {
+    String[] floors = {
+      ".error",
+      ".spi",
+      ".link",
+      ".metadata",
+      ".cache",
+      ".client",
+      ".value",
+      ".text",
+      ".config",
+      ".session",
+      ".result",
+      ""
+    };
+    checkFloors("dev.lockstep.jdbc", floors);
   }
 
   @Test
@@ -91,6 +101,7 @@ final class ArchitectureTest {
       "bind.tree",
       "lower.value",
       "type.function",
+      "type.paraphrase",
       "bind",
       "bind.describe",
       "lower.analytical",
@@ -134,35 +145,14 @@ final class ArchitectureTest {
         .check(CLASSES);
   }
 
+  /** {@link BinderBoundaryTest} checks the binder, and {@code ParseCountTest} counts the parses. */
   @Test
-  void binderWritesNoSql() {
+  void typesWriteNoSql() {
     noClasses()
-        .that(resideInAnyPackage(SQL + "type", SQL + "bind.."))
+        .that(resideInAPackage(SQL + "type"))
         .should()
         .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(EditedText.class))
         .check(CLASSES);
-  }
-
-  @Test
-  void bindingAndLoweringParseNothing() {
-    noClasses()
-        .that(
-            resideInAnyPackage(SQL + "type..", SQL + "bind..", SQL + "lower", SQL + "lower.value"))
-        .should()
-        .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(SqlParser.class))
-        .because("nothing learns a name or a type from generated text")
-        .check(CLASSES);
-  }
-
-  /** Lower the number when a class stops parsing. New code takes a tree. */
-  @Test
-  void noFurtherClassesParse() {
-    assertThat(
-            CLASSES.get(SqlParser.class).getDirectDependenciesToSelf().stream()
-                .map(dependency -> dependency.getOriginClass().getName().replaceAll("\\$.*", ""))
-                .filter(name -> !name.startsWith(SQL + "syntax."))
-                .distinct())
-        .hasSizeLessThanOrEqualTo(51);
   }
 
   /** The package {@code state.snapshot} is left out: it converts the file of a new cluster. */

@@ -10,9 +10,12 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.function.SetFunction;
+import dev.lockstep.sql.type.paraphrase.Name;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,7 +84,8 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   }
 
   @Override
-  public String queryOf(QueryTree.Named table) throws StatementException, SQLException {
+  public Template queryOf(QueryTree.Named table, List<Name> columns)
+      throws StatementException, SQLException {
     // A user's table keeps its meaning, even if it is called pg_class.
     if (!describes(table) || (table.schema() == null && catalog.isUsed(table.name()))) {
       return null;
@@ -99,11 +103,13 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
                   + " is not supported; use sqlite_schema, or JDBC's metadata")
           .at(table.span());
     }
-    return view(table)
-        .inSchema(schema().catalog().schemaName())
-        .subquery(
-            column -> needsAllColumns || names.contains(column),
-            schema().catalog().databaseName().orElse(View.CATALOG));
+    String query =
+        view(table)
+            .inSchema(schema().catalog().schemaName())
+            .subquery(
+                column -> needsAllColumns || names.contains(column),
+                schema().catalog().databaseName().orElse(View.CATALOG));
+    return Paraphrases.renamed(query, columns);
   }
 
   private static String ownerOf(QueryTree.Named table) {
@@ -120,7 +126,12 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   }
 
   @Override
-  public String definitionOf(Expression node) throws StatementException, SQLException {
+  public Template definitionOf(Expression node) throws StatementException, SQLException {
+    String sql = sqlOf(node);
+    return sql == null ? null : Template.of(sql);
+  }
+
+  private String sqlOf(Expression node) throws StatementException, SQLException {
     if (vectors.contains(node)) {
       return views.isEmpty() ? null : Vectors.definitionOf(node);
     } else if (!views.isEmpty() && SequenceViews.isGreatest(node)) {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Clocks {
   private static final int DIGITS = 3;
 
-  private enum Clock {
+  /** A clock, named by its keyword. */
+  public enum Clock {
     CURRENT_TIMESTAMP("datetime", SqlType.TIMESTAMP.with(Trait.ZONED, true)),
     CURRENT_TIME("time", SqlType.TIME);
 
@@ -42,12 +43,12 @@ public final class Clocks {
   private Clocks() {}
 
   /** Returns the clock for which a stored definition has this SQL, or null. */
-  public static @Nullable String keywordOf(String sql) {
+  public static @Nullable Clock storedAs(String sql) {
     // Calcite respells the names of functions.
     String plain = SqlNames.lower(sql.replace("`", ""));
     for (Clock clock : Clock.values()) {
       if (plain.equals(clock.precise)) {
-        return clock.name();
+        return clock;
       }
     }
     return null;
