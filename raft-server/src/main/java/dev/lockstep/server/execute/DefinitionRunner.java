@@ -3,6 +3,7 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.legacy.RebuildGuard;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.Feed;
@@ -107,8 +108,10 @@ final class DefinitionRunner {
     RebuildGuard guard = run.script().rebuilds();
     RebuildGuard.Before before = guard.before(connection, sql, run.script().statementsRun());
     StatementResult result = changes.runCaptured(statement, run);
-    if (before != null) {
-      guard.check(connection, before, run.totalChangesBefore());
+    String rebuilt =
+        before == null ? null : guard.check(connection, before, run.totalChangesBefore());
+    if (rebuilt != null) {
+      throw StatementRefused.rebuildLosesRows(rebuilt);
     }
     return result;
   }

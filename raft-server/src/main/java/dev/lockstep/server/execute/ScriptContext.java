@@ -4,6 +4,7 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.Violation;
+import dev.lockstep.server.legacy.RebuildGuard;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.feed.ReplacedTables;

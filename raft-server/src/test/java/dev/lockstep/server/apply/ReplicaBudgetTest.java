@@ -15,7 +15,7 @@ import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
-import dev.lockstep.server.execute.OperationBudget;
+import dev.lockstep.server.legacy.OperationBudget;
 import dev.lockstep.server.state.StateConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;

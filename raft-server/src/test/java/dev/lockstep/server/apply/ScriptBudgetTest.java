@@ -9,7 +9,7 @@ import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.execute.OperationBudget;
+import dev.lockstep.server.legacy.OperationBudget;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -161,6 +161,7 @@ final class ArchitectureTest {
     noClasses()
         .that(
             resideInAnyPackage(
+                "dev.lockstep.server.legacy",
                 "dev.lockstep.server.execute..",
                 "dev.lockstep.server.apply..",
                 "dev.lockstep.server.state",
@@ -169,6 +170,7 @@ final class ArchitectureTest {
         .transitivelyDependOnClassesThat(
             resideInAnyPackage(
                 SQL + "catalog..",
+                SQL + "legacy..",
                 SQL + "type..",
                 SQL + "bind..",
                 SQL + "lower..",
@@ -229,7 +231,7 @@ final class ArchitectureTest {
   @Test
   void onlyOnePackageKnowsRocksDb() {
     noClasses()
-        .that(not("dev.lockstep.server.log.rocksdb"))
+        .that(not("dev.lockstep.server.legacy.rocksdb"))
         .should()
         .dependOnClassesThat(resideInAPackage("org.rocksdb.."))
         .because("a running node does not have it")
@@ -272,6 +274,7 @@ final class ArchitectureTest {
       "state.snapshot",
       "compare",
       "confirm",
+      "legacy",
       "execute",
       "apply",
       "lock",

@@ -1,11 +1,11 @@
 package dev.lockstep.server.log.jraft.storage;
 
+import dev.lockstep.server.legacy.rocksdb.RocksDbLibrary;
+import dev.lockstep.server.legacy.rocksdb.RocksDbLog;
 import dev.lockstep.server.log.entries.Entry;
 import dev.lockstep.server.log.entries.EntryLog;
 import dev.lockstep.server.log.entries.FileDisk;
 import dev.lockstep.server.log.jraft.internals.EngineSettings;
-import dev.lockstep.server.log.rocksdb.RocksDbLibrary;
-import dev.lockstep.server.log.rocksdb.RocksDbLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

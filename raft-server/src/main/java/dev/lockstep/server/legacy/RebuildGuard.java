@@ -1,4 +1,4 @@
-package dev.lockstep.server.execute;
+package dev.lockstep.server.legacy;
 
 import dev.lockstep.server.state.StateConnection;
 import java.sql.ResultSet;
@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
  * class rejects the rename. The DROP alone is allowed, because tools empty a schema that way.
  *
  * <p>Each command or transaction has its own instance, which decides identically on all replicas.
- * Only entries of formats 2 and 3 use this class; later ones use {@link DropGuard}.
+ * Only entries of formats 2 and 3 use this class; later ones use {@code DropGuard}.
  */
-final class RebuildGuard {
+public final class RebuildGuard {
   /**
    * The first log format in which this check applies. Entries of older formats keep their original
    * behavior.
@@ -46,14 +46,14 @@ final class RebuildGuard {
   private final Map<String, Integer> cascaded = new TreeMap<>();
 
   /** The state captured before a DDL statement runs, for comparison afterwards. */
-  record Before(String sql, int statement, Set<String> missingParents) {}
+  public record Before(String sql, int statement, Set<String> missingParents) {}
 
   /**
    * Records, before a DDL statement runs, which tables are referenced by foreign keys but do not
    * exist. Pass the result to {@link #check} afterwards. Returns null if the statement needs no
    * check.
    */
-  Before before(StateConnection connection, String sql, int statement) throws SQLException {
+  public Before before(StateConnection connection, String sql, int statement) throws SQLException {
     if (deferredAt == NEVER) {
       if (begins(sql, "PRAGMA") && DEFERS.matcher(sql).find() && connection.hasAgreedOn(FORMAT)) {
         deferredAt = statement;
@@ -67,20 +67,21 @@ final class RebuildGuard {
 
   /**
    * Checks a DROP or ALTER after it has run. Remembers a dropped table if dropping it changed rows
-   * of other tables, and throws if an ALTER renames another table into its place.
+   * of other tables, and finds an ALTER that renames another table into its place.
    *
    * @param totalChangesBefore SQLite's {@code total_changes()} before the statement. It must be
    *     read after loading the session's values, because loading them changes the count
+   * @return the table whose rebuild has lost rows, so that the statement must fail; else null
    */
-  void check(StateConnection connection, Before before, long totalChangesBefore)
-      throws SQLException, StatementRefused {
+  public String check(StateConnection connection, Before before, long totalChangesBefore)
+      throws SQLException {
     if (begins(before.sql(), "ALTER")) {
       for (String table : without(before.missingParents(), missingParents(connection))) {
         if (cascaded.containsKey(table)) {
-          throw StatementRefused.rebuildLosesRows(table);
+          return table;
         }
       }
-      return;
+      return null;
     }
     // Rows changed by foreign key actions count in total_changes() but not in changes(), so a
     // difference reveals such rows.
@@ -90,13 +91,14 @@ final class RebuildGuard {
         cascaded.putIfAbsent(table, before.statement());
       }
     }
+    return null;
   }
 
   /**
    * Forgets what was recorded about the transaction's statements at position {@code statement} and
    * later. Called when those statements are discarded or are about to be rerun.
    */
-  void forgetFrom(int statement) {
+  public void forgetFrom(int statement) {
     cascaded.values().removeIf(number -> number >= statement);
     if (deferredAt >= statement) {
       deferredAt = NEVER;

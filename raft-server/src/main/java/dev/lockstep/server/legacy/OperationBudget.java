@@ -1,4 +1,4 @@
-package dev.lockstep.server.execute;
+package dev.lockstep.server.legacy;
 
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;

@@ -1,4 +1,4 @@
-package dev.lockstep.server.log.rocksdb;
+package dev.lockstep.server.legacy.rocksdb;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
