@@ -86,7 +86,8 @@ public final class ClientTraits {
   /** Converts a plan of this client to the form that is stored in a log entry. */
   public List<StatementCommand> commands(Plan plan, long maxRows) {
     SessionContext session = session(plan.settings());
-    return plan.commands(
+    return PlanCommands.of(
+        plan,
         maxRows,
         isAgreed() ? session : new SessionContext(null, session.settings()),
         database.replica().format(),

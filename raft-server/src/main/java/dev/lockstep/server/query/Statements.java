@@ -56,7 +56,7 @@ public final class Statements {
       return null;
     }
     try {
-      Plan plan = Plan.of(execute, analyses, Plan.Purpose.AUTOCOMMIT, traits);
+      Plan plan = Planner.of(execute, analyses, Plan.Purpose.AUTOCOMMIT, traits);
       checkExplained(plan);
       return plan;
     } catch (RefusedException e) {
@@ -150,7 +150,7 @@ public final class Statements {
     BatchAnalysis<RuntimeException, RuntimeException> batch =
         new BatchAnalysis<>(
             traits, permissions, texts -> traits.analyzer().analyzeBatch(texts, patience));
-    return Plan.of(execute, batch.of(execute), purpose, traits);
+    return Planner.of(execute, batch.of(execute), purpose, traits);
   }
 
   /**
@@ -179,7 +179,7 @@ public final class Statements {
         throw new RefusedException(Failures.ofAnalysis(e, analyses.size()));
       }
     }
-    Plan there = Plan.of(execute, analyses, purpose, traits);
+    Plan there = Planner.of(execute, analyses, purpose, traits);
     if (there.writes()) {
       throw new RefusedException(
           Failures.unavailable("the statement writes since the schema has changed"));

@@ -11,6 +11,7 @@ import dev.lockstep.server.query.BatchAnalysis;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.query.Planner;
 import dev.lockstep.server.query.TypedAnalysis;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
@@ -122,7 +123,7 @@ final class StepPlanner {
   }
 
   private Plan planOf(Execute execute, List<Analysis> analyses) throws RefusedException {
-    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION, traits)
+    return Planner.of(execute, analyses, Plan.Purpose.TRANSACTION, traits)
         .forFormat(database.replica().format());
   }
 

@@ -1,4 +1,4 @@
-package dev.lockstep.sql.pipeline.sqlitemode;
+package dev.lockstep.sql.legacy;
 
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.text.Words;

@@ -1,0 +1,108 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.SessionSettings;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.server.command.Mark;
+import dev.lockstep.server.command.SessionContext;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.query.Plan.Statement;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.function.SettingFunction;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.syntax.text.StatementKind;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Converts a {@link Plan} to the commands of a log entry. */
+final class PlanCommands {
+  private PlanCommands() {}
+
+  /**
+   * Converts the plan's statements to the form that is stored in a Raft log entry.
+   *
+   * @param session the client's session, of which each statement gets what it can read
+   * @param guardsDefinitions whether translated DDL is refused if its table changes first
+   */
+  static List<StatementCommand> of(
+      Plan plan,
+      long maxRows,
+      SessionContext session,
+      int agreedFormat,
+      boolean guardsDefinitions) {
+    List<Statement> statements = plan.statements();
+    List<StatementCommand> commands = new ArrayList<>(statements.size());
+    int roomForTexts =
+        agreedFormat < WrittenTexts.FORMAT ? 0 : Limits.STATEMENTS_MAX - statements.size();
+    boolean definesSettingReader = definesSettingReader(statements);
+    for (Statement statement : statements) {
+      StatementCommand command =
+          new StatementCommand(
+                  statement.call(),
+                  kind(statement.analyzed()),
+                  rows(statement.analyzed()),
+                  maxRows,
+                  neededBy(statement.analyzed(), session, definesSettingReader))
+              .withPlain(statement.analyzed().plain() || agreedFormat < Mark.FORMAT);
+      boolean guarded = guardsDefinitions || command.kind() != StatementCommand.Kind.DEFINITION;
+      commands.add(command.withTableDigest(guarded ? statement.tableDigest() : 0, agreedFormat));
+      for (String update : statement.textUpdates()) {
+        if (roomForTexts-- > 0) {
+          commands.add(
+              new StatementCommand(new StatementCall(update), StatementCommand.Kind.DEFINITION));
+        }
+      }
+    }
+    int guard = plan.guard(agreedFormat);
+    if (guard != 0) {
+      commands.set(0, commands.get(0).withSchemaDigest(guard));
+    }
+    return commands;
+  }
+
+  /**
+   * Whether a definition mentions a setting. The steps of such a definition are not compiled, but
+   * may evaluate it, as a new column's default.
+   */
+  private static boolean definesSettingReader(List<Statement> statements) {
+    for (Statement statement : statements) {
+      if (statement.analyzed().kind() == StatementKind.DDL
+          && statement.call().sql().contains(SettingFunction.NAME)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static SessionContext neededBy(
+      AnalyzedStatement statement, SessionContext session, boolean definesSettingReader) {
+    ZoneOffsets zone = session.zone();
+    return new SessionContext(
+        zone == null || statement.dates().needs(zone.isComplete()) ? zone : ZoneOffsets.LEFT_OUT,
+        statement.usesSettings() || definesSettingReader
+            ? session.settings()
+            : SessionSettings.NONE);
+  }
+
+  private static StatementCommand.Kind kind(AnalyzedStatement statement) {
+    return switch (statement.kind()) {
+      case QUERY, PRAGMA_READ, EXPLAIN -> StatementCommand.Kind.QUERY;
+      case DML -> StatementCommand.Kind.CHANGE;
+      case DDL, PRAGMA_WRITE, ACCESS -> StatementCommand.Kind.DEFINITION;
+      case MAINTENANCE ->
+          Plan.isVacuum(statement)
+              ? StatementCommand.Kind.VACUUM
+              : StatementCommand.Kind.DEFINITION;
+      case SAVEPOINT_CONTROL -> StatementCommand.Kind.SAVEPOINT;
+      case TRANSACTION_CONTROL -> throw new IllegalStateException(statement.sql());
+    };
+  }
+
+  private static StatementCommand.Rows rows(AnalyzedStatement statement) {
+    if (statement.returnsGeneratedKeys()) {
+      return StatementCommand.Rows.GENERATED_KEYS;
+    }
+    return statement.returnsRows() ? StatementCommand.Rows.RESULT : StatementCommand.Rows.NONE;
+  }
+}
