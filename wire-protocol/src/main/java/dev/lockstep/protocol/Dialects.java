@@ -7,9 +7,6 @@ public final class Dialects {
   /** The first protocol version whose nodes know dialects. Older nodes ignore the property. */
   public static final int VERSION = 5;
 
-  /** The log format that a cluster must have agreed on before it serves a dialect. */
-  public static final int FORMAT = 5;
-
   /** The property in the client's {@code Hello} message. Absent for the default dialect. */
   public static final String PROPERTY = "dialect";
 

@@ -22,9 +22,6 @@ public record History(
   /** The first protocol version whose messages carry a history. */
   public static final int VERSION = 5;
 
-  /** The first data format whose log and state record a history. */
-  public static final int FORMAT = 5;
-
   /** Older ancestors are forgotten, so that the text of a history fits into a name's length. */
   private static final int ANCESTORS_MAX = 32;
 

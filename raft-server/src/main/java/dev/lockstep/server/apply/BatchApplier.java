@@ -16,13 +16,13 @@ import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.execute.Violations;
-import dev.lockstep.server.legacy.OperationBudget;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StoredVoids;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlError;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -56,12 +56,6 @@ final class BatchApplier {
    * commands are applied later.
    */
   private static final int RESULT_BYTES_TOGETHER = CommandApplier.RESULT_BYTES_MAX;
-
-  /**
-   * From this format on, a command with DDL begins on a freshly loaded schema. Views and virtual
-   * tables are loaded at their first use, and only those not loaded yet see the command's DDL.
-   */
-  private static final int FRESH_SCHEMA_FORMAT = 3;
 
   private final StateConnection connection;
   private final ScriptRunner runner;
@@ -194,8 +188,8 @@ final class BatchApplier {
   SchemaStamp schemaStamp() {
     return new SchemaStamp(
         (int) schemaVersion,
-        format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0,
-        format >= Command.WHOLE_DIGEST_FORMAT ? applier.wholeDigest() : 0,
+        format >= FirstFormat.UNCOUNTED_OPERATIONS ? applier.triggerDigest() : 0,
+        format >= FirstFormat.WHOLE_TRIGGER_DIGEST ? applier.wholeDigest() : 0,
         settings.standardMode(),
         applier.views());
   }
@@ -317,7 +311,7 @@ final class BatchApplier {
       while (after == null) {
         if (commands.get(0).isCounted()) {
           connection.writer().forgetStatements();
-        } else if (commands.get(0).containsDefinition() && format >= FRESH_SCHEMA_FORMAT) {
+        } else if (commands.get(0).containsDefinition() && format >= FirstFormat.FRESH_SCHEMA) {
           connection.writer().forgetSchema();
           runner.schemaMayHaveChanged();
         }

@@ -44,6 +44,7 @@ import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.server.state.StoredVoids;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
@@ -383,7 +384,7 @@ final class CommandApplier {
    * ever. The leader proposes renewals instead, and only after a long trial.
    */
   private void renewLocksAfterTrial(long clock) {
-    if (!connection.hasAgreedOn(OperationBudget.UNCOUNTED_FORMAT)) {
+    if (!connection.hasAgreedOn(FirstFormat.UNCOUNTED_OPERATIONS)) {
       sessions.renewLockHolders(clockBefore, clock);
     }
   }
@@ -415,7 +416,7 @@ final class CommandApplier {
     int digest = command.triggerDigest();
     return digest != 0
         && digest != triggerDigest
-        && !(digest == wholeDigest && connection.hasAgreedOn(Command.WHOLE_DIGEST_FORMAT));
+        && !(digest == wholeDigest && connection.hasAgreedOn(FirstFormat.WHOLE_TRIGGER_DIGEST));
   }
 
   private CommandResult run(
@@ -474,7 +475,7 @@ final class CommandApplier {
         session,
         clock,
         command.waitsForLock(),
-        connection.hasAgreedOn(LockCalls.SESSION_LIMIT_FORMAT));
+        connection.hasAgreedOn(FirstFormat.NAMED_LOCK_LIMIT));
     try {
       return lockCalls.end(runner.runCommand(command.statements(), script, RESULT_BYTES_MAX));
     } finally {

@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.confirm.Electorate;
 import dev.lockstep.server.confirm.Marking;
 import dev.lockstep.server.confirm.ReportExchange;
@@ -10,6 +9,7 @@ import dev.lockstep.server.confirm.ResultPeers;
 import dev.lockstep.server.confirm.ResultReport;
 import dev.lockstep.server.confirm.ResultReport.Progress;
 import dev.lockstep.server.confirm.Votes;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -68,14 +68,14 @@ public final class Confirmations {
 
   /** See {@link ReportExchange#greet}. Call periodically. */
   public void greet() {
-    if (writer.format() >= Mark.FORMAT) {
+    if (writer.format() >= FirstFormat.MARKS) {
       exchange.greet(agreement::report);
     }
   }
 
   /** Returns a client's write with the mark that it needs, if any. */
   public byte[] mark(byte[] entry) {
-    return marking == null || writer.format() < Mark.FORMAT
+    return marking == null || writer.format() < FirstFormat.MARKS
         ? entry
         : marking.prepare(entry, writer.members().members(), writer.settings().confirmAllWrites());
   }

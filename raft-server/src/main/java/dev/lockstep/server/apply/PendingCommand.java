@@ -18,6 +18,7 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ final class PendingCommand {
 
   /**
    * Gives the command an error result, so that it is not executed. Used when an operator has asked
-   * to skip a log entry from before {@link VoidedWrite#FORMAT}.
+   * to skip a log entry from before {@link FirstFormat#VOIDED_WRITES}.
    */
   void skip() {
     outcome =

@@ -3,11 +3,11 @@ package dev.lockstep.server.apply;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.RaiseFormat;
-import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.VoidLedger;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -155,7 +155,9 @@ public final class StuckEntries {
     forgetSettled();
     PendingCommand first = commands.get(0);
     long known =
-        writer.format() < VoidedWrite.FORMAT ? endOfFormat(commands) : catchUp(first.index());
+        writer.format() < FirstFormat.VOIDED_WRITES
+            ? endOfFormat(commands)
+            : catchUp(first.index());
     if (known < first.index()) {
       return 0;
     }
@@ -319,7 +321,7 @@ public final class StuckEntries {
    */
   boolean failed(Throwable failure, List<PendingCommand> tried) {
     EntryFault fault = EntryFault.of(failure);
-    if (fault == null || peers == null || writer.format() < VoidedWrite.FORMAT) {
+    if (fault == null || peers == null || writer.format() < FirstFormat.VOIDED_WRITES) {
       return false;
     }
     if (fault == EntryFault.DEFECT && failing == null) {
@@ -381,7 +383,7 @@ public final class StuckEntries {
   }
 
   private boolean isVoidable(PendingCommand command) {
-    return writer.format() >= VoidedWrite.FORMAT && command.isClientWrite();
+    return writer.format() >= FirstFormat.VOIDED_WRITES && command.isClientWrite();
   }
 
   private boolean isListed() {

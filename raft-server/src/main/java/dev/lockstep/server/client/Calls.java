@@ -56,6 +56,7 @@ import dev.lockstep.server.write.Outcomes;
 import dev.lockstep.server.write.RowWaits;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.pipeline.AccessStatements;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.EnumSet;
 import java.util.List;
@@ -81,9 +82,6 @@ final class Calls {
    * loop. Larger requests go to a worker, to keep the event loop responsive.
    */
   private static final int CALLS_ON_EVENT_LOOP_MAX = 16;
-
-  /** The first log format in which a command can disable foreign key enforcement. */
-  private static final int FOREIGN_KEYS_FORMAT = 2;
 
   /**
    * The request types that concern the node itself. They are served even if the database is out of
@@ -489,7 +487,8 @@ final class Calls {
   }
 
   private ServerMessage configure(Configure configure) {
-    if (!configure.foreignKeys() && database.replica().format() < FOREIGN_KEYS_FORMAT) {
+    if (!configure.foreignKeys()
+        && database.replica().format() < FirstFormat.WITHOUT_FOREIGN_KEYS) {
       return new Failure(
           FailureKind.BUSY,
           SqlState.NOT_SUPPORTED.code(),

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * An entry of a database's log. Its encoding begins with the format version, a type byte and the
@@ -33,9 +34,6 @@ public sealed interface Command
    */
   int FORMAT_VERSION = 6;
 
-  /** The first format in which a {@link #triggerDigest} may cover all definitions. */
-  int WHOLE_DIGEST_FORMAT = 6;
-
   /**
    * The maximum size of an encoded command. It is large enough for any request that fits in a frame
    * of the client protocol.
@@ -62,8 +60,9 @@ public sealed interface Command
    * Returns a hash of the database's triggers and views, taken when the leader checked how
    * expensive this command is; 0 if there is no hash. Replicas do not run the command if the
    * triggers or views have changed since then, because they could run SQL whose cost was never
-   * checked. From {@link #WHOLE_DIGEST_FORMAT} on, a commit has a hash of all definitions instead,
-   * so that DDL which overtakes the commit returns it to the leader, and does not fail it.
+   * checked. From {@link FirstFormat#WHOLE_TRIGGER_DIGEST} on, a commit has a hash of all
+   * definitions instead, so that DDL which overtakes the commit returns it to the leader, and does
+   * not fail it.
    */
   default int triggerDigest() {
     return 0;
@@ -130,7 +129,7 @@ public sealed interface Command
    */
   static Command decode(byte[] entry, int formatMax) {
     WireReader in = new WireReader(entry);
-    if (Mark.isOn(entry) && formatMax >= Mark.FORMAT) {
+    if (Mark.isOn(entry) && formatMax >= FirstFormat.MARKS) {
       Mark.decode(in);
     }
     int version = in.readByte();

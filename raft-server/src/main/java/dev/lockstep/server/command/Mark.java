@@ -3,6 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,8 +18,6 @@ import java.util.List;
  *     entry names them so that all members count alike while the membership changes
  */
 public record Mark(boolean plainWrites, List<String> voters) {
-  /** The first format with marks. */
-  public static final int FORMAT = 4;
 
   /** Stands for an entry without a mark. */
   public static final Mark NONE = new Mark(true, List.of());
@@ -74,11 +73,11 @@ public record Mark(boolean plainWrites, List<String> voters) {
   }
 
   public static boolean isOn(byte[] entry) {
-    return entry.length > 1 && entry[0] == FORMAT && entry[1] == CODE;
+    return entry.length > 1 && entry[0] == FirstFormat.MARKS && entry[1] == CODE;
   }
 
   void encode(WireWriter out) {
-    out.writeByte(FORMAT);
+    out.writeByte(FirstFormat.MARKS);
     out.writeByte(CODE);
     out.writeBoolean(plainWrites);
     out.writeVarInt(voters.size());

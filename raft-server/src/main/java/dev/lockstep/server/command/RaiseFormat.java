@@ -3,6 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.RandomKey;
 
 /**
@@ -16,8 +17,6 @@ import dev.lockstep.sql.runtime.function.RandomKey;
 public record RaiseFormat(String database, int agreed, RandomKey randomKey) implements Command {
   /** The highest possible format, since an entry stores its format in one byte. */
   private static final int FORMAT_MAX = 255;
-
-  private static final int FORMAT_WITH_KEY = 2;
 
   /**
    * Creates a command that only raises the log format, and does not set the key from which SQL
@@ -49,7 +48,7 @@ public record RaiseFormat(String database, int agreed, RandomKey randomKey) impl
 
   @Override
   public int entryFormat() {
-    return randomKey == null ? 1 : FORMAT_WITH_KEY;
+    return randomKey == null ? 1 : FirstFormat.RANDOM_KEY;
   }
 
   @Override

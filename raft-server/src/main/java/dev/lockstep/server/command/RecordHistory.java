@@ -3,6 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * Stores the database's history in the replicated state, from where it reaches every member,
@@ -29,7 +30,7 @@ public record RecordHistory(String database, History history, boolean isNewClust
 
   @Override
   public int entryFormat() {
-    return History.FORMAT;
+    return FirstFormat.HISTORIES;
   }
 
   @Override

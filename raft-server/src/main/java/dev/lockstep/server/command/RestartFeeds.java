@@ -2,7 +2,7 @@ package dev.lockstep.server.command;
 
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * A log command that empties all change feeds and restarts them at a higher position, derived from
@@ -18,7 +18,7 @@ public record RestartFeeds(String database, long clockMillis) implements Command
 
   @Override
   public int entryFormat() {
-    return Feed.FORMAT;
+    return FirstFormat.FEEDS;
   }
 
   @Override

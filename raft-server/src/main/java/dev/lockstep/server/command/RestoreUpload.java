@@ -2,6 +2,7 @@ package dev.lockstep.server.command;
 
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * A log command that replaces the database's content by the file that {@link UploadPart}s have
@@ -12,8 +13,6 @@ import dev.lockstep.protocol.WireWriter;
 public record RestoreUpload(
     String database, long token, long totalBytes, boolean setBack, long clockMillis)
     implements Command {
-  /** The first log format with this command. */
-  public static final int FORMAT = 5;
 
   @Override
   public CommandType type() {
@@ -22,7 +21,7 @@ public record RestoreUpload(
 
   @Override
   public int entryFormat() {
-    return FORMAT;
+    return FirstFormat.RESTORE_IN_PLACE;
   }
 
   @Override

@@ -2,14 +2,13 @@ package dev.lockstep.server.command;
 
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * Sets the replicas' clock, which otherwise never moves back. An operator uses this command after a
  * write was stamped with a time in the future.
  */
 public record SetClock(String database, long clockMillis) implements Command {
-  /** The version of the Raft log format that introduced this command. */
-  public static final int FORMAT = 2;
 
   @Override
   public long clockAfter(long beforeMillis) {
@@ -23,7 +22,7 @@ public record SetClock(String database, long clockMillis) implements Command {
 
   @Override
   public int entryFormat() {
-    return FORMAT;
+    return FirstFormat.SET_CLOCK;
   }
 
   @Override

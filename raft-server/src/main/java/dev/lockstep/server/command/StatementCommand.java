@@ -8,8 +8,8 @@ import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.sql.facts.rows.KeyDigests;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
-import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
@@ -42,14 +42,6 @@ public record StatementCommand(
     List<NumberRange> numbers,
     int schemaDigest,
     boolean plain) {
-  /**
-   * The first log format version in which a statement can carry a time zone for SQLite's {@code
-   * localtime} modifier. Older versions always use UTC.
-   */
-  public static final int ZONE_FORMAT = 2;
-
-  /** The first log format that supports results of unlimited size ({@link Rows#ANY_SIZE}). */
-  public static final int ANY_SIZE_FORMAT = 2;
 
   /** A flag in the statement's first byte: a time zone follows. */
   private static final int HAS_ZONE = 8;
@@ -184,7 +176,7 @@ public record StatementCommand(
    * the cluster's format has no such check.
    */
   public StatementCommand withTableDigest(int digest, int agreedFormat) {
-    return digest != 0 && schemaDigest == 0 && agreedFormat >= SqlMode.FORMAT
+    return digest != 0 && schemaDigest == 0 && agreedFormat >= FirstFormat.STANDARD_MODE
         ? withSchemaDigest(digest)
         : this;
   }
@@ -202,28 +194,28 @@ public record StatementCommand(
   /** Returns the oldest log format in which replicas can run this statement. */
   int format() {
     if (!session.settings().isEmpty() || (session.zone() != null && session.zone().isComplete())) {
-      return SettingFunction.FORMAT;
+      return FirstFormat.SESSION_SETTINGS;
     }
     if (isProgram()) {
-      return RoutineProgram.FORMAT;
+      return FirstFormat.PROGRAMS;
     }
     if (updatesWrittenTexts()) {
-      return WrittenTexts.FORMAT;
+      return FirstFormat.WRITTEN_TEXTS;
     }
     if (schemaDigest != 0) {
-      return SqlMode.FORMAT;
+      return FirstFormat.STANDARD_MODE;
     }
     if (rows == Rows.ANY_SIZE) {
-      return ANY_SIZE_FORMAT;
+      return FirstFormat.RESULTS_OF_ANY_SIZE;
     }
     if (session.zone() != null) {
-      return ZONE_FORMAT;
+      return FirstFormat.LOCAL_TIME;
     }
     if (!numbers.isEmpty()) {
-      return NextValueFunction.FORMAT;
+      return FirstFormat.NEXTVAL;
     }
     boolean changes = kind == Kind.CHANGE || kind == Kind.DEFINITION;
-    return changes && NextValueFunction.isCalledBy(call.sql()) ? NextValueFunction.FORMAT : 1;
+    return changes && NextValueFunction.isCalledBy(call.sql()) ? FirstFormat.NEXTVAL : 1;
   }
 
   /** Returns the lowest log format version that supports all of these statements. */

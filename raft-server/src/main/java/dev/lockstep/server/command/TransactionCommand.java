@@ -6,6 +6,7 @@ import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,12 +41,10 @@ public record TransactionCommand(
   public static final int STEPS_MAX = Limits.STEPS_MAX;
 
   /**
-   * The most steps of an entry before {@link #MANY_STEPS_FORMAT}. An entry with more has the text
-   * of each statement only once.
+   * The most steps of an entry before {@link FirstFormat#MANY_STEPS}. An entry with more has the
+   * text of each statement only once.
    */
   public static final int FEW_STEPS_MAX = 10_000;
-
-  public static final int MANY_STEPS_FORMAT = 5;
 
   private static final int FOREIGN_KEYS_OFF = 1;
   private static final int HAS_BUDGET = 2;
@@ -124,7 +123,7 @@ public record TransactionCommand(
   @Override
   public int entryFormat() {
     if (steps.size() > FEW_STEPS_MAX) {
-      return MANY_STEPS_FORMAT;
+      return FirstFormat.MANY_STEPS;
     }
     if (triggerDigest != 0) {
       return 3;
@@ -175,7 +174,8 @@ public record TransactionCommand(
       throw new ProtocolException("unknown flags of a transaction: " + flags);
     }
     long operationsMax = (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0;
-    int count = in.readCount(entryFormat < MANY_STEPS_FORMAT ? FEW_STEPS_MAX : STEPS_MAX, "steps");
+    int count =
+        in.readCount(entryFormat < FirstFormat.MANY_STEPS ? FEW_STEPS_MAX : STEPS_MAX, "steps");
     if (count == 0) {
       throw new ProtocolException("no step in a transaction");
     }

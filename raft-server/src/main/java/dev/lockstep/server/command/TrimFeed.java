@@ -3,7 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * A log command that deletes a feed's changes up to a position, which becomes the new start of the
@@ -23,7 +23,7 @@ public record TrimFeed(String database, String feed, long position) implements C
 
   @Override
   public int entryFormat() {
-    return Feed.FORMAT;
+    return FirstFormat.FEEDS;
   }
 
   @Override

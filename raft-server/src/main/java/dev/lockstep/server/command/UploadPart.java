@@ -3,6 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -27,7 +28,7 @@ public record UploadPart(String database, long token, long offset, byte[] bytes)
 
   @Override
   public int entryFormat() {
-    return RestoreUpload.FORMAT;
+    return FirstFormat.RESTORE_IN_PLACE;
   }
 
   @Override

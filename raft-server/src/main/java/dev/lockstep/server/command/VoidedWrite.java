@@ -3,6 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 
 /**
@@ -11,8 +12,6 @@ import dev.lockstep.sql.runtime.error.SqlState;
  */
 public record VoidedWrite(String database, SessionId session, long sequence, long clockMillis)
     implements Command {
-  /** The first format in which writes are voided. */
-  public static final int FORMAT = 4;
 
   /** The result of every voided write. It enters the digest, so it must never change. */
   public static final CommandResult RESULT =
@@ -44,7 +43,7 @@ public record VoidedWrite(String database, SessionId session, long sequence, lon
 
   @Override
   public int entryFormat() {
-    return FORMAT;
+    return FirstFormat.VOIDED_WRITES;
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.RandomKey;
@@ -59,12 +60,6 @@ final class ContentReader implements AutoCloseable {
   private static final int VALUE_CHARS_MAX = 64;
   private static final int ROW_CHARS_MAX = 4_000;
   private static final int UNLIMITED = Integer.MAX_VALUE;
-
-  /**
-   * From this format on, virtual columns are not computed, and a slice passes over a table that
-   * cannot be read. Older nodes would get other digests.
-   */
-  private static final int STORED_COLUMNS_FORMAT = 4;
 
   /** The value of {@code hidden} in {@code table_xinfo} for a virtual generated column. */
   private static final int VIRTUAL = 2;
@@ -133,7 +128,8 @@ final class ContentReader implements AutoCloseable {
     try {
       return run.read(place);
     } catch (SQLException e) {
-      if (!SqlErrors.classify(e).isStatementError() || format() < STORED_COLUMNS_FORMAT) {
+      if (!SqlErrors.classify(e).isStatementError()
+          || format() < FirstFormat.STORED_COLUMNS_COMPARED) {
         throw e;
       }
       String table = new String(tables().ceilingKey(place.table().getBytes(UTF_8)), UTF_8);
@@ -286,7 +282,7 @@ final class ContentReader implements AutoCloseable {
     List<String> key = new ArrayList<>();
     List<String> names = new ArrayList<>();
     columns(found, key, names);
-    String values = format() < STORED_COLUMNS_FORMAT ? "*" : storedColumns(found);
+    String values = format() < FirstFormat.STORED_COLUMNS_COMPARED ? "*" : storedColumns(found);
     if (!withoutRowid) {
       key.clear();
       ROWID_NAMES.stream()

@@ -3,7 +3,7 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.file.IndexedDates;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.ReplacedTables;
 import java.sql.SQLException;
@@ -44,7 +44,7 @@ final class ChangeRunner {
       // Earlier statements differ between nodes, so their calls must not count.
       connection.writer().takeClockReaders();
       StatementResult result = statements.run(statement, run);
-      if (connection.hasAgreedOn(IndexedDates.FORMAT)) {
+      if (connection.hasAgreedOn(FirstFormat.INDEXED_DATES)) {
         statements.checkIndexedDates(statement, connection.writer());
       }
       if (run.script().drops() != null) {

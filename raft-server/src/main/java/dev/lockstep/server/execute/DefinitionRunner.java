@@ -5,12 +5,11 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.legacy.RebuildGuard;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedReconciliation;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.feed.ReplacedTables;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
@@ -43,14 +42,16 @@ final class DefinitionRunner {
   /** Runs a DDL statement, and adapts the change feeds to the new schema. */
   StatementResult defineAndReconcile(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
-    if (!connection.hasAgreedOn(Feed.FORMAT)) {
+    if (!connection.hasAgreedOn(FirstFormat.FEEDS)) {
       return define(statement, run);
     }
     String sql = statement.call().sql();
     connection.defining();
     if (reconciliation == null) {
       ReplacedTables replaced =
-          connection.hasAgreedOn(Feed.MIGRATION_FORMAT) ? run.script().watchReplacedTables() : null;
+          connection.hasAgreedOn(FirstFormat.FEED_MIGRATIONS)
+              ? run.script().watchReplacedTables()
+              : null;
       reconciliation = connection.feeds().beforeDefinition(sql, replaced);
     } else {
       reconciliation.continueWith(sql);
@@ -77,7 +78,8 @@ final class DefinitionRunner {
     ScriptContext script = run.script();
     connection.writer().beginStatement(script.clockMillis(), script.seed(), script.nextStatement());
     FeedStatement.parse(sql)
-        .define(connection.writer().connection(), connection.hasAgreedOn(Feed.MIGRATION_FORMAT));
+        .define(
+            connection.writer().connection(), connection.hasAgreedOn(FirstFormat.FEED_MIGRATIONS));
     run.advance();
     return StatementResult.ofCounts(0);
   }
@@ -92,14 +94,14 @@ final class DefinitionRunner {
     if (AccessTable.mustRemove(sql)) {
       return removeUser(statement, run);
     }
-    if (DatabaseCatalog.isChange(sql) && connection.hasAgreedOn(DatabaseCatalog.FORMAT)) {
+    if (DatabaseCatalog.isChange(sql) && connection.hasAgreedOn(FirstFormat.FURTHER_DATABASES)) {
       DatabaseCatalog.createTable(connection.writer());
     }
-    if (DatabaseSettings.isChange(sql) && connection.hasAgreedOn(DatabaseSettings.FORMAT)) {
+    if (DatabaseSettings.isChange(sql) && connection.hasAgreedOn(FirstFormat.DATABASE_SETTINGS)) {
       connection.defining();
       DatabaseSettings.createTable(connection.writer());
     }
-    if (connection.hasAgreedOn(DatabaseSettings.CASCADING_DROP_FORMAT)) {
+    if (connection.hasAgreedOn(FirstFormat.DROP_GUARD)) {
       if (DatabaseSettings.isSwitch(sql)) {
         DatabaseSettings.storeDefaultsIfNew(connection.writer());
       }
@@ -157,7 +159,7 @@ final class DefinitionRunner {
 
   /** Turns the reports for AFTER triggers off before a series of definitions, and on after it. */
   void reportRowEvents(boolean on) throws SQLException {
-    if (!connection.hasAgreedOn(RoutineProgram.FORMAT)) {
+    if (!connection.hasAgreedOn(FirstFormat.PROGRAMS)) {
       return;
     }
     connection.writer().checkTransaction();

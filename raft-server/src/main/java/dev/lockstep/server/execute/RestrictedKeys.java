@@ -10,9 +10,6 @@ import org.sqlite.SQLiteException;
  */
 final class RestrictedKeys {
 
-  /** The code decides which handler of a routine runs, so older entries keep the old one. */
-  static final int FORMAT = 5;
-
   static final String MESSAGE = "FOREIGN KEY constraint failed";
 
   private RestrictedKeys() {}

@@ -3,6 +3,7 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,7 +33,7 @@ final class SchemaGuard {
 
   private static boolean isCurrent(int digest, StateConnection connection) throws SQLException {
     return digest == connection.schemaDigest()
-        || (connection.hasAgreedOn(SqlMode.CATALOG_DIGEST_FORMAT)
+        || (connection.hasAgreedOn(FirstFormat.CATALOG_DIGEST)
             && digest == SqlMode.catalogDigest(connection.writer().connection()));
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.Command;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.Set;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Set;
  * @param version SQLite's schema version counter; not comparable between nodes
  * @param triggerDigest a hash of the triggers and views ({@link Command#triggerDigest}); 0 if the
  *     cluster still uses a log format without that hash
- * @param wholeDigest a hash of all definitions; 0 before {@link Command#WHOLE_DIGEST_FORMAT}
+ * @param wholeDigest a hash of all definitions; 0 before {@link FirstFormat#WHOLE_TRIGGER_DIGEST}
  * @param isStandard whether the database is in the standard SQL mode
  * @param views the names of all views and virtual tables in lower case
  */

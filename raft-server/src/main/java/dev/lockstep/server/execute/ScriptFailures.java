@@ -5,13 +5,11 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlError;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import dev.lockstep.sql.runtime.function.NextValueFunction;
-import dev.lockstep.sql.runtime.function.ValueFunctions;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.SQLException;
@@ -40,8 +38,8 @@ public final class ScriptFailures {
     SqlFailure undecoded = SqlErrors.classifyUndecoded(e);
     int decodingFormat =
         InvalidValueException.isRaised(undecoded.error().message())
-            ? RoutineProgram.FORMAT
-            : ValueFunctions.FORMAT;
+            ? FirstFormat.PROGRAMS
+            : FirstFormat.VALUE_FUNCTIONS;
     SqlFailure failure = connection.hasAgreedOn(decodingFormat) ? SqlErrors.classify(e) : undecoded;
     return switch (failure.kind()) {
       case STATEMENT -> failed(withStateOfSequences(failure.error()), run);
@@ -68,7 +66,7 @@ public final class ScriptFailures {
    */
   private SqlError withStateOfSequences(SqlError error) {
     return error.message().equals(SequenceUpdate.AT_ITS_END)
-            && connection.hasAgreedOn(NextValueFunction.FORMAT)
+            && connection.hasAgreedOn(FirstFormat.NEXTVAL)
         ? new SqlError(SqlState.SEQUENCE_LIMIT_EXCEEDED, error.vendorCode(), error.message())
         : error;
   }

@@ -13,6 +13,7 @@ import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -37,12 +38,6 @@ import java.util.function.Predicate;
 public final class ScriptRunner {
   /** The initial value of {@code numbers}: no sequence values are reserved. */
   private static final StepNumbers NO_NUMBERS = new StepNumbers(List.of());
-
-  /**
-   * From this format on, every write gets a savepoint. SQLite alone keeps a part of some failed
-   * statements without counting it, for example after a type error in a STRICT table.
-   */
-  private static final int ATOMIC_WRITE_FORMAT = 3;
 
   private final StateConnection connection;
   private final StatementRunner statements;
@@ -89,7 +84,7 @@ public final class ScriptRunner {
       return refusal;
     }
     boolean savepoint =
-        (list.get(0).kind() == Kind.CHANGE && connection.hasAgreedOn(ATOMIC_WRITE_FORMAT))
+        (list.get(0).kind() == Kind.CHANGE && connection.hasAgreedOn(FirstFormat.ATOMIC_WRITES))
             || list.size() > 1
             || list.get(0).call().parameterRows().size() > 1
             || list.get(0).rows() != Rows.NONE
@@ -450,7 +445,7 @@ public final class ScriptRunner {
       run.advance();
       throw new StatementRefused(e.error());
     } catch (SQLException e) {
-      throw connection.hasAgreedOn(RestrictedKeys.FORMAT) ? RestrictedKeys.corrected(e) : e;
+      throw connection.hasAgreedOn(FirstFormat.RESTRICTED_KEYS) ? RestrictedKeys.corrected(e) : e;
     }
   }
 

@@ -12,6 +12,7 @@ import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.file.IndexedDates;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.pipeline.statement.ResultColumns;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.GreatestRowid;
 import dev.lockstep.sql.runtime.connection.InsertedRowids;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
@@ -564,7 +565,7 @@ public final class StatementRunner {
       columns = ResultColumns.of(statement).stream().map(StatementRunner::columnOf).toList();
       if (columns.stream().anyMatch(column -> RandomNames.mayBeIn(column.label()))) {
         // Not cached, because the labels depend on the format.
-        return schema.hasAgreedOn(RandomNames.FORMAT)
+        return schema.hasAgreedOn(FirstFormat.NUMBERED_COLUMNS)
             ? withFixedLabels(columns, sql, statement.getConnection())
             : columns;
       }

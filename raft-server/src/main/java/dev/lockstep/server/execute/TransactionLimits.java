@@ -3,6 +3,7 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * The limits of an open transaction on the leader.
@@ -72,7 +73,7 @@ public record TransactionLimits(
     int bytesMax =
         format > 1 ? scriptBytesMax : Math.min(scriptBytesMax, FORMAT_1_SCRIPT_BYTES_MAX);
     int countMax =
-        format >= TransactionCommand.MANY_STEPS_FORMAT
+        format >= FirstFormat.MANY_STEPS
             ? stepsMax
             : Math.min(stepsMax, TransactionCommand.FEW_STEPS_MAX);
     return new TransactionLimits(

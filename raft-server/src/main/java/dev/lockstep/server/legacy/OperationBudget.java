@@ -5,6 +5,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * Limits the number of SQLite bytecode operations that a command may execute in log format 2. The
@@ -17,14 +18,6 @@ import dev.lockstep.server.state.StateConnection;
  * SQLite executes 1 to 35 million per second. Counts are accurate to 1,000 operations.
  */
 public final class OperationBudget {
-  /** The first log format that limits how many SQLite operations a command may execute. */
-  public static final int FORMAT = 2;
-
-  /**
-   * The first log format in which replicas run every command to completion, without counting
-   * operations.
-   */
-  public static final int UNCOUNTED_FORMAT = 3;
 
   /** The number of SQLite operations that even the smallest command may execute. */
   public static final long LEAST = 1_000_000;
@@ -57,7 +50,8 @@ public final class OperationBudget {
    * operations.
    */
   public static boolean applies(StateConnection connection) {
-    return connection.hasAgreedOn(FORMAT) && !connection.hasAgreedOn(UNCOUNTED_FORMAT);
+    return connection.hasAgreedOn(FirstFormat.OPERATION_BUDGETS)
+        && !connection.hasAgreedOn(FirstFormat.UNCOUNTED_OPERATIONS);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.lockstep.server.legacy;
 
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -23,11 +24,6 @@ import java.util.regex.Pattern;
  * Only entries of formats 2 and 3 use this class; later ones use {@code DropGuard}.
  */
 public final class RebuildGuard {
-  /**
-   * The first log format in which this check applies. Entries of older formats keep their original
-   * behavior.
-   */
-  private static final int FORMAT = 2;
 
   private static final int NEVER = Integer.MAX_VALUE;
   private static final Pattern DEFERS =
@@ -55,7 +51,9 @@ public final class RebuildGuard {
    */
   public Before before(StateConnection connection, String sql, int statement) throws SQLException {
     if (deferredAt == NEVER) {
-      if (begins(sql, "PRAGMA") && DEFERS.matcher(sql).find() && connection.hasAgreedOn(FORMAT)) {
+      if (begins(sql, "PRAGMA")
+          && DEFERS.matcher(sql).find()
+          && connection.hasAgreedOn(FirstFormat.REBUILD_GUARD)) {
         deferredAt = statement;
       }
       return null;

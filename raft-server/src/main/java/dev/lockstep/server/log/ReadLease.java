@@ -1,5 +1,6 @@
 package dev.lockstep.server.log;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -12,15 +13,11 @@ import java.util.function.LongSupplier;
  * {@link #VOTE_DELAY_MILLIS} after its arrival. By then the lease has expired.
  */
 public final class ReadLease {
-  /**
-   * The first cluster format version that allows read leases. A lease is safe only if candidates
-   * wait before counting their votes, which all members do from this version on.
-   */
-  public static final int FORMAT = 2;
 
   /**
    * The duration of a read lease. Leases are safe only if all members use the same value here and
-   * for {@code VOTE_DELAY_MILLIS}, so format version {@link #FORMAT} fixes both values.
+   * for {@code VOTE_DELAY_MILLIS}, so format version {@link FirstFormat#READ_LEASE} fixes both
+   * values.
    */
   static final long MILLIS = 40;
 

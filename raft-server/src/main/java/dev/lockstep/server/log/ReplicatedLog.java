@@ -1,5 +1,6 @@
 package dev.lockstep.server.log;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -52,7 +53,7 @@ public interface ReplicatedLog extends AutoCloseable {
   /**
    * Prepares a linearizable read, like {@link #readIndex}. However, a leader that holds a valid
    * {@link ReadLease} does not confirm its leadership with a round of heartbeats. Call only after
-   * the cluster has upgraded to the format version {@link ReadLease#FORMAT}.
+   * the cluster has upgraded to the format version {@link FirstFormat#READ_LEASE}.
    */
   default void leasedReadIndex(ReadIndexCompletion completion) {
     readIndex(completion);

@@ -9,6 +9,7 @@ import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
@@ -42,7 +43,7 @@ public final class ClockReset {
     if (!status.leads()) {
       return Failures.notLeader(database.topology());
     }
-    if (database.replica().format() < SetClock.FORMAT) {
+    if (database.replica().format() < FirstFormat.SET_CLOCK) {
       return Failures.statement(
           SqlState.NOT_IN_PREREQUISITE_STATE,
           "the clock can be reset when all nodes run a version that can do it");

@@ -8,9 +8,9 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
-import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -78,7 +78,7 @@ public final class ClientMode {
     if (hasSql && awaitsSwitch.getAsBoolean()) {
       return SWITCH_PENDING;
     }
-    if (hasSql && hasDialect && database.replica().format() < Dialects.FORMAT) {
+    if (hasSql && hasDialect && database.replica().format() < FirstFormat.DIALECTS) {
       return DIALECT_PENDING;
     }
     return hasSql && learnsMode && !welcomedAsStandard && isStandard() ? RECONNECT : null;
@@ -101,7 +101,7 @@ public final class ClientMode {
     if (obstacle != null && (switches || isStandard())) {
       throw new RefusedException(Failures.statement(SqlState.NOT_IN_PREREQUISITE_STATE, obstacle));
     }
-    if (switches && database.replica().format() < SqlMode.FORMAT) {
+    if (switches && database.replica().format() < FirstFormat.STANDARD_MODE) {
       throw new RefusedException(
           Failures.formatNotAgreed(
               "the standard SQL mode is available when all members run a version that has it"));

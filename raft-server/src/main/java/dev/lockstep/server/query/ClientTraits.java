@@ -13,6 +13,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.value.SessionZone;
@@ -110,7 +111,7 @@ public final class ClientTraits {
 
   /** Whether the cluster's log format can store time zones. */
   private boolean isAgreed() {
-    return database.replica().format() >= StatementCommand.ZONE_FORMAT;
+    return database.replica().format() >= FirstFormat.LOCAL_TIME;
   }
 
   /** Returns why the node cannot serve a request with these settings, or null. */

@@ -16,12 +16,11 @@ import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
-import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.sql.SQLException;
@@ -241,7 +240,7 @@ public final class Permissions {
           }
         } else if (statement.kind() == StatementKind.DDL
             && FeedStatement.isMeantBy(statement.sql())) {
-          checkFormat("a feed", Feed.FORMAT);
+          checkFormat("a feed", FirstFormat.FEEDS);
           checkFormat("a feed with EXCEPT", FeedStatement.formatOf(statement.sql()));
         } else if (statement.access() != null) {
           checkFirstHasUsers();
@@ -344,7 +343,7 @@ public final class Permissions {
    * too old for change feeds.
    */
   private boolean lacksFormat(List<Analysis> analyses) {
-    return database.replica().format() < Feed.FORMAT
+    return database.replica().format() < FirstFormat.FEEDS
         && analyses.stream()
             .flatMap(analysis -> analysis.statements().stream())
             .anyMatch(statement -> FeedStatement.isMeantBy(statement.sql()));
@@ -356,7 +355,7 @@ public final class Permissions {
           SqlState.NOT_IN_PREREQUISITE_STATE.code(),
           statement + " needs a connection to the cluster's first database");
     }
-    checkFormat(statement, DatabaseCatalog.FORMAT);
+    checkFormat(statement, FirstFormat.FURTHER_DATABASES);
   }
 
   private void checkFormat(String feature, int format) throws RefusedException {

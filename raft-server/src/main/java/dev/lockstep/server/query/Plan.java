@@ -16,11 +16,10 @@ import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.pipeline.statement.WaitClause;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
-import dev.lockstep.sql.runtime.function.ValueFunctions;
-import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.system.SystemRead;
 import dev.lockstep.sql.syntax.DatabaseCommand;
 import dev.lockstep.sql.syntax.text.StatementKind;
@@ -110,7 +109,7 @@ public record Plan(
    * digest covers them.
    */
   public int guard(int agreedFormat) {
-    if (catalogDigest != 0 && agreedFormat >= SqlMode.CATALOG_DIGEST_FORMAT) {
+    if (catalogDigest != 0 && agreedFormat >= FirstFormat.CATALOG_DIGEST) {
       return catalogDigest;
     }
     return writes || rowLock() != null ? schemaDigest : 0;
@@ -118,7 +117,7 @@ public record Plan(
 
   /** Returns this plan without the casts that replicas lack in the given format, where possible. */
   public Plan forFormat(int agreedFormat) {
-    if (agreedFormat >= ValueFunctions.FORMAT) {
+    if (agreedFormat >= FirstFormat.VALUE_FUNCTIONS) {
       return this;
     }
     List<Statement> portable = statements.stream().map(Statement::withPortableCasts).toList();

@@ -4,13 +4,12 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ZoneOffsets;
-import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.query.Plan.Statement;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.SettingFunction;
-import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,7 @@ final class PlanCommands {
     List<Statement> statements = plan.statements();
     List<StatementCommand> commands = new ArrayList<>(statements.size());
     int roomForTexts =
-        agreedFormat < WrittenTexts.FORMAT ? 0 : Limits.STATEMENTS_MAX - statements.size();
+        agreedFormat < FirstFormat.WRITTEN_TEXTS ? 0 : Limits.STATEMENTS_MAX - statements.size();
     boolean definesSettingReader = definesSettingReader(statements);
     for (Statement statement : statements) {
       StatementCommand command =
@@ -44,7 +43,7 @@ final class PlanCommands {
                   rows(statement.analyzed()),
                   maxRows,
                   neededBy(statement.analyzed(), session, definesSettingReader))
-              .withPlain(statement.analyzed().plain() || agreedFormat < Mark.FORMAT);
+              .withPlain(statement.analyzed().plain() || agreedFormat < FirstFormat.MARKS);
       boolean guarded = guardsDefinitions || command.kind() != StatementCommand.Kind.DEFINITION;
       commands.add(command.withTableDigest(guarded ? statement.tableDigest() : 0, agreedFormat));
       for (String update : statement.textUpdates()) {

@@ -6,12 +6,12 @@ import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
-import dev.lockstep.server.log.ReadLease;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.share.Share;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.security.SecureRandom;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
@@ -162,7 +162,7 @@ public final class ServedDatabase {
    * and the log format supports them. Does not block.
    */
   public void readIndex(ReplicatedLog.ReadIndexCompletion completion) {
-    if (options.readLease() && replica.format() >= ReadLease.FORMAT) {
+    if (options.readLease() && replica.format() >= FirstFormat.READ_LEASE) {
       log.leasedReadIndex(completion);
     } else {
       log.readIndex(completion);

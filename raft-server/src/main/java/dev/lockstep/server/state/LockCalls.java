@@ -22,12 +22,6 @@ public final class LockCalls implements NamedLocks {
    */
   public static final long LEASE_MILLIS = 60_000;
 
-  /**
-   * The first version of the Raft log format in which the number of named locks per session is
-   * limited.
-   */
-  public static final int SESSION_LIMIT_FORMAT = 2;
-
   private static final double SECONDS_MAX = 1e9;
 
   private final SessionTable sessions;

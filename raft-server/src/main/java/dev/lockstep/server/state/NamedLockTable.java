@@ -1,6 +1,7 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ public final class NamedLockTable {
 
   /**
    * The maximum number of named locks per session. Enforced from log format {@link
-   * LockCalls#SESSION_LIMIT_FORMAT} on.
+   * FirstFormat#NAMED_LOCK_LIMIT} on.
    */
   static final int SESSION_LOCKS_MAX = 1_000;
 

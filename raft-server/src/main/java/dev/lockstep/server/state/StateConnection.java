@@ -4,15 +4,12 @@ import dev.lockstep.protocol.History;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyDigests;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.ReusableStatement;
-import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedCapture;
-import dev.lockstep.sql.runtime.function.FeedFunctions;
-import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.RandomKey;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
@@ -106,24 +103,24 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     formatCommitted();
     feeds = FeedCapture.install(writer);
     rowEvents = new RowEvents(writer);
-    if (hasAgreedOn(RoutineProgram.FORMAT)) {
+    if (hasAgreedOn(FirstFormat.PROGRAMS)) {
       rowEvents.install();
     }
   }
 
   private void formatCommitted() throws SQLException {
     committedFormat = format;
-    if (hasAgreedOn(NextValueFunction.FORMAT)) {
+    if (hasAgreedOn(FirstFormat.NEXTVAL)) {
       writer.offerSequences();
     }
     writer.offerFunctions(format);
-    if (hasAgreedOn(SqliteVersion.REFUSED_FORMAT)) {
+    if (hasAgreedOn(FirstFormat.SQLITE_VERSION_REFUSED)) {
       writer.refuseVersionFunctions();
     }
-    if (hasAgreedOn(SqliteWriter.PLAN_REUSE_FORMAT)) {
+    if (hasAgreedOn(FirstFormat.PLAN_REUSE)) {
       writer.reusePlans();
     }
-    if (hasAgreedOn(FeedFunctions.SHORT_ID_FORMAT)) {
+    if (hasAgreedOn(FirstFormat.SHORT_TRANSACTION_IDS)) {
       writer.shortenTransactionIds();
     }
   }
@@ -465,7 +462,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
       state.setInt(1, agreed);
       state.execute();
     }
-    if (format < RoutineProgram.FORMAT && agreed >= RoutineProgram.FORMAT) {
+    if (format < FirstFormat.PROGRAMS && agreed >= FirstFormat.PROGRAMS) {
       defining();
       rowEvents.install();
     }
@@ -476,7 +473,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     }
   }
 
-  /** Stores the database's history. Needs the format {@link History#FORMAT}. */
+  /** Stores the database's history. Needs the format {@link FirstFormat#HISTORIES}. */
   public void recordHistory(History history) throws SQLException {
     defining();
     StoredHistory.write(writer, history);

@@ -9,7 +9,6 @@ import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.protocol.WireTransactionMode;
-import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.execute.TransactionLimits;
@@ -26,6 +25,7 @@ import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.write.Outcomes;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -259,7 +259,7 @@ public final class ConnectionTransactions {
     }
     LargeResults results = new LargeResults(spooled, this::newSpool);
     if (options.resultBytesMax() == TransactionParameters.ANY_SIZE
-        && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
+        && database.replica().format() >= FirstFormat.RESULTS_OF_ANY_SIZE) {
       active.statements().allowAnySize(results::sink);
     }
     latest = new OpenTransaction(number, start, active, results, new PermittedWrites(permissions));

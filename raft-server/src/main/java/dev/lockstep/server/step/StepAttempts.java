@@ -34,8 +34,8 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
 import dev.lockstep.sql.pipeline.statement.RowLock;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
-import dev.lockstep.sql.runtime.function.NextValueFunction;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
@@ -209,7 +209,7 @@ final class StepAttempts {
               ? NodeValueRule.PLACEHOLDER
               : StatementCommand.withNumbers(
                   serial.rewrite(traits.commands(plan, step.maxRows())), step.numbers());
-      if (!step.numbers().isEmpty() && database.replica().format() < NextValueFunction.FORMAT) {
+      if (!step.numbers().isEmpty() && database.replica().format() < FirstFormat.NEXTVAL) {
         return false;
       }
       isPlaceholder = plan.joinsSystemTables();

@@ -16,6 +16,7 @@ import dev.lockstep.server.legacy.OperationBudget;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 import java.util.List;
@@ -157,7 +158,7 @@ final class Committer {
       locks.rows.bypassOthers(steps);
     } while (uncertified.exist() && !locks.rows.seal());
     List<Step> script = leaderSteps.scriptOf(steps);
-    boolean hasBudget = context.replica.format() == OperationBudget.FORMAT;
+    boolean hasBudget = context.replica.format() == FirstFormat.OPERATION_BUDGETS;
     TransactionCommand command =
         new TransactionCommand(
             context.database,

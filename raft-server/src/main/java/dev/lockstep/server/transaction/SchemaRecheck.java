@@ -1,11 +1,11 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.execute.StatementCheck;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.pipeline.SqliteCompiler;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.syntax.text.StatementShape;
@@ -51,7 +51,7 @@ final class SchemaRecheck implements StatementCheck {
       boolean plain =
           statement.plain()
               && statement.kind() != Kind.DEFINITION
-              && connection.hasAgreedOn(Mark.FORMAT);
+              && connection.hasAgreedOn(FirstFormat.MARKS);
       for (String text : RoutineProgram.textsIn(sql)) {
         compiler.recheck(text, plain);
       }

@@ -38,9 +38,9 @@ import dev.lockstep.server.sequence.SequenceAllocator;
 import dev.lockstep.server.sequence.SequenceCache;
 import dev.lockstep.server.sequence.SequenceCachingBarrier;
 import dev.lockstep.server.share.Resource;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.util.List;
 import java.util.Map;
@@ -249,7 +249,7 @@ public final class Writes implements AutoCloseable {
   public void check(Plan plan, ClientTraits traits) throws RefusedException {
     Failure full = size.refusal();
     RefusedException.throwIfAny(full != null && plan.mayGrow() ? full : traits.refusal(plan));
-    if (database.replica().format() < ValueFunctions.FORMAT
+    if (database.replica().format() < FirstFormat.VALUE_FUNCTIONS
         && plan.statements().stream()
             .anyMatch(each -> ValueFunctions.areCalledBy(each.call().sql()))) {
       throw new RefusedException(
@@ -257,7 +257,7 @@ public final class Writes implements AutoCloseable {
               "conversions, REGEXP and gen_random_uuid() are available when all members run a"
                   + " version that has them"));
     }
-    if (database.replica().format() < RoutineProgram.FORMAT && plan.hasProgram()) {
+    if (database.replica().format() < FirstFormat.PROGRAMS && plan.hasProgram()) {
       throw new RefusedException(
           Failures.formatNotAgreed(
               "routines and DO are available when all members run a version that has them"));

@@ -14,7 +14,7 @@ import dev.lockstep.server.command.TrimFeed;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
-import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -38,7 +38,8 @@ final class FeedCaptureTest {
   void start() {
     cluster = new LeaderAndFollower(directory);
     session = cluster.openSession(1);
-    cluster.apply(new RaiseFormat(DATABASE, Feed.FORMAT, new RandomKey(new byte[RandomKey.BYTES])));
+    cluster.apply(
+        new RaiseFormat(DATABASE, FirstFormat.FEEDS, new RandomKey(new byte[RandomKey.BYTES])));
     run("CREATE TABLE t(id INTEGER PRIMARY KEY, v UNIQUE)", "CREATE TABLE other(v)");
     run("CREATE FEED f ON t KEEP 1 HOUR");
   }
@@ -322,7 +323,7 @@ final class FeedCaptureTest {
     run("INSERT INTO t VALUES (1, 1)");
     rebuildWith("TEXT");
     assertThat(changes()).endsWith("truncate", "schema", "insert 1");
-    cluster.apply(new RaiseFormat(DATABASE, Feed.MIGRATION_FORMAT));
+    cluster.apply(new RaiseFormat(DATABASE, FirstFormat.FEED_MIGRATIONS));
     rebuildWith("REAL");
     assertThat(changes()).endsWith("insert 1", "schema", "update 1 1");
   }
@@ -330,7 +331,7 @@ final class FeedCaptureTest {
   @Test
   void olderFeedMarksCopiesOnceItIsAltered() throws Exception {
     run("INSERT INTO t VALUES (1, 1)");
-    cluster.apply(new RaiseFormat(DATABASE, Feed.MIGRATION_FORMAT));
+    cluster.apply(new RaiseFormat(DATABASE, FirstFormat.FEED_MIGRATIONS));
     run("ALTER TABLE t RENAME TO u", "ALTER TABLE u RENAME TO t");
     run("ALTER FEED f KEEP 1 HOUR");
     run("ALTER TABLE t RENAME TO u", "ALTER TABLE u RENAME TO t", "INSERT INTO t VALUES (2, 2)");

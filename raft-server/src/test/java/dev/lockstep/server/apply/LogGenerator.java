@@ -36,14 +36,13 @@ import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.function.RandomKey;
-import dev.lockstep.sql.runtime.function.SerialKeyFunction;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.io.IOException;
@@ -220,7 +219,7 @@ final class LogGenerator implements AutoCloseable {
   private GeneratedLog runWithTriggers(int entries) throws SQLException, IOException {
     triggers = new GeneratedTriggers(dice);
     openSessions();
-    raiseFormat(RoutineProgram.FORMAT);
+    raiseFormat(FirstFormat.PROGRAMS);
     execute(List.of(SqlMode.SWITCH), List.of());
     execute(GeneratedTriggers.SCHEMA, List.of());
     if (Feeds.read(reader.connection()).isEmpty()) {
@@ -250,7 +249,7 @@ final class LogGenerator implements AutoCloseable {
   private GeneratedLog run(int entries) throws SQLException, IOException {
     openSessions();
     if (feeds != null) {
-      raiseFormat(dice.percent(25) ? Feed.FORMAT : Feed.MIGRATION_FORMAT);
+      raiseFormat(dice.percent(25) ? FirstFormat.FEEDS : FirstFormat.FEED_MIGRATIONS);
       execute(GeneratedFeeds.SCHEMA, List.of());
     } else if (dice.percent(70)) {
       raiseFormat();
@@ -310,7 +309,9 @@ final class LogGenerator implements AutoCloseable {
         }
       }
       case 3 -> {
-        if (feeds == null && leader.replica.format() >= RestoreUpload.FORMAT && dice.percent(70)) {
+        if (feeds == null
+            && leader.replica.format() >= FirstFormat.RESTORE_IN_PLACE
+            && dice.percent(70)) {
           restore();
         } else if (dice.percent(30)) {
           raiseFormat();
@@ -474,7 +475,7 @@ final class LogGenerator implements AutoCloseable {
           hasPrograms
                   && triggers == null
                   && bookings == null
-                  && leader.replica.format() >= RoutineProgram.FORMAT
+                  && leader.replica.format() >= FirstFormat.PROGRAMS
               ? programs.maybeWrap(each)
               : each;
       try {
@@ -725,7 +726,7 @@ final class LogGenerator implements AutoCloseable {
       AnalyzedStatement statement, List<StatementCommand> commands) throws SQLException {
     StatementCommand command = commands.get(0);
     SerialInsert insert =
-        leader.replica.format() >= SerialKeyFunction.FORMAT
+        leader.replica.format() >= FirstFormat.SERIAL_KEYS
                 && command.call().sql().equals(statement.sql())
             ? analyzer.serial(statement)
             : null;

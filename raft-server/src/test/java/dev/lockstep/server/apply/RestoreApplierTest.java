@@ -24,6 +24,7 @@ import dev.lockstep.server.state.snapshot.Provenance;
 import dev.lockstep.server.state.snapshot.SnapshotManifest;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.UploadedState;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ final class RestoreApplierTest {
   private static final long TOKEN = 7;
   private static final List<Command> BEGINNING =
       List.of(
-          new RaiseFormat(DATABASE, RestoreUpload.FORMAT),
+          new RaiseFormat(DATABASE, FirstFormat.RESTORE_IN_PLACE),
           TestReplica.open(SESSION),
           execute(1, "CREATE TABLE old (v)"));
 

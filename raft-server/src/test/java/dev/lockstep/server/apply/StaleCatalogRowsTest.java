@@ -11,6 +11,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.text.StatementKind;
@@ -40,7 +41,7 @@ final class StaleCatalogRowsTest {
           TestReplica.open(TestReplica.SESSION),
           new RaiseFormat(
               TestReplica.DATABASE,
-              SqlMode.CATALOG_DIGEST_FORMAT,
+              FirstFormat.CATALOG_DIGEST,
               new RandomKey(new byte[RandomKey.BYTES])));
       apply(analyze(SqlMode.SWITCH, replica), replica);
       apply(

@@ -23,6 +23,7 @@ import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
 import dev.lockstep.server.state.SkippedEntries;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.failure.NoHeapException;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -66,7 +67,7 @@ final class StuckEntriesTest {
     test = new TestReplica(directory.resolve("state"));
     connect("n1", 0);
     test.apply(
-        new RaiseFormat(DATABASE, VoidedWrite.FORMAT),
+        new RaiseFormat(DATABASE, FirstFormat.VOIDED_WRITES),
         new SetMembers(DATABASE, "id", List.of(member("n1"), member("n2"))),
         TestReplica.open(SESSION),
         execute(
@@ -172,7 +173,7 @@ final class StuckEntriesTest {
                 test.apply(
                     TestReplica.open(SESSION),
                     execute(1, "CREATE TABLE t (v)"),
-                    new RaiseFormat(DATABASE, VoidedWrite.FORMAT),
+                    new RaiseFormat(DATABASE, FirstFormat.VOIDED_WRITES),
                     execute(2, HARMLESS)))
         .isInstanceOf(ApplyAbandoned.class);
 

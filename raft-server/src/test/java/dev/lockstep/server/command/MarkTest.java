@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ final class MarkTest {
     byte[] marked = mark.putOn(entry(false, true));
 
     assertThat(Mark.of(marked)).isEqualTo(mark);
-    assertThat(Command.formatOf(marked)).isEqualTo(Mark.FORMAT);
+    assertThat(Command.formatOf(marked)).isEqualTo(FirstFormat.MARKS);
     assertThat(Command.decode(marked).encode()).isEqualTo(entry(true, true));
     assertThat(Mark.haveSameCommand(marked, entry(true, true))).isTrue();
     assertThatThrownBy(() -> Command.decode(marked, 3)).hasMessageContaining("newer Lockstep");

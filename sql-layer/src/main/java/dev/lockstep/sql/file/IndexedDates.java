@@ -30,8 +30,6 @@ import java.util.stream.Stream;
  * call, a computed {@code 'now'} is missed.
  */
 public final class IndexedDates {
-  /** The first log format in which such a write fails. */
-  public static final int FORMAT = 3;
 
   private static final String SCAN =
       "SELECT 1 FROM main.%1$s NOT INDEXED WHERE (%2$s) AND (%3$s LIKE 'now' OR %3$s LIKE 'subsec'"

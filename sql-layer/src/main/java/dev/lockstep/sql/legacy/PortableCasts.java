@@ -4,6 +4,7 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Expresses numeric {@code ::} casts without {@code lockstep_cast}, which replicas lack before
@@ -49,7 +50,7 @@ public final class PortableCasts {
   }
 
   /** Returns the replacement for a call with these arguments, or null if there is none. */
-  private static String cast(Words words, List<Words.Range> arguments, int depth) {
+  private static @Nullable String cast(Words words, List<Words.Range> arguments, int depth) {
     if (arguments.size() != 2
         || arguments.get(1).size() != 1
         || !isRepeatable(words, arguments.get(0))) {
@@ -63,7 +64,7 @@ public final class PortableCasts {
         : "(CASE WHEN %1$s IS (%2$s) THEN %1$s ELSE %3$s END)".formatted(converted, value, FAILURE);
   }
 
-  private static String converted(String value, ColumnType type) {
+  private static @Nullable String converted(String value, ColumnType type) {
     return switch (type.kind()) {
       case INTEGER -> "CAST(" + value + " AS INTEGER)";
       case BOOLEAN -> "CAST(NOT NOT (" + value + ") AS INTEGER)";

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.command.Command;
-import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.confirm.VoteLog;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class ConfirmedWriteIT {
   void start() throws Exception {
     cluster = LocalCluster.start(directory, 3);
     url = cluster.jdbcUrl();
-    await().atMost(PATIENCE).until(() -> number("n1", "format.agreed") >= Mark.FORMAT);
+    await().atMost(PATIENCE).until(() -> number("n1", "format.agreed") >= FirstFormat.MARKS);
     assertThat(
             outcome(
                 url,

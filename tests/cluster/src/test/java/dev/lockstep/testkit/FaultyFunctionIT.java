@@ -4,9 +4,9 @@ import static dev.lockstep.testkit.VoidedWriteIT.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.command.VoidedWrite;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +103,7 @@ final class FaultyFunctionIT {
             .collect(
                 Collectors.joining(",", "jdbc:lockstep://", "/" + NodeConfig.DEFAULT_DATABASE));
     superviseUntil(
-        () -> Integer.parseInt(status(nodes.get(0), "format.agreed")) >= VoidedWrite.FORMAT);
+        () -> Integer.parseInt(status(nodes.get(0), "format.agreed")) >= FirstFormat.VOIDED_WRITES);
   }
 
   private CompletableFuture<String> begin(String sql) {

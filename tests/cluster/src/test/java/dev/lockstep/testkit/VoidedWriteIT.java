@@ -3,7 +3,7 @@ package dev.lockstep.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.command.VoidedWrite;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -40,7 +40,9 @@ final class VoidedWriteIT {
       await()
           .atMost(PATIENCE)
           .until(
-              () -> Integer.parseInt(value(cluster, "n1", "format.agreed")) >= VoidedWrite.FORMAT);
+              () ->
+                  Integer.parseInt(value(cluster, "n1", "format.agreed"))
+                      >= FirstFormat.VOIDED_WRITES);
       assertThat(
               outcome(url, "CREATE TABLE tag (id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE)"))
           .isEqualTo("ok");

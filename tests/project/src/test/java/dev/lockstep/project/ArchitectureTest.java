@@ -71,6 +71,7 @@ final class ArchitectureTest {
   @Test
   void packagesOfTheSqlLayerUseOnlyLowerOnes() {
     String[] floors = {
+      "runtime",
       "syntax.text",
       "lower.rewrite",
       "runtime.error",

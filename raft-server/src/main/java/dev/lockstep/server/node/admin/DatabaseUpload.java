@@ -5,7 +5,6 @@ import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.GeneratedKeys;
-import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
@@ -15,7 +14,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator.Located;
-import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -75,7 +74,7 @@ public final class DatabaseUpload {
       throw new IOException(
           "the database " + name + " exists; a restore never overwrites one: choose another name");
     }
-    if (Integer.parseInt(format) < DatabaseCatalog.FORMAT) {
+    if (Integer.parseInt(format) < FirstFormat.FURTHER_DATABASES) {
       throw new IOException(
           "this cluster cannot create databases until all its nodes are upgraded and running;"
               + " 'lockstep status' says which are not");
@@ -90,7 +89,7 @@ public final class DatabaseUpload {
 
   /** Whether all nodes can read the provenance of a file. */
   public boolean recordsHistories() {
-    return Integer.parseInt(first.status().get("format.agreed")) >= History.FORMAT;
+    return Integer.parseInt(first.status().get("format.agreed")) >= FirstFormat.HISTORIES;
   }
 
   /** Uploads the file, and returns when the new database serves clients. */

@@ -5,10 +5,10 @@ import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StateRequest;
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.command.RestoreUpload;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator.Located;
 import dev.lockstep.server.state.snapshot.RestoredState;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -147,7 +147,7 @@ public final class RunningDatabase {
 
   private static boolean isUpgraded(Located found) {
     return Integer.parseInt(found.status().getOrDefault("format.agreed", "0"))
-            >= RestoreUpload.FORMAT
+            >= FirstFormat.RESTORE_IN_PLACE
         && !historyOf(found).id().isEmpty();
   }
 

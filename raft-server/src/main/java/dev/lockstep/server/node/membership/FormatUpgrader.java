@@ -8,6 +8,7 @@ import dev.lockstep.server.request.InitialFormat;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -117,7 +118,7 @@ public final class FormatUpgrader implements InitialFormat {
   synchronized void recordHistory() throws MemberChangeException {
     MemberList list = replica.members();
     History own = members.history();
-    if (replica.format() < History.FORMAT
+    if (replica.format() < FirstFormat.HISTORIES
         || list.history().isPresent()
         || !list.clusterId().equals(own.clusterId())) {
       return;

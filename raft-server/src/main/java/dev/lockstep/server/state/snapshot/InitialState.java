@@ -13,10 +13,10 @@ import dev.lockstep.server.state.StoredHistory;
 import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
-import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.stored.AccessTable;
@@ -93,7 +93,7 @@ public final class InitialState {
         if (!connection.feeds().feeds().isEmpty()) {
           // A migration may arrive before the leader raises the format. Feeds must follow it.
           connection.raiseFormat(
-              Math.min(Feed.MIGRATION_FORMAT, options.formatMax()), RandomKey.draw());
+              Math.min(FirstFormat.FEED_MIGRATIONS, options.formatMax()), RandomKey.draw());
         }
         // A snapshot must refer to a log entry, and log indexes start at 1.
         connection.writeApplied(new AppliedState(1, FIRST_TERM, 0, Digest.ZERO));

@@ -5,12 +5,12 @@ import static dev.lockstep.sql.runtime.compute.FunctionFamily.invalid;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
 import static dev.lockstep.sql.runtime.value.Inet.parse;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.ArrayText;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Inet;
-import dev.lockstep.sql.runtime.value.InetType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ import java.util.function.BinaryOperator;
 public final class InetFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
-          .since(InetType.FORMAT)
+          .since(FirstFormat.NETWORK_TYPES)
           .strict("lockstep_inet_key", 1, a -> key(parse(a[0])))
           .strict("lockstep_inet_of_key", 1, a -> ofKey(a[0]).text())
           .strict("lockstep_inet_first_key", 2, a -> firstKey(parse(a[0]), integer(a[1]) != 0))

@@ -10,12 +10,12 @@ import static dev.lockstep.sql.runtime.value.Interval.MONTH_DAYS;
 import static dev.lockstep.sql.runtime.value.Interval.SECOND_MICROS;
 import static dev.lockstep.sql.runtime.value.IntervalType.read;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.compute.StandardFunctions.Body;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.Interval;
 import dev.lockstep.sql.runtime.value.IntervalText;
-import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.math.BigDecimal;
@@ -26,7 +26,7 @@ import java.util.HexFormat;
 public final class IntervalFamily {
   public static final FunctionFamily FUNCTIONS =
       new FunctionFamily()
-          .since(IntervalType.FORMAT)
+          .since(FirstFormat.INTERVALS)
           .strict("lockstep_interval_of", 1, checked(a -> ofReleasedForm(a[0])))
           .strict("lockstep_interval_key", 1, checked(a -> read(a[0]).length()))
           .strict("lockstep_interval_keyed", 1, checked(a -> keyed(text(a[0]))))

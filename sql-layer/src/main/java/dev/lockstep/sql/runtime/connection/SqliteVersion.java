@@ -10,11 +10,6 @@ import org.sqlite.SQLiteJDBCLoader;
  * instead of Lockstep.
  */
 public final class SqliteVersion {
-  /**
-   * The first log format version in which a replicated statement fails if it calls {@code
-   * sqlite_version()} or a similar function.
-   */
-  public static final int REFUSED_FORMAT = 3;
 
   /**
    * The oldest SQLite version that is safe to use. Older versions can corrupt a file when one

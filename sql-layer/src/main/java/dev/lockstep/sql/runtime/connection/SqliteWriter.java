@@ -1,6 +1,7 @@
 package dev.lockstep.sql.runtime.connection;
 
 import dev.lockstep.sql.facts.bytecode.Program;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.DateFunction;
@@ -45,11 +46,6 @@ import org.sqlite.SQLiteLimits;
  * statements (BEGIN, SAVEPOINT, ROLLBACK TO …), not with JDBC's methods.
  */
 public final class SqliteWriter implements InternalTables.Writer, ScriptConnection, AutoCloseable {
-  /**
-   * The first log format version in which replicas may keep the query plans of cached statements
-   * instead of recompiling them ({@link #reusePlans}).
-   */
-  public static final int PLAN_REUSE_FORMAT = 3;
 
   /** The maximum number of cached prepared statements. Each uses a few KiB of native memory. */
   static final int STATEMENTS_MAX = 512;
@@ -394,7 +390,7 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
   /**
    * Registers the SQL function {@code nextval()}. Idempotent.
    *
-   * <p>Do not call before the log's format version has reached {@link NextValueFunction#FORMAT}. A
+   * <p>Do not call before the log's format version has reached {@link FirstFormat#NEXTVAL}. A
    * transaction in an older log entry may have called {@code nextval()} and received "no such
    * function". Replicas replay that transaction, and commit it only if they get the same error.
    */
@@ -431,23 +427,23 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
       return;
     }
     IntPredicate isDue = first -> offered < first && first <= format;
-    if (isDue.test(ValueFunctions.FORMAT)) {
+    if (isDue.test(FirstFormat.VALUE_FUNCTIONS)) {
       offerValueFunctions();
     }
     FunctionFamilies.register(connection, isDue);
-    if (isDue.test(CurrentValueFunctions.FORMAT)) {
+    if (isDue.test(FirstFormat.CURRVAL)) {
       CurrentValueFunctions.register(connection, context);
     }
-    if (isDue.test(ZoneFunctions.FORMAT)) {
+    if (isDue.test(FirstFormat.SESSION_ZONES)) {
       ZoneFunctions.register(connection, context);
     }
-    if (isDue.test(ForeignKeysFunction.FORMAT)) {
+    if (isDue.test(FirstFormat.FOREIGN_KEYS_FUNCTION)) {
       ForeignKeysFunction.register(connection, this::enforcesForeignKeys);
     }
-    if (isDue.test(SettingFunction.FORMAT)) {
+    if (isDue.test(FirstFormat.SESSION_SETTINGS)) {
       SettingFunction.register(connection, context);
     }
-    if (isDue.test(SerialKeyFunction.FORMAT)) {
+    if (isDue.test(FirstFormat.SERIAL_KEYS)) {
       SerialKeyFunction.register(connection, context);
     }
     functionsFormat = format;
@@ -464,7 +460,7 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     statements.reusePlans();
   }
 
-  /** Call once the log reaches {@link FeedFunctions#SHORT_ID_FORMAT}. Idempotent. */
+  /** Call once the log reaches {@link FirstFormat#SHORT_TRANSACTION_IDS}. Idempotent. */
   public void shortenTransactionIds() {
     context.shortenTransactionIds();
   }
@@ -484,7 +480,7 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
 
   /**
    * Makes {@code sqlite_version()} and similar functions fail. Call once the log reaches {@link
-   * SqliteVersion#REFUSED_FORMAT}, so that older log entries keep their results. Idempotent.
+   * FirstFormat#SQLITE_VERSION_REFUSED}, so that older log entries keep their results. Idempotent.
    */
   public void refuseVersionFunctions() throws SQLException {
     if (!refusesVersions) {

@@ -21,11 +21,6 @@ import java.util.stream.Collectors;
  * @param retention how long changes are kept, in whole hours
  */
 public record Feed(String name, List<String> tables, List<String> excluded, Duration retention) {
-  /** The first version of the Raft log format that supports change feeds. */
-  public static final int FORMAT = 3;
-
-  /** The first log format in which feeds mark copied rows, follow rebuilds and exclude tables. */
-  public static final int MIGRATION_FORMAT = 4;
 
   static final String STORAGE_PREFIX = InternalTables.FEED_PREFIX;
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.feed;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -147,7 +148,8 @@ public final class FeedCapture {
   /**
    * Records the schema of the tables that feeds cover, before a DDL statement runs.
    *
-   * @param replaced the transaction's replaced tables; null before {@link Feed#MIGRATION_FORMAT}
+   * @param replaced the transaction's replaced tables; null before {@link
+   *     FirstFormat#FEED_MIGRATIONS}
    * @return an object that updates the feeds after the statement, or null if the statement cannot
    *     affect any feed
    */

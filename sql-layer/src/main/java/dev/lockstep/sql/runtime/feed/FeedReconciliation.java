@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.feed;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementKind;
@@ -32,8 +33,8 @@ public final class FeedReconciliation {
   private final boolean editsSchema;
 
   /**
-   * Learns of the tables that leave a feed. Null before {@link Feed#MIGRATION_FORMAT}, where a
-   * rebuilt table also counts as a new one.
+   * Learns of the tables that leave a feed. Null before {@link FirstFormat#FEED_MIGRATIONS}, where
+   * a rebuilt table also counts as a new one.
    */
   private final ReplacedTables replaced;
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.feed;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -86,10 +87,10 @@ public final class FeedStatement {
     StatementShape shape = StatementShape.of(sql);
     for (int i = 0; i < shape.tokens().size(); i++) {
       if (shape.word(i).equals("ALL") && shape.word(i + 2).equals("EXCEPT")) {
-        return Feed.MIGRATION_FORMAT;
+        return FirstFormat.FEED_MIGRATIONS;
       }
     }
-    return Feed.FORMAT;
+    return FirstFormat.FEEDS;
   }
 
   Feed createdFeed() {

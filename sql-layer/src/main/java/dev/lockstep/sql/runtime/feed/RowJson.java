@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.feed;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -69,7 +70,7 @@ final class RowJson {
    * Returns a table's definition (SQL, columns and indexes) as JSON. A feed stores this JSON in
    * {@code new_row} when it reports a schema change.
    *
-   * @param detailed whether columns have the members that {@link Feed#MIGRATION_FORMAT} adds
+   * @param detailed whether columns have the members that {@link FirstFormat#FEED_MIGRATIONS} adds
    */
   static String schema(CapturedTable table, List<CapturedTable.Field> columns, boolean detailed) {
     return "{\"sql\":%s,\"columns\":[%s],\"indexes\":%s}"

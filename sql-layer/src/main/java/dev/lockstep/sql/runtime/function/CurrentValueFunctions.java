@@ -7,8 +7,6 @@ import org.sqlite.Function;
 
 /** The functions that read and set a transaction's {@link TakenNumbers}. */
 public final class CurrentValueFunctions {
-  /** The first log format in which replicas know what this class registers. */
-  public static final int FORMAT = 4;
 
   /**
    * Returns the latest number of the sequences in its first argument, one name on each line, or

@@ -10,8 +10,6 @@ import org.sqlite.Function;
  * are reserved. Their results are stored, so they may change only with the log format.
  */
 public final class FeedFunctions {
-  /** The first log format in which transaction IDs have 53 bits instead of 64. */
-  public static final int SHORT_ID_FORMAT = 4;
 
   /**
    * The name of the SQL function that returns the current transaction's ID. A feed calls the

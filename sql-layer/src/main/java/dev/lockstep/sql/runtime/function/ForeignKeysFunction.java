@@ -10,8 +10,6 @@ import org.sqlite.Function;
  * statement wait for a majority to confirm its result.
  */
 public final class ForeignKeysFunction extends JavaFunction {
-  /** The first log format in which replicas know what this class registers. */
-  public static final int FORMAT = 4;
 
   public static final String NAME = "lockstep_foreign_keys";
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.runtime.value.TypeRegistry;
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
  * newer format. Strings are searched too, because they can hold definitions.
  */
 public final class FormatGate {
-  private static final int MARK_FORMAT = 4;
   private static final Pattern MARK = Pattern.compile("/\\*format (\\d): ([^*]{1,80})\\*/");
   private static final Pattern NAME = Pattern.compile("\\blockstep_(\\w+)");
 
@@ -30,7 +30,7 @@ public final class FormatGate {
    * @param feature the subject of the refusal, such as {@code CREATE TYPE}
    */
   public static String mark(String feature) {
-    return mark(MARK_FORMAT, feature);
+    return mark(FirstFormat.MARKED_DEFINITIONS, feature);
   }
 
   /** Like {@link #mark(String)}, for any format. */

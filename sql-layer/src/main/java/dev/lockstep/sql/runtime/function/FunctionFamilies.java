@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.compute.ArrayFamily;
 import dev.lockstep.sql.runtime.compute.BytesFamily;
 import dev.lockstep.sql.runtime.compute.CitextFamily;
@@ -54,13 +55,13 @@ public final class FunctionFamilies {
 
   private static Map<String, Integer> formats() {
     Map<String, Integer> formats = new HashMap<>();
-    formats.put(CurrentValueFunctions.GET, CurrentValueFunctions.FORMAT);
-    formats.put(CurrentValueFunctions.SET, CurrentValueFunctions.FORMAT);
-    formats.put(SerialKeyFunction.NAME, SerialKeyFunction.FORMAT);
-    formats.put(SerialKeyFunction.OF_STATEMENT, SerialKeyFunction.FORMAT);
-    formats.put(SettingFunction.NAME, SettingFunction.FORMAT);
-    formats.put(ForeignKeysFunction.NAME, ForeignKeysFunction.FORMAT);
-    ZoneFunctions.NAMES.forEach(name -> formats.put(name, ZoneFunctions.FORMAT));
+    formats.put(CurrentValueFunctions.GET, FirstFormat.CURRVAL);
+    formats.put(CurrentValueFunctions.SET, FirstFormat.CURRVAL);
+    formats.put(SerialKeyFunction.NAME, FirstFormat.SERIAL_KEYS);
+    formats.put(SerialKeyFunction.OF_STATEMENT, FirstFormat.SERIAL_KEYS);
+    formats.put(SettingFunction.NAME, FirstFormat.SESSION_SETTINGS);
+    formats.put(ForeignKeysFunction.NAME, FirstFormat.FOREIGN_KEYS_FUNCTION);
+    ZoneFunctions.NAMES.forEach(name -> formats.put(name, FirstFormat.SESSION_ZONES));
     for (FunctionFamily family : ALL) {
       family.scalars().forEach(each -> add(formats, each.name(), each.format()));
       family.aggregates().forEach(each -> add(formats, each.name(), each.format()));

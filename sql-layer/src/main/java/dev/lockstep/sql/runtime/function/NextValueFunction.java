@@ -29,12 +29,6 @@ public final class NextValueFunction extends JavaFunction {
   public static final String NAME = "nextval";
 
   /**
-   * The first version of the Raft log format in which replicated statements may call {@code
-   * nextval()}.
-   */
-  public static final int FORMAT = 2;
-
-  /**
    * The longest sequence name. Names are tokenized, which takes many times their size in memory.
    */
   private static final int NAME_CHARACTERS_MAX = 10_000;

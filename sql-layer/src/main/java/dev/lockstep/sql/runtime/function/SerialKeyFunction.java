@@ -19,9 +19,6 @@ public final class SerialKeyFunction extends JavaFunction {
   public static final String NAME = "lockstep_key";
   static final String OF_STATEMENT = "lockstep_statement_key";
 
-  /** The first log format in which replicas know these functions. */
-  public static final int FORMAT = 6;
-
   private final StatementContext context;
   private final boolean isOfStatement;
 

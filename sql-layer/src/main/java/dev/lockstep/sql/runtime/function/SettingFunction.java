@@ -16,9 +16,6 @@ import org.sqlite.Function;
  */
 public final class SettingFunction extends JavaFunction {
 
-  /** The first log format in which replicas know this function, and entries carry settings. */
-  public static final int FORMAT = 5;
-
   public static final String NAME = "lockstep_setting";
 
   /** The setting with the name of the client's user. Only the node gives it a value. */

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.function;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
@@ -13,11 +14,6 @@ import java.util.List;
  * from log format 3 on.
  */
 public final class ValueFunctions {
-  /**
-   * The first log format version that has these functions, and in which a function's error carries
-   * a SQLSTATE.
-   */
-  public static final int FORMAT = 3;
 
   private static final List<String> NAMES =
       List.of("lockstep_as", "lockstep_cast", "gen_random_uuid", "regexp");
@@ -42,7 +38,8 @@ public final class ValueFunctions {
   /**
    * Whether the SQL appears to call one of this class's functions, such as {@code
    * gen_random_uuid()}. The SQL is only tokenized, so a call can go undetected. If the cluster's
-   * log format is older than {@link #FORMAT}, such a call fails when the statement runs.
+   * log format is older than {@link FirstFormat#VALUE_FUNCTIONS}, such a call fails when the
+   * statement runs.
    */
   public static boolean areCalledBy(String sql) {
     List<SqlToken> tokens = SqlTokens.of(sql);

@@ -28,8 +28,6 @@ import java.util.stream.Collectors;
  * indexes, checks and generated columns.
  */
 public final class ZoneFunctions {
-  /** The first log format in which replicas know these functions. */
-  public static final int FORMAT = 5;
 
   /** Computes a result from arguments that are not NULL. */
   private interface Body {

@@ -18,9 +18,6 @@ import java.util.stream.IntStream;
  */
 public record RoutineProgram(int parameters, List<Column> columns, List<Routine> routines) {
 
-  /** The first log format with programs. */
-  public static final int FORMAT = 4;
-
   private static final ProgramCache CACHE = new ProgramCache();
 
   /** A column of the result. */

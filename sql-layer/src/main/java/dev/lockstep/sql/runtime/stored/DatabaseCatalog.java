@@ -21,8 +21,6 @@ import java.util.stream.Stream;
  * first change creates the table. Immutable.
  */
 public final class DatabaseCatalog {
-  /** The first log format with several databases. */
-  public static final int FORMAT = 4;
 
   public static final String TABLE = InternalTables.PREFIX + "database";
   public static final DatabaseCatalog EMPTY = new DatabaseCatalog(0, List.of());

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.stored;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -26,11 +27,6 @@ import java.util.regex.Pattern;
  * @param values by name, in lower case; a setting that was never set is missing
  */
 public record DatabaseSettings(Map<String, String> values) {
-  /** The first log format version that supports database settings. */
-  public static final int FORMAT = 3;
-
-  /** The first log format in which DROP TABLE is checked for changes to other tables. */
-  public static final int CASCADING_DROP_FORMAT = 4;
 
   /**
    * How long a node may be silent before its further databases get another copy: {@code off}, or
@@ -39,14 +35,10 @@ public record DatabaseSettings(Map<String, String> values) {
    */
   public static final String REPLACE_COPIES_AFTER = "replace_copies_after";
 
-  private static final int REPLACE_COPIES_FORMAT = 5;
   private static final Duration REPLACE_COPIES_OF_NEW_CLUSTER = Duration.ofMinutes(10);
   private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,8}) ?(s|min|h|d)?");
   private static final Map<String, Integer> SECONDS_OF_UNIT =
       Map.of("s", 1, "min", 60, "h", 3_600, "d", 86_400);
-
-  /** The first log format that knows {@code confirm_all_writes}. */
-  private static final int CONFIRM_ALL_WRITES_FORMAT = 5;
 
   public static final String TABLE = InternalTables.PREFIX + "setting";
   private static final String STORE = "INSERT OR REPLACE INTO " + TABLE + " VALUES ";
@@ -147,12 +139,14 @@ public record DatabaseSettings(Map<String, String> values) {
   /** Returns the first log format that knows the setting of a {@linkplain #isChange change}. */
   public static int formatOf(String change) {
     if (change.startsWith(STORE + "('" + CONFIRM_ALL_WRITES + "'")) {
-      return CONFIRM_ALL_WRITES_FORMAT;
+      return FirstFormat.CONFIRM_ALL_WRITES;
     }
     if (isOfCluster(change)) {
-      return REPLACE_COPIES_FORMAT;
+      return FirstFormat.REPLACE_COPIES_AFTER;
     }
-    return change.startsWith(STORE + "('" + CASCADING_DROP + "'") ? CASCADING_DROP_FORMAT : FORMAT;
+    return change.startsWith(STORE + "('" + CASCADING_DROP + "'")
+        ? FirstFormat.DROP_GUARD
+        : FirstFormat.DATABASE_SETTINGS;
   }
 
   /** Whether a {@linkplain #isChange change} has a meaning only in a cluster's first database. */

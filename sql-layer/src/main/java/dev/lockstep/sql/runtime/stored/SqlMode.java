@@ -13,11 +13,6 @@ import java.util.zip.CRC32C;
  * mode change invalidates all schema caches.
  */
 public final class SqlMode {
-  /** The first log format version that supports the standard SQL mode. */
-  public static final int FORMAT = 3;
-
-  /** The first log format in which a statement may carry a {@link #catalogDigest}. */
-  public static final int CATALOG_DIGEST_FORMAT = 5;
 
   public static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";
 

@@ -16,8 +16,6 @@ import java.sql.Statement;
  * by their beginnings, which are therefore part of the log format.
  */
 public final class WrittenTexts {
-  /** The first log format with written texts. */
-  public static final int FORMAT = 4;
 
   public static final String TABLE = "sqlite_lockstep_written";
 

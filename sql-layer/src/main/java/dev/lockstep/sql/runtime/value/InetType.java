@@ -1,5 +1,7 @@
 package dev.lockstep.sql.runtime.value;
 
+import dev.lockstep.sql.runtime.FirstFormat;
+
 /**
  * PostgreSQL's types of IP addresses. They are stored as the texts that it shows, so equal values
  * are stored alike, and only their order needs the key.
@@ -10,14 +12,11 @@ public enum InetType implements TypeDefinition {
   /** A network. Its text always has the prefix. */
   CIDR;
 
-  /** The first log format in which replicas know the types. */
-  public static final int FORMAT = 6;
-
   private static final TypeKey KEY = TypeKey.of("lockstep_inet_key").indexed();
 
   @Override
   public int format() {
-    return FORMAT;
+    return FirstFormat.NETWORK_TYPES;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.value;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.regex.Pattern;
 
 /**
@@ -8,9 +9,6 @@ import java.util.regex.Pattern;
  */
 public enum IntervalType implements TypeDefinition {
   INTERVAL;
-
-  /** The first log format in which replicas know the type. */
-  public static final int FORMAT = 5;
 
   /** Older drivers know no such family, and show the argument as the type's name. */
   private static final String STORED_NAME = StoredTypeName.of("SPAN", "INTERVAL");
@@ -26,7 +24,7 @@ public enum IntervalType implements TypeDefinition {
 
   @Override
   public int format() {
-    return FORMAT;
+    return FirstFormat.INTERVALS;
   }
 
   @Override

@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
  * of the same name from {@code id:1} to {@code id:4}, and gives further ones a random number.
  */
 public final class RandomNames {
-  /** The first log format in which results have the column's position instead of that number. */
-  public static final int FORMAT = 3;
 
   private static final Pattern NUMBER = Pattern.compile(":(?![1-4]\\b)\\d+(?=\"|$)");
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.value.IntervalType;
@@ -29,7 +30,7 @@ final class FunctionFormatsTest {
     try (SqliteWriter writer = SqliteWriter.open(directory.resolve("data.db"))) {
       Set<String> known = new TreeSet<>();
       for (int format = 1; format <= FunctionFamilies.NEWEST_FORMAT; format++) {
-        if (format == NextValueFunction.FORMAT) {
+        if (format == FirstFormat.NEXTVAL) {
           writer.offerSequences();
         }
         writer.offerFunctions(format);

@@ -27,7 +27,7 @@ import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.testkit.history.ListTransaction;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro;
@@ -126,7 +126,7 @@ final class TransactionClient {
       }
     }
     plan.replaceAll(operation -> operation.translated(translation));
-    if (group.replicas.values().stream().anyMatch(each -> each.format() >= RoutineProgram.FORMAT)) {
+    if (group.replicas.values().stream().anyMatch(each -> each.format() >= FirstFormat.PROGRAMS)) {
       plan.replaceAll(operation -> chance.with(0.4) ? operation.asCall() : operation);
     }
     begin(plan, autocommit, autocommit || chance.with(0.9) ? -1 : chance.below(plan.size() + 1));
