@@ -76,6 +76,9 @@ public final class FirstFormat {
   /** The standard SQL mode. */
   public static final int STANDARD_MODE = 3;
 
+  /** Replicas can store a column whose type has any stored name of a custom type. */
+  public static final int STORED_TYPE_NAMES = 3;
+
   /** Replicas run every command to its end, without counting operations. */
   public static final int UNCOUNTED_OPERATIONS = 3;
 

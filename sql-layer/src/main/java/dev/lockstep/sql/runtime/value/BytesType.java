@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.value;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ public enum BytesType implements TypeDefinition {
 
   @Override
   public int format() {
-    return StoredTypeName.FORMAT;
+    return FirstFormat.STORED_TYPE_NAMES;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.runtime.value;
 
+import dev.lockstep.sql.runtime.FirstFormat;
+
 /**
  * Texts that compare without regard to case. They are stored as written, and queries compare their
  * lower case. Columns also have the collation NOCASE, which folds only A to Z, for foreign keys and
@@ -15,7 +17,7 @@ public enum CitextType implements TypeDefinition {
 
   @Override
   public int format() {
-    return StoredTypeName.FORMAT;
+    return FirstFormat.STORED_TYPE_NAMES;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.runtime.value;
 
+import dev.lockstep.sql.runtime.FirstFormat;
+
 /** The types of JSON documents. Both are stored as texts. */
 public enum JsonType implements TypeDefinition {
   /** A valid document as it was written. */
@@ -12,7 +14,7 @@ public enum JsonType implements TypeDefinition {
 
   @Override
   public int format() {
-    return StoredTypeName.FORMAT;
+    return FirstFormat.STORED_TYPE_NAMES;
   }
 
   @Override

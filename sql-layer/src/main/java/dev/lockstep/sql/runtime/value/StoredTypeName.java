@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
  * do. SQLite takes JSONB for a numeric type, and older columns of that name may hold anything.
  */
 public final class StoredTypeName {
-  /** Replicas of the standard mode's first format can store a column with any such name. */
-  static final int FORMAT = 3;
 
   /** The family of all types that are newer than format 5. Its argument is the type's name. */
   private static final String DEFINED = "TYPE";
