@@ -110,6 +110,17 @@ record StepRanges(
     return false;
   }
 
+  /** Whether a query or write has no key ranges. */
+  boolean hasUnknownRanges() {
+    for (int i = 0; i < ranges.size(); i++) {
+      Kind kind = statements.get(i).kind();
+      if (ranges.get(i).isOpaque() && (kind == Kind.QUERY || kind == Kind.CHANGE)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   boolean returnsRows() {
     return Iterables.any(statements, each -> each.rows() != StatementCommand.Rows.NONE);
   }

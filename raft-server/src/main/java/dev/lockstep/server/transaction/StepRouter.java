@@ -468,7 +468,23 @@ public final class StepRouter {
     }
   }
 
-  private StepRanges rangesOf(List<StatementCommand> statements) throws SQLException {
+  /**
+   * Finds the key ranges of a step. They are unknown for a moment while DDL or new statistics are
+   * applied. That would make the transaction long for good, so a large one waits and asks again.
+   */
+  private StepRanges rangesOf(List<StatementCommand> statements)
+      throws SQLException, TransactionLostException, LockWaitException, Interrupted {
+    StepRanges ranges = analyse(statements);
+    if (session.isLong() || session.isCheap() || !steps.wrote() || !ranges.hasUnknownRanges()) {
+      return ranges;
+    }
+    // Entries are applied under the writer's lock.
+    session.run(statements, () -> null);
+    context.awaitAnalyzer();
+    return analyse(statements);
+  }
+
+  private StepRanges analyse(List<StatementCommand> statements) throws SQLException {
     // The analyzer sees only the committed schema. After DDL in this transaction, treat the key
     // ranges as unknown.
     return StepRanges.of(

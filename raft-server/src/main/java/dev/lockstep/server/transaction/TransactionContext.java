@@ -6,6 +6,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.facts.rows.KeyRange;
@@ -16,10 +17,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /** The services and state that all transactions of a database share on the leader. Thread-safe. */
 final class TransactionContext {
+  private static final int ANALYZER_POLLS_MAX = 200;
+  private static final long ANALYZER_POLL_NANOS = 1_000_000;
+
   final String database;
   final Replica replica;
   final WriterAccess writer;
@@ -97,6 +102,13 @@ final class TransactionContext {
     }
     StatementRanges known = isAnalyzerCurrent() ? analyzer.rangesIfKnown(sql) : null;
     return known == null ? StatementRanges.OPAQUE : known;
+  }
+
+  /** Waits briefly until the analyzer has the committed schema. */
+  void awaitAnalyzer() {
+    for (int i = 0; i < ANALYZER_POLLS_MAX && !isAnalyzerCurrent(); i++) {
+      Blocking.run(() -> LockSupport.parkNanos(ANALYZER_POLL_NANOS));
+    }
   }
 
   /** Whether the analyzer has the committed schema. It lags briefly after DDL. */
