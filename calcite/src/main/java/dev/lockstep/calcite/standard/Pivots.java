@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlPivot;
@@ -88,7 +89,7 @@ final class Pivots {
   }
 
   private static SqlNode source(SqlNode query) {
-    return query instanceof SqlIdentifier
+    return query instanceof SqlIdentifier || query.getKind() == SqlKind.AS
         ? query
         : SqlStdOperatorTable.AS.createCall(Nodes.POS, query, Nodes.name(SOURCE));
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.written;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -38,6 +39,10 @@ final class Database implements AutoCloseable {
 
   void run(String sql) throws StatementException, SQLException {
     apply(analyze(sql));
+  }
+
+  void run(String sql, ClientDialect dialect) throws StatementException, SQLException {
+    apply(analyzer.in(dialect).analyze(sql));
   }
 
   /** Runs a text as a cluster of log format 3 does. */

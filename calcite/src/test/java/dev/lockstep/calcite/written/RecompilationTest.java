@@ -3,6 +3,7 @@ package dev.lockstep.calcite.written;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RecompilationTest {
@@ -111,6 +113,38 @@ final class RecompilationTest {
       older.run("INSERT INTO v VALUES (1)");
       assertThat(older.query("SELECT x FROM log")).containsExactly("0", "0");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"POSTGRESQL, LOCKSTEP, count, b a c", "LOCKSTEP, POSTGRESQL, count(*), a b c"})
+  void objectsKeepTheDialectInWhichTheyWereWritten(
+      ClientDialect author, ClientDialect migrator, String label, String order) throws Exception {
+    db.run(
+        TABLE
+            + """
+            CREATE TABLE s (b INT, c INT); CREATE TABLE log (p INT, q INT, r INT);
+            CREATE VIEW counted AS SELECT count(*) FROM t WHERE a > 0;
+            CREATE VIEW joined AS SELECT * FROM t JOIN s USING (b);
+            CREATE TRIGGER put AFTER INSERT ON s BEGIN
+              INSERT INTO log SELECT * FROM t JOIN s USING (b);
+            END
+            """,
+        author);
+
+    db.run(WIDEN, migrator);
+    db.run("INSERT INTO t VALUES (1, 2); INSERT INTO s VALUES (2, 3)");
+
+    assertThat(columnsOf("counted")).isEqualTo(label);
+    assertThat(columnsOf("joined")).isEqualTo(order);
+    assertThat(db.query("SELECT * FROM log")).isEqualTo(db.query("SELECT * FROM joined"));
+
+    db.run("ALTER TABLE t RENAME b TO d, ALTER a TYPE INT", migrator);
+
+    assertThat(columnsOf("joined")).isEqualTo(order);
+  }
+
+  private String columnsOf(String view) throws SQLException {
+    return String.join(" ", db.queryFile("SELECT name FROM pragma_table_info('" + view + "')"));
   }
 
   @Test

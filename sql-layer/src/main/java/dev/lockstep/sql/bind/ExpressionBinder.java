@@ -142,7 +142,10 @@ final class ExpressionBinder {
   }
 
   private Bound bindByForm(Expression node, Scope scope) throws StatementException, SQLException {
-    if (storedCalls != null && storedCalls.binds(node)) {
+    MentionRecorder recorder = queries.recorder();
+    if (recorder != null) {
+      return recorder.bind(node, scope);
+    } else if (storedCalls != null && storedCalls.binds(node)) {
       return storedCalls.value(node, scope);
     }
     Bound lowered = stored.read(node, scope);

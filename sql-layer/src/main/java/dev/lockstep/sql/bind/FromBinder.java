@@ -4,13 +4,16 @@ import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundFrom;
 import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
+import dev.lockstep.sql.bind.tree.BoundSelect;
 import dev.lockstep.sql.bind.tree.Relation;
+import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.legacy.LateralRows;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Select;
@@ -159,7 +162,9 @@ final class FromBinder {
       rows = rowsOf(join, into);
     }
     boolean isInlined = rows.origin() instanceof BoundJoin.Inlined;
-    Relation relation = isInlined ? rows.relation() : renamed(rows.relation(), join);
+    MentionRecorder recorder = queries.recorder();
+    Relation given = recorder == null ? rows.relation() : recorder.entry(join, rows);
+    Relation relation = isInlined ? given : renamed(given, join);
     Source source =
         new Source(
             join.name(),
@@ -176,7 +181,11 @@ final class FromBinder {
     } else {
       into.addNested(source, nested, merged);
     }
-    return new BoundJoin(join, source, rows.origin(), matches);
+    BoundJoin bound = new BoundJoin(join, source, rows.origin(), matches);
+    if (recorder != null) {
+      recorder.joined(bound);
+    }
+    return bound;
   }
 
   private Rows rowsOf(Join join, Scope before) throws StatementException, SQLException {
@@ -192,12 +201,42 @@ final class FromBinder {
     } else if (join.source() instanceof QueryTree.Derived derived) {
       boolean isLateral = derived.lateral() || join.words().contains("APPLY");
       BoundQuery query = queries.query(derived.query(), isLateral ? before : outer);
-      return new Rows(new BoundJoin.Derived(query), query.result());
+      return new Rows(new BoundJoin.Derived(query), withKey(query));
     } else if (join.source() instanceof QueryTree.Pivot pivot) {
       return pivots(pivot.input()).pivot(pivot);
     }
     QueryTree.Unpivot unpivot = (QueryTree.Unpivot) join.source();
     return pivots(unpivot.input()).unpivot(unpivot);
+  }
+
+  /**
+   * Returns the columns of a subquery. One that only lists columns of a table keeps the table's
+   * primary key, so that a view still groups by it after a rename has put the subquery there.
+   */
+  private static Relation withKey(BoundQuery query) {
+    Relation result = query.result();
+    BoundSelect select = query.first();
+    List<BoundJoin> from = select.from().joins();
+    if (query.selects().size() > 1 || from.size() != 1 || !select.tree().clauses().isEmpty()) {
+      return result;
+    }
+    Source table = from.get(0).source();
+    List<Results.Item> items = select.results().items();
+    if (items.stream().anyMatch(item -> item.tree().expression().form() != Form.COLUMN)) {
+      return result;
+    }
+    List<String> key = new ArrayList<>();
+    for (String column : table.relation().primaryKey()) {
+      items.stream()
+          .filter(item -> table.isColumn(item.values().get(0), column))
+          .map(Results.Item::label)
+          .filter(label -> items.stream().filter(i -> SqlNames.same(label, i.label())).count() == 1)
+          .findFirst()
+          .ifPresent(key::add);
+    }
+    return key.isEmpty() || key.size() < table.relation().primaryKey().size()
+        ? result
+        : new Relation(result.columns(), result.complete(), key);
   }
 
   private PivotBinder pivots(Join input) throws StatementException, SQLException {
@@ -265,6 +304,10 @@ final class FromBinder {
       return new Rows(new BoundJoin.Common(common.query(), common.otherName()), relation);
     } else if (named.schema() != null && !SqlNames.same("main", named.schema())) {
       return new Rows(new BoundJoin.Table(false), Relation.UNKNOWN);
+    }
+    MentionRecorder recorder = queries.recorder();
+    if (recorder != null) {
+      return new Rows(new BoundJoin.Table(common != null), recorder.relationOf(named.name()));
     }
     CatalogTable table = queries.table(named.schema(), named.name(), named.span(), outer);
     return new Rows(new BoundJoin.Table(common != null), queries.read(table));

@@ -52,6 +52,9 @@ final class QueryBinder {
   /** The lower-case names of the tables and views that have been read, also through others. */
   private Set<String> tablesRead = new HashSet<>();
 
+  /** Null unless only the names are bound. */
+  private @Nullable MentionRecorder recorder;
+
   QueryBinder(String sql, Site site, Tables tables) {
     this.tables = tables;
     this.expressions = new ExpressionBinder(sql, site, this);
@@ -73,6 +76,16 @@ final class QueryBinder {
 
   void setImpliedNames(Map<Span, String> bySpan) {
     impliedNames = bySpan;
+  }
+
+  /** Makes this binder record what the names refer to, and neither type nor check anything. */
+  MentionRecorder recordMentions() {
+    recorder = new MentionRecorder(this);
+    return recorder;
+  }
+
+  @Nullable MentionRecorder recorder() {
+    return recorder;
   }
 
   Tables tables() {
@@ -120,6 +133,9 @@ final class QueryBinder {
     boolean keepsRows = selects.size() == 1 && !first.tree().mergesRows() && !first.hasAggregate();
     OrderBinder order = new OrderBinder(this, scopes, first.results(), result, keepsRows);
     List<BoundQuery.SortKey> orderBy = new ArrayList<>();
+    if (recorder != null) {
+      recorder.sortKeys(query);
+    }
     for (Expression key : query.orderBy()) {
       orderBy.add(order.bind(key));
     }
@@ -156,7 +172,10 @@ final class QueryBinder {
 
   private void check(BoundSelect select, List<BoundQuery.SortKey> orderBy, Scope scope)
       throws StatementException {
-    if (!expressions.site().isStored()) {
+    if (recorder != null) {
+      recorder.results(select, scope);
+      return;
+    } else if (!expressions.site().isStored()) {
       new Placement(scope).check(select, orderBy);
       // The scale of a stored function's result is known only after its body is folded in.
       if (expressions.storedCalls() == null) {
@@ -175,6 +194,9 @@ final class QueryBinder {
       CommonTable table = new CommonTable(tree, scope, this);
       declared.add(table);
       scope.addCommonTable(tree.name(), table);
+      if (recorder != null) {
+        recorder.declareSource(tree.name());
+      }
     }
     List<BoundQuery.CommonTable> bound = new ArrayList<>();
     for (CommonTable table : declared) {

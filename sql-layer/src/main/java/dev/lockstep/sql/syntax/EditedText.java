@@ -15,8 +15,21 @@ public final class EditedText {
   private final String original;
   private final NavigableMap<Integer, Replacement> replacements = new TreeMap<>();
 
+  /** The characters that need no space beside a replacement. */
+  private final String separators;
+
   public EditedText(String original) {
+    this(original, "(),;=<>+*/|");
+  }
+
+  private EditedText(String original, String separators) {
     this.original = original;
+    this.separators = separators;
+  }
+
+  /** Returns a text whose replacements begin and end with names, so no operator merges with them. */
+  public static EditedText ofNames(String original) {
+    return new EditedText(original, "(),;=<>+*/|.-:%!~&^#@[]");
   }
 
   public String original(Span span) {
@@ -58,7 +71,7 @@ public final class EditedText {
    * Appends a piece of SQL. Inserts a space first if two tokens would otherwise merge, as when
    * {@code (a)*b} is replaced in {@code WHERE(a)*b}.
    */
-  private static void append(StringBuilder text, String part) {
+  private void append(StringBuilder text, String part) {
     if (!text.isEmpty()
         && !part.isEmpty()
         && mayMerge(text.charAt(text.length() - 1))
@@ -68,7 +81,7 @@ public final class EditedText {
     text.append(part);
   }
 
-  private static boolean mayMerge(char c) {
-    return c > ' ' && "(),;=<>+*/|".indexOf(c) < 0;
+  private boolean mayMerge(char c) {
+    return c > ' ' && separators.indexOf(c) < 0;
   }
 }

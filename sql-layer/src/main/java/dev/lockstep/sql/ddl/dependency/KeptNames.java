@@ -5,8 +5,6 @@ import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Kind;
-import dev.lockstep.sql.ddl.mode.Dependents;
-import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TableMerge;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -15,11 +13,10 @@ import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
-import java.util.Objects;
 
 /**
- * Prepares the renaming of a table or column. As in PostgreSQL, the names that were derived from
- * the old one stay: those of constraints, and those of the columns of views.
+ * Prepares the renaming of a table or column. As in PostgreSQL, the constraints keep the names that
+ * were derived from the old one.
  */
 public record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
   /** Adds the statements that write these names into their definitions. */
@@ -33,11 +30,6 @@ public record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
     }
     Overwrite overwrite = new Overwrite();
     pinConstraints(table, overwrite);
-    for (StoredDefinition view : workspace.model().stored("view")) {
-      if (rename.column() != null && Dependents.uses(view, table.name())) {
-        pinLabels(view, overwrite);
-      }
-    }
     overwrite.addWithNewVersion(workspace);
   }
 
@@ -55,24 +47,6 @@ public record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
       replace(
           table, pinned, new TableMerge(table.sql(), texts.find(table), pinned).text(), overwrite);
     }
-  }
-
-  private void pinLabels(StoredDefinition view, Overwrite overwrite)
-      throws StatementException, SQLException {
-    String text = texts.find(view);
-    String source = Objects.requireNonNullElse(text, view.sql());
-    String pinned = withLabels(source);
-    if (!pinned.equals(source)) {
-      String stored =
-          text == null || SqlTexts.hasGeneratedCode(text)
-              ? withLabels(view.sql())
-              : NewColumn.recompiled(view, pinned, workspace);
-      replace(view, stored, text == null ? null : pinned, overwrite);
-    }
-  }
-
-  private String withLabels(String view) throws StatementException, SQLException {
-    return Occurrences.in(view, rename, workspace.catalog()).withLabels();
   }
 
   private void replace(StoredDefinition object, String stored, String text, Overwrite overwrite) {

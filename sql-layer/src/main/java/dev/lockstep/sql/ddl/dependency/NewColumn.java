@@ -1,12 +1,12 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.Dependents;
-import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
@@ -27,15 +27,24 @@ public final class NewColumn {
       List<StoredDefinition> objects,
       TextChanges texts,
       Workspace workspace)
-      throws SQLException {
+      throws StatementException, SQLException {
     Overwrite overwrite = new Overwrite();
     for (StoredDefinition object : objects) {
-      String text = mayBeOutdated(object, table, column, workspace) ? texts.find(object) : null;
+      // Most tables have no views and triggers, and then need no copy of the schema.
+      boolean mayUse =
+          (object.type().equals("view") || object.type().equals("trigger"))
+              && SqlTexts.tokens(object.sql()).contains(SqlNames.lower(table));
+      String text =
+          mayUse && mayBeOutdated(object, table, column, workspace.catalog())
+              ? texts.find(object)
+              : null;
       if (text == null || SqlTexts.hasGeneratedCode(text)) {
         continue;
       }
-      String stored = recompiled(object, text, workspace);
-      if (!SqlTexts.areAlike(stored, object.sql())) {
+      ClientDialect dialect = WrittenDialect.of(object, text, workspace);
+      // The text may be invalid in the middle of a migration.
+      String stored = WrittenDialect.translated(object, text, dialect, workspace);
+      if (stored != null && !SqlTexts.areAlike(stored, object.sql())) {
         overwrite.set(object, Words.string(stored));
         texts.supersede(object.sql());
         texts.record(stored, text);
@@ -45,32 +54,14 @@ public final class NewColumn {
   }
 
   private static boolean mayBeOutdated(
-      StoredDefinition object, String table, String column, Workspace workspace)
-      throws SQLException {
-    try {
-      return switch (object.type()) {
-        case "trigger" -> Dependents.reliesOn(object, table, column);
-        case "view" ->
-            Dependents.reliesOn(object, table, column)
-                && !workspace.catalog().compiles("SELECT 1 FROM " + Words.name(object.name()));
-        default -> false;
-      };
-    } catch (StatementException tooDeepToParse) {
-      return false;
-    }
-  }
-
-  /** Returns the present form if the text is invalid, as it may be in the middle of a migration. */
-  static String recompiled(StoredDefinition object, String text, Workspace workspace)
-      throws SQLException {
-    String copy = CreateText.of(text, Dialect.EXTENDED).withName(object.name() + SqlNames.SCRATCH);
-    try {
-      CreateText compiled =
-          CreateText.of(workspace.recompile(object, copy).get(0).sql(), Dialect.SQLITE);
-      CreateText present = CreateText.of(object.sql(), Dialect.SQLITE);
-      return compiled == null ? object.sql() : present.withBody(compiled.body());
-    } catch (StatementException invalid) {
-      return object.sql();
-    }
+      StoredDefinition object, String table, String column, Catalog catalog) throws SQLException {
+    Dependents dependents = new Dependents(catalog);
+    return switch (object.type()) {
+      case "trigger" -> dependents.reliesOn(object, table, column);
+      case "view" ->
+          dependents.uses(object, table)
+              && !catalog.compiles("SELECT 1 FROM " + Words.name(object.name()));
+      default -> false;
+    };
   }
 }

@@ -1,10 +1,13 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.bind.MentionBinder;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TextChanges;
-import dev.lockstep.sql.ddl.split.SchemaObjects;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -40,6 +43,9 @@ public final class Recompilation {
   /** The written texts of the objects to recompile. */
   private final Map<StoredDefinition, String> outdated = new HashMap<>();
 
+  /** The dialects in which they were written, found while they still exist. */
+  private final Map<StoredDefinition, ClientDialect> dialects = new HashMap<>();
+
   /** The dropped objects, in the order in which they are created again. */
   private final List<StoredDefinition> dropped = new ArrayList<>();
 
@@ -59,10 +65,10 @@ public final class Recompilation {
       throws StatementException, SQLException {
     List<StoredDefinition> all = workspace.model().stored("view", "trigger", "index");
     for (StoredDefinition object : all) {
-      if (object.type().equals("index") ? keepsIndexes : isUnaffectedView(object, table, column)) {
+      if (keepsIndexes && object.type().equals("index")) {
         continue;
       }
-      if (Dependents.reliesOn(object, table, column)
+      if (dependents().reliesOn(object, table, column)
           || (computesIndex(object, table, column) && sourceOf(object) != null)) {
         visit(object, all);
       }
@@ -70,20 +76,11 @@ public final class Recompilation {
     dropOutdated(all);
   }
 
-  private boolean isUnaffectedView(StoredDefinition object, String table, String column)
-      throws StatementException, SQLException {
-    return object.type().equals("view")
-        && sourceOf(object) == null
-        && !SqlTexts.tokens(object.sql()).contains("natural")
-        && new WrittenObjects(workspace.catalog(), texts).use(object, table, column)
-            == SchemaObjects.Use.NONE;
-  }
-
   /** Drops the views that read a view, and the triggers of other objects that use it. */
   public void dropUsersOf(String view) throws StatementException, SQLException {
     List<StoredDefinition> all = workspace.model().stored("view", "trigger");
     for (StoredDefinition user : all) {
-      if (!SqlNames.same(view, user.table()) && Dependents.uses(user, view)) {
+      if (!SqlNames.same(view, user.table()) && dependents().uses(user, view)) {
         visit(user, all);
       }
     }
@@ -94,8 +91,14 @@ public final class Recompilation {
   void dropForRename(StoredDefinition view, Rename rename) throws StatementException, SQLException {
     List<StoredDefinition> all = workspace.model().stored("view", "trigger");
     visit(view, all);
+    Catalog catalog = workspace.catalog();
     for (Map.Entry<StoredDefinition, String> text : outdated.entrySet()) {
-      text.setValue(Occurrences.in(text.getValue(), rename, workspace.catalog()).replaced(false));
+      Mentions mentions =
+          MentionBinder.ofDefinition(catalog.schema().object(text.getKey()), catalog);
+      text.setValue(new RenamedText(text.getValue(), mentions, rename, catalog).text(false));
+      if (text.getValue() == null) {
+        throw refusal(text.getKey().label());
+      }
     }
     outdated.put(
         view, CreateText.of(outdated.get(view), Dialect.EXTENDED).withName(rename.newName()));
@@ -150,6 +153,9 @@ public final class Recompilation {
     if (outdated.containsValue(null)) {
       dropped.clear();
     }
+    for (StoredDefinition trigger : dropped) {
+      dialects.put(trigger, WrittenDialect.of(trigger, outdated.get(trigger), workspace));
+    }
     dropped.forEach(trigger -> workspace.addVerbatim(trigger.drop()));
   }
 
@@ -176,15 +182,23 @@ public final class Recompilation {
     if (text == null) {
       throw refusal(object.label());
     }
-    if (outdated.put(object, text) != null || !object.type().equals("view")) {
+    if (outdated.put(object, text) != null) {
+      return;
+    }
+    dialects.put(object, WrittenDialect.of(object, text, workspace));
+    if (!object.type().equals("view")) {
       return;
     }
     for (StoredDefinition user : all) {
-      if (SqlNames.same(user.table(), object.name()) || Dependents.uses(user, object.name())) {
+      if (SqlNames.same(user.table(), object.name()) || dependents().uses(user, object.name())) {
         visit(user, all);
       }
     }
     dropped.add(0, object);
+  }
+
+  private Dependents dependents() throws StatementException, SQLException {
+    return new Dependents(workspace.catalog());
   }
 
   private String sourceOf(StoredDefinition object) throws SQLException {
@@ -214,7 +228,7 @@ public final class Recompilation {
       // An error of the statements so far is not this object's fault.
       workspace.schema();
       try {
-        List<AnalyzedStatement> translation = workspace.recompile(object, text);
+        List<AnalyzedStatement> translation = workspace.compile(text, dialects.get(object));
         texts.supersede(object.sql());
         texts.record(CreateText.of(text, Dialect.EXTENDED), translation);
         workspace.add(translation);

@@ -5,7 +5,6 @@ import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,14 +37,6 @@ public interface Workspace {
   /** Like {@link #compile}, for a definition that a client of any dialect has written. */
   List<AnalyzedStatement> compile(String definition, ClientDialect dialect)
       throws StatementException, SQLException;
-
-  /** Translates the new text of an object. One that follows the session's time zone still will. */
-  default List<AnalyzedStatement> recompile(StoredDefinition object, String text)
-      throws StatementException, SQLException {
-    return DateCalls.readsSessionZone(object.sql())
-        ? compile(text, ClientDialect.POSTGRESQL)
-        : compile(text);
-  }
 
   /** Like {@link #compile}, for an UPDATE that serves a definition and so fires no function. */
   AnalyzedStatement compileWithoutTriggers(String update) throws StatementException, SQLException;

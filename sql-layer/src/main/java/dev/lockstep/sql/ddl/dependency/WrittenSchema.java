@@ -17,6 +17,7 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,25 +119,39 @@ public final class WrittenSchema {
     if (rename == null) {
       workspace.add(workspace.compile(sql));
     } else {
-      HiddenRowChecks.around(workspace.compile(sql), rename.oldName(), workspace);
+      new Renaming(rename, texts, workspace).run(sql);
     }
     Map<String, StoredDefinition> after = objectsUnlessFailed();
-    if (rename != null && rename.column() == null && !SqlNames.same("excluded", rename.table())) {
-      UpsertRepair.statements(before, after).forEach(workspace::addVerbatim);
-      after = objectsUnlessFailed();
+    if (rename == null) {
+      follow(sql, alter, before.values(), after);
     }
+    String column = newColumn(action, rename);
+    if (column != null && !after.equals(before)) {
+      List<StoredDefinition> unchanged =
+          after.values().stream().filter(Set.copyOf(before.values())::contains).toList();
+      NewColumn.recompileUsers(alter.name().name(), column, unchanged, texts, workspace);
+    }
+  }
+
+  /** Gives each object whose stored form a statement has changed its new text. */
+  private void follow(
+      String sql,
+      Definition.AlterTable alter,
+      Collection<StoredDefinition> before,
+      Map<String, StoredDefinition> after)
+      throws StatementException, SQLException {
     texts.prune();
-    for (StoredDefinition old : before.values()) {
-      StoredDefinition now =
-          after.get(key(old.type(), rename == null ? old.name() : rename.nameOf(old)));
+    for (StoredDefinition old : before) {
+      StoredDefinition now = after.get(key(old.type(), old.name()));
       if (now == null || (now.sql().equals(old.sql()) && !respells(alter, old))) {
         continue;
       }
       String text = texts.find(old);
-      if (rename == null && SqlParser.tryParse(now.sql()) instanceof Definition.CreateTable) {
+      if (SqlParser.tryParse(now.sql()) instanceof Definition.CreateTable) {
+        Alteration action = alter == null ? null : alter.action();
         text = new TableMerge(old.sql(), text, now.sql()).with(action, sql).text();
       } else if (text != null) {
-        text = rename == null ? withNewHead(text, old, now) : rename.applyTo(text, now, workspace);
+        text = withNewHead(text, old, now);
       }
       texts.supersede(old.sql());
       if (text == null) {
@@ -144,12 +159,6 @@ public final class WrittenSchema {
       } else {
         texts.record(now.sql(), text);
       }
-    }
-    String column = newColumn(action, rename);
-    if (column != null && !after.equals(before)) {
-      List<StoredDefinition> unchanged =
-          after.values().stream().filter(Set.copyOf(before.values())::contains).toList();
-      NewColumn.recompileUsers(alter.name().name(), column, unchanged, texts, workspace);
     }
   }
 

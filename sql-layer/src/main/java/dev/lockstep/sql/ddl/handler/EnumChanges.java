@@ -220,6 +220,7 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
         throw Dependents.refusal(change, "domain " + domain.name());
       }
     }
+    Dependents dependents = new Dependents(workspace.catalog());
     List<StoredDefinition> others = new ArrayList<>(workspace.objects());
     List<StoredDefinition> users =
         new ArrayList<>(
@@ -232,7 +233,7 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
       others.removeAll(users);
       for (StoredDefinition other : others) {
         if (!other.type().equals("table")
-            && (SqlNames.same(other.table(), user.name()) || Dependents.uses(other, user.name()))) {
+            && (SqlNames.same(other.table(), user.name()) || dependents.uses(other, user.name()))) {
           users.add(other);
         }
       }

@@ -1,13 +1,20 @@
 package dev.lockstep.sql.ddl.mode;
 
+import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Mention;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
+import java.util.Set;
 
 /**
  * Finds the views, triggers and indexes that rely on the types of columns, and rejects schema
@@ -18,7 +25,7 @@ import java.sql.SQLException;
 public final class Dependents {
   private final Catalog catalog;
 
-  Dependents(Catalog catalog) {
+  public Dependents(Catalog catalog) {
     this.catalog = catalog;
   }
 
@@ -55,25 +62,37 @@ public final class Dependents {
   }
 
   /** Whether the stored form of a view, trigger or index may be wrong for another column type. */
-  public static boolean reliesOn(StoredDefinition user, String table, String column)
-      throws StatementException {
-    if (!SqlNames.same(user.table(), table) && !uses(user, table)) {
+  public boolean reliesOn(StoredDefinition user, String table, String column) throws SQLException {
+    SchemaObject object = objectThatNames(user, table);
+    if (object == null
+        || MentionBinder.ofStored(object, catalog).waysOf(table, column).stream()
+            .allMatch(way -> way == Mention.Way.EVENT)) {
       return false;
     }
-    References references = References.of(user);
-    // Arithmetic on integers is stored as written, but needs rewriting for a decimal.
-    return references.mayUseColumn(column)
-        && (!user.type().equals("index")
-            || references.hasArithmetic()
-            || mayBeRewritten(user.sql()));
+    return !user.type().equals("index") || hasArithmetic(object) || mayBeRewritten(user.sql());
+  }
+
+  /** Arithmetic on integers is stored as written, but needs rewriting for a decimal. */
+  private static boolean hasArithmetic(SchemaObject object) {
+    Set<Form> forms = Set.of(Form.ARITHMETIC, Form.SIGN, Form.JSON_PATH);
+    ParsedStatement parsed = object.parsedStored();
+    return parsed == null
+        || ((Definition.CreateIndex) parsed.tree())
+            .key().expressions().stream()
+                .anyMatch(key -> key.contains(node -> forms.contains(node.form())));
   }
 
   /** Whether a view or trigger reads or writes a table or view of this name. */
-  public static boolean uses(StoredDefinition user, String table) throws StatementException {
-    // Searching the text first saves parsing most of a large schema.
-    return Words.of(user.sql()).tokens().stream()
-            .anyMatch(token -> SqlNames.same(table, token.unquoted(user.sql())))
-        && References.of(user).usesTable(table);
+  public boolean uses(StoredDefinition user, String table) throws SQLException {
+    SchemaObject object = objectThatNames(user, table);
+    return object != null
+        && MentionBinder.ofStored(object, catalog).tables().contains(SqlNames.lower(table));
+  }
+
+  /** Returns null if a definition lacks a name, which saves binding most of a large schema. */
+  private SchemaObject objectThatNames(StoredDefinition user, String name) throws SQLException {
+    SchemaObject object = catalog.schema().object(user);
+    return object != null && object.usedNames().contains(SqlNames.lower(name)) ? object : null;
   }
 
   /** Whether stored SQL has a cast or a Lockstep function. */

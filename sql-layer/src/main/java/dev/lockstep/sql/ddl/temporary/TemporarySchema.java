@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.temporary;
 
+import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
@@ -145,7 +146,8 @@ public final class TemporarySchema {
     return words.are(0, "ALTER") && name < words.size() ? SqlNames.lower(words.unquoted(name)) : "";
   }
 
-  private void checkReferences(StoredDefinition definition) throws StatementException {
+  private void checkReferences(StoredDefinition definition)
+      throws StatementException, SQLException {
     RoutineView view = RoutineView.parse(definition.sql());
     if (view != null
         && view.isTrigger()
@@ -153,7 +155,8 @@ public final class TemporarySchema {
       throw Refusal.unsupported(
           "a temporary table cannot have a trigger function; use an ordinary table");
     }
-    Set<String> used = UsedTables.of(definition.sql());
+    Catalog catalog = workspace.catalog();
+    Set<String> used = MentionBinder.ofStored(catalog.schema().object(definition), catalog).tables();
     boolean isTemporary = marked.contains(SqlNames.lower(definition.table()));
     boolean outlivesUsed = !isTemporary && !Collections.disjoint(used, marked);
     if (definition.type().equals("table")

@@ -51,7 +51,7 @@ record CallStack(FunctionFolding folding, List<Routine> routines, ReadSet reads)
   String fold(String query, Map<String, SqlType> variables)
       throws StatementException, SQLException {
     ParsedStatement statement = ParsedStatement.of(query, Dialect.EXTENDED);
-    reads.add(statement.tree());
+    reads.add(statement);
     new TreeWalker<StatementException>() {
       @Override
       public void expression(Expression node) throws StatementException {
