@@ -311,7 +311,8 @@ final class MentionRecorder {
       if (node.form() == Form.COLUMN) {
         bareNames.add(new Mentions.BareName(node.span(), node.name(), null));
       }
-      addQualifier(source, node.span().endToken(words.tokens()) - (alias.equals(node.qualifier()) ? 3 : 1));
+      addQualifier(
+          source, node.span().endToken(words.tokens()) - (alias.equals(node.qualifier()) ? 3 : 1));
     }
     return untyped(node);
   }

@@ -27,7 +27,9 @@ public final class EditedText {
     this.separators = separators;
   }
 
-  /** Returns a text whose replacements begin and end with names, so no operator merges with them. */
+  /**
+   * Returns a text whose replacements begin and end with names, so no operator merges with them.
+   */
   public static EditedText ofNames(String original) {
     return new EditedText(original, "(),;=<>+*/|.-:%!~&^#@[]");
   }

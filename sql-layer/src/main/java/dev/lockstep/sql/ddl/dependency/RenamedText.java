@@ -60,7 +60,8 @@ final class RenamedText {
         mentions
             .of(Mention.Qualifier.class)
             .anyMatch(
-                row -> layout.bareNames().stream().anyMatch(name -> name.span().equals(row.span())));
+                row ->
+                    layout.bareNames().stream().anyMatch(name -> name.span().equals(row.span())));
     boolean isTaken =
         (layout.sources().contains(newName()) && !isRespelling())
             || (hasWholeRow && isNewNameTaken());
@@ -175,7 +176,8 @@ final class RenamedText {
         String name = edited.original(entry.span());
         String query = "(SELECT %s FROM %s)".formatted(String.join(", ", columns), inMain(entry));
         boolean isTableCommand =
-            !name.equals(edited.original(table)) && Words.of(edited.original(table)).are(0, "TABLE");
+            !name.equals(edited.original(table))
+                && Words.of(edited.original(table)).are(0, "TABLE");
         edited.replace(table, (isTableCommand ? "SELECT * FROM " : "") + query + aliasFor(entry));
       }
     }

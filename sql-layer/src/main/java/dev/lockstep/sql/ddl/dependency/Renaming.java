@@ -108,7 +108,8 @@ final class Renaming {
       return null;
     }
     List<String> label = List.of("as", SqlNames.lower(rename.oldName()));
-    boolean isLabel = Collections.indexOfSubList(SqlTexts.tokens(object.stored().sql()), label) >= 0;
+    boolean isLabel =
+        Collections.indexOfSubList(SqlTexts.tokens(object.stored().sql()), label) >= 0;
     return new RenamedText(object.writtenText(), mentions, rename, catalog).text(isLabel);
   }
 
@@ -170,7 +171,8 @@ final class Renaming {
       case DELETE -> "DELETE FROM " + table;
       case UPDATE -> {
         String column = trigger.columns().isEmpty() ? anyColumnOf(owner) : trigger.columns().get(0);
-        String name = isRenamed && SqlNames.same(column, rename.column()) ? rename.newName() : column;
+        String name =
+            isRenamed && SqlNames.same(column, rename.column()) ? rename.newName() : column;
         yield "UPDATE %s SET %2$s = %2$s".formatted(table, Words.name(name));
       }
     };

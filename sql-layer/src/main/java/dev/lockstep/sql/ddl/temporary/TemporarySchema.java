@@ -156,7 +156,8 @@ public final class TemporarySchema {
           "a temporary table cannot have a trigger function; use an ordinary table");
     }
     Catalog catalog = workspace.catalog();
-    Set<String> used = MentionBinder.ofStored(catalog.schema().object(definition), catalog).tables();
+    Set<String> used =
+        MentionBinder.ofStored(catalog.schema().object(definition), catalog).tables();
     boolean isTemporary = marked.contains(SqlNames.lower(definition.table()));
     boolean outlivesUsed = !isTemporary && !Collections.disjoint(used, marked);
     if (definition.type().equals("table")
