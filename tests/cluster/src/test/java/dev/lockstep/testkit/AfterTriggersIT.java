@@ -91,8 +91,9 @@ final class AfterTriggersIT {
     second.commit();
     first.commit();
 
+    // As in PostgreSQL, the trail's serial keys follow the inserts, and not the commits.
     assertThat(run(first, TRAIL))
-        .containsExactly(late.get(0) + "c", early.get(0) + "a", early.get(1) + "b");
+        .containsExactly(early.get(0) + "a", early.get(1) + "b", late.get(0) + "c");
   }
 
   @Test
