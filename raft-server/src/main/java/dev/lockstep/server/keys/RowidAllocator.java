@@ -156,9 +156,14 @@ public final class RowidAllocator {
   }
 
   /** Whether an open transaction may have drawn this key. */
-  public synchronized boolean mayBeDrawn(String table, long key) {
+  public boolean mayBeDrawn(String table, long key) {
+    return key > 0 && key <= greatestDrawn(table);
+  }
+
+  /** Returns the greatest key that an open transaction has drawn, or 0. */
+  public synchronized long greatestDrawn(String table) {
     Counter counter = counters.get(table);
-    return counter != null && counter.open.values().stream().anyMatch(greatest -> greatest >= key);
+    return counter == null ? 0 : counter.open.values().stream().reduce(0L, Math::max);
   }
 
   /** Releases the keys of a transaction that has committed or rolled back. */

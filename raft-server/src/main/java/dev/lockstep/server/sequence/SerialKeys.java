@@ -114,7 +114,7 @@ public final class SerialKeys {
   }
 
   private void proposeIfNeeded(String table, KeyCounter counter, long inTerm) {
-    Reservation next = counter.nextReservation(System.nanoTime());
+    Reservation next = counter.nextReservation(greatestUnreserved(table), System.nanoTime());
     if (next != null) {
       allocator.write(
           inTerm,
@@ -132,7 +132,7 @@ public final class SerialKeys {
       long lastKey,
       Failure failure) {
     if (lastKey > 0) {
-      counter.reserved(reservation, lastKey, System.nanoTime());
+      counter.reserved(reservation, lastKey, greatestUnreserved(table), System.nanoTime());
     } else {
       counter.failed(reservation, failure);
     }
@@ -140,6 +140,11 @@ public final class SerialKeys {
       withSpareKeys.add(table);
     }
     proposeIfNeeded(table, counter, inTerm);
+  }
+
+  /** A transaction that cannot reserve keys draws them in memory, and no counter shows those. */
+  private long greatestUnreserved(String table) {
+    return database.transactions().keys().greatestDrawn(SqlNames.lower(table));
   }
 
   private static long lastKeyOf(CommandResult result) {

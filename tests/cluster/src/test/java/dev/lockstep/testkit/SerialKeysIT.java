@@ -197,6 +197,18 @@ final class SerialKeysIT {
   }
 
   @Test
+  void reservationAvoidsTheKeysOfATransactionThatCannotReserve() throws SQLException {
+    String insert = "INSERT INTO person DEFAULT VALUES RETURNING id";
+    keys(ann, "SELECT setval(pg_get_serial_sequence('\"Ticket\"', 'id'), 10)");
+
+    assertThat(keys(ann, insert)).containsExactly(1L);
+    assertThat(keys(bob, insert)).containsExactly(2L);
+    assertThat(keys(ann, insert)).containsExactly(3L);
+    ann.commit();
+    bob.commit();
+  }
+
+  @Test
   void keysFollowTheOrderOfAQuery() throws SQLException {
     keys(ann, "INSERT INTO person (logins) SELECT n FROM generate_series(1, 3) n ORDER BY -n");
 
