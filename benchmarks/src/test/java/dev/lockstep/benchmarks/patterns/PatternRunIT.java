@@ -30,11 +30,11 @@ final class PatternRunIT {
 
   @ParameterizedTest
   @MethodSource("patterns")
-  void patternKeepsItsInvariant(UsagePattern pattern) throws Exception {
+  void patternKeepsItsInvariantWithoutAnError(UsagePattern pattern) throws Exception {
     Tally tally = run(pattern);
 
     assertThat(tally.invariantHolds()).isTrue();
-    assertThat(tally.errors()).isSubsetOf("40001");
+    assertThat(tally.errors()).isEmpty();
     assertThat(tally.attempts()).isGreaterThanOrEqualTo(8);
   }
 

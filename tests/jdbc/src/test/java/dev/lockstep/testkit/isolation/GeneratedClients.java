@@ -38,6 +38,10 @@ final class GeneratedClients {
     boolean isCommitted() {
       return outcome.equals(COMMITTED);
     }
+
+    boolean hasFailed() {
+      return !isCommitted() && !outcome.equals(ROLLED_BACK);
+    }
   }
 
   private final Lists lists = new Lists();

@@ -68,9 +68,18 @@ final class GeneratedSchedulesIT {
     }
   }
 
+  /**
+   * A transaction with a table or advisory lock is certified, and may fail. Its read locks can also
+   * close a deadlock with another one, so a rare failure of those is tolerated.
+   */
   @Test
-  void locksInOrderShowNoAnomaly() throws Exception {
-    check("locks in order", new GeneratedClients(url, ALL_RECOMMENDED, false), NO_FAULT);
+  void locksInOrderShowNoAnomalyAndHardlyAFailure() throws Exception {
+    GeneratedClients clients = new GeneratedClients(url, ALL_RECOMMENDED, false);
+
+    check("locks in order", clients, NO_FAULT);
+
+    assertThat(clients.attempts(each -> each.hasFailed() && !each.transaction().hasCoarseLock()))
+        .hasSizeLessThanOrEqualTo(TRANSACTIONS / 100);
   }
 
   @Test
