@@ -7,6 +7,7 @@ import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An executed step (one request) of an open transaction, with its read and write sets. Confined to
@@ -149,6 +150,6 @@ final class ExecutedStep {
     }
     return ranges == null
         ? List.of(KeyRange.EVERYTHING)
-        : WriterWorkspace.concat(ranges.coarseChanges(), changes);
+        : Stream.concat(ranges.coarseChanges().stream(), changes.stream()).toList();
   }
 }

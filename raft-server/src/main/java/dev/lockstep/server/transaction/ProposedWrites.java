@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.server.lock.LockRequest;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 
 /**
  * The writes on their way through the log that hold no row locks of a transaction: autocommit
@@ -25,7 +27,8 @@ public final class ProposedWrites {
     Footprint get() throws SQLException;
   }
 
-  private final TransactionContext context;
+  private final LockManager locks;
+  private final LongSupplier nextOwnerId;
 
   private final Set<Write> unlocked = ConcurrentHashMap.newKeySet();
 
@@ -35,8 +38,9 @@ public final class ProposedWrites {
   /** Those of the holders that need to know if their locks are broken. */
   private final AtomicInteger relyingHolders = new AtomicInteger();
 
-  ProposedWrites(TransactionContext context) {
-    this.context = context;
+  ProposedWrites(LockManager locks, LongSupplier nextOwnerId) {
+    this.locks = locks;
+    this.nextOwnerId = nextOwnerId;
   }
 
   /** Whether a write must lock its footprint before it is proposed. Does not block. */
@@ -94,16 +98,16 @@ public final class ProposedWrites {
     /** Returns the owner of the write's locks, which gets none once the write is closed. */
     synchronized LockOwner owner() {
       if (owner == null) {
-        owner = new LockOwner(context.lastOwnerId.incrementAndGet(), role);
+        owner = new LockOwner(nextOwnerId.getAsLong(), role);
         if (isClosed) {
-          context.locks.close(owner);
+          locks.close(owner);
         }
       }
       return owner;
     }
 
     private void lockAtOnce() throws SQLException {
-      context.locks.acquireAtOnce(owner(), footprint());
+      locks.acquireAtOnce(owner(), footprint());
       unlocked.remove(this);
     }
 
@@ -114,7 +118,7 @@ public final class ProposedWrites {
 
     /** See {@link dev.lockstep.server.lock.LockManager#bypass}. */
     LockRequest bypass() throws SQLException {
-      LockRequest request = context.locks.bypass(owner(), footprint());
+      LockRequest request = locks.bypass(owner(), footprint());
       locksItself();
       return request;
     }
@@ -128,7 +132,7 @@ public final class ProposedWrites {
         locking = owner;
       }
       if (locking != null) {
-        context.locks.close(locking);
+        locks.close(locking);
       }
     }
   }

@@ -70,7 +70,7 @@ final class TransactionContext {
     this.options = options;
     this.nanoTime = nanoTime;
     this.locks = new LockManager(nanoTime, alarm, options.lendAfterMillis(), options.turnMillis());
-    this.proposed = new ProposedWrites(this);
+    this.proposed = new ProposedWrites(locks, lastOwnerId::incrementAndGet);
     this.keys = new RowidAllocator(nanoTime);
     this.readers = new SnapshotReaders(replica);
     applied.forget(replica.appliedIndex());
