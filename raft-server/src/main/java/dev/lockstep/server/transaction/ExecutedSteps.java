@@ -155,7 +155,7 @@ final class ExecutedSteps {
       return false;
     }
     Step replaced = new Step(statements, step.step.seen());
-    if (!size.grow(ScriptSize.bytesOf(replaced) - ScriptSize.bytesOf(step.step))) {
+    if (!size.grow(NewStep.bytesOf(replaced) - NewStep.bytesOf(step.step))) {
       return false;
     }
     step.step = replaced;

@@ -1,6 +1,8 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.SqlModes;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
@@ -51,7 +53,7 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
             ? new StepRanges(statements, ranges.ranges())
             : new StepRanges(
                 statements, Collections.nCopies(statements.size(), StatementRanges.OPAQUE));
-    int size = ScriptSize.bytesOf(new Step(statements, Digest.ZERO));
+    int size = bytesOf(new Step(statements, Digest.ZERO));
     return new NewStep(known, size, ifFailing, large, cost);
   }
 
@@ -62,5 +64,15 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
   /** Returns the text of the first statement. */
   String sql() {
     return statements().get(0).call().sql();
+  }
+
+  /**
+   * Returns the size that one request of a transaction takes in the commit's log entry.
+   *
+   * @throws dev.lockstep.protocol.ProtocolException if the request exceeds the maximum size of a
+   *     log entry
+   */
+  static int bytesOf(Step step) {
+    return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);
   }
 }

@@ -1,13 +1,10 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.transaction.StepOutcome.NoRoom;
 import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
@@ -93,16 +90,6 @@ final class ScriptSize {
       reservedBytes = needed + ROOM_BYTES;
     }
     return Optional.empty();
-  }
-
-  /**
-   * Returns the size that one request of a transaction takes in the commit's log entry.
-   *
-   * @throws dev.lockstep.protocol.ProtocolException if the request exceeds the maximum size of a
-   *     log entry
-   */
-  static int bytesOf(Step step) {
-    return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);
   }
 
   static StepOutcome tooLarge(String message) {

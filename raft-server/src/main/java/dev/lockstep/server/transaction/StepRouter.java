@@ -315,7 +315,7 @@ public final class StepRouter {
       throws TransactionLostException, LockWaitException {
     int bytes;
     try {
-      bytes = ScriptSize.bytesOf(new Step(statements, Digest.ZERO));
+      bytes = NewStep.bytesOf(new Step(statements, Digest.ZERO));
     } catch (ProtocolException e) {
       return ScriptSize.tooLarge("the request is too large: " + e.getMessage());
     }

@@ -134,7 +134,7 @@ final class UncertifiedSteps {
   void replaceLast(Step weaker) {
     ExecutedStep last = last();
     Step certified = last.step;
-    if (steps.reserve(ScriptSize.bytesOf(weaker))) {
+    if (steps.reserve(NewStep.bytesOf(weaker))) {
       last.step = weaker;
       weaken(last, () -> last.step = withCall(last.step, certified, true));
     }
