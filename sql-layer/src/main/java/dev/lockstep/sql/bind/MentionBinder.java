@@ -45,7 +45,9 @@ public final class MentionBinder {
 
   /** Binds the stored form of an object, whose names follow SQLite's rules. */
   public static Mentions ofStored(SchemaObject object, Catalog catalog) throws SQLException {
-    return of(object.stored().sql(), object.parsedStored(), true, catalog);
+    return catalog
+        .schema()
+        .mentionsOf(object, () -> of(object.stored().sql(), object.parsedStored(), true, catalog));
   }
 
   /** Binds the written text of an object, or else its stored form. */

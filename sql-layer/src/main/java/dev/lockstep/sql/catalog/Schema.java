@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -31,6 +32,12 @@ public final class Schema {
     Schema read() throws SQLException;
   }
 
+  /** Finds what an object's stored form mentions in this schema. */
+  public interface Binding {
+    Mentions bind() throws SQLException;
+  }
+
+  private final Map<SchemaObject, Mentions> mentions = new ConcurrentHashMap<>();
   private final List<SchemaObject> objects;
   private final Map<ObjectId, SchemaObject> byId;
   private final Map<String, SchemaObject> byStoredForm;
@@ -108,6 +115,19 @@ public final class Schema {
     return objects.stream()
         .filter(object -> object.owner() != null)
         .collect(Collectors.groupingBy(SchemaObject::owner, Collectors.toUnmodifiableList()));
+  }
+
+  /**
+   * Returns the tables and columns on which an object's stored form depends. The binder finds them
+   * when they are first needed in this version of the schema.
+   */
+  public Mentions mentionsOf(SchemaObject object, Binding binding) throws SQLException {
+    Mentions known = mentions.get(object);
+    if (known == null) {
+      known = binding.bind();
+      mentions.put(object, known);
+    }
+    return known;
   }
 
   /** Returns the objects that an object may depend on, by its {@link SchemaObject#usedNames}. */
