@@ -63,6 +63,7 @@ final class RenamingTest {
         "SELECT t.b, s.x FROM t JOIN u AS s ON s.a = t.a",
         "WITH s AS (SELECT a FROM t) SELECT s.a, t.b FROM s JOIN t AS t ON t.a = s.a + 1",
         "SELECT q.a FROM (SELECT a::bigint FROM t) AS q",
+        "SELECT n FROM (SELECT a::text FROM t ORDER BY a DESC LIMIT 1) AS q (n)",
         "SELECT a, q FROM t AS r (a, q, z)",
         "SELECT t.b, l.x FROM t, LATERAL (SELECT x FROM u WHERE u.a = t.a) AS l",
         "SELECT b, g FROM t, generate_series(1, a) AS g",

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Mention;
 import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Schema;
@@ -13,6 +14,7 @@ import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Renames a table or column. SQLite renames it in tables and indexes. But SQLite misses names in
@@ -107,10 +110,19 @@ final class Renaming {
         && mentions.layout().doubtful().contains(SqlNames.lower(rename.column()))) {
       return null;
     }
+    return new RenamedText(object.writtenText(), mentions, rename, catalog)
+        .text(usesImpliedLabel(object, mentions));
+  }
+
+  /** Whether the old name has become a label, or means a result where it means no column. */
+  private boolean usesImpliedLabel(SchemaObject object, Mentions mentions) {
     List<String> label = List.of("as", SqlNames.lower(rename.oldName()));
-    boolean isLabel =
-        Collections.indexOfSubList(SqlTexts.tokens(object.stored().sql()), label) >= 0;
-    return new RenamedText(object.writtenText(), mentions, rename, catalog).text(isLabel);
+    Set<Span> columns =
+        mentions.of(Mention.Column.class).map(Mention::span).collect(Collectors.toSet());
+    return Collections.indexOfSubList(SqlTexts.tokens(object.stored().sql()), label) >= 0
+        || mentions.layout().bareNames().stream()
+            .filter(name -> SqlNames.same(rename.oldName(), name.name()))
+            .anyMatch(name -> !columns.contains(name.span()));
   }
 
   private static boolean isViewOrTrigger(SchemaObject object) {
