@@ -98,8 +98,9 @@ public final class SearchedWrite {
   }
 
   /** Returns null for any other statement, and for one that cannot be restricted. */
-  static SearchedWrite of(String text, StatementRanges ranges, List<Instruction> code) {
-    if (ranges.writes.isEmpty() || text.length() > CHARACTERS_MAX) {
+  static SearchedWrite of(
+      String text, List<RowWrite> writes, List<Scan> scans, List<Instruction> code) {
+    if (writes.isEmpty() || text.length() > CHARACTERS_MAX) {
       return null;
     }
     StatementShape written = StatementShape.of(text);
@@ -114,13 +115,13 @@ public final class SearchedWrite {
       return null;
     }
     String name = SqlNames.lower(change.target().table());
-    List<RowWrite> own = ranges.writes.stream().filter(w -> w.table().name.equals(name)).toList();
+    List<RowWrite> own = writes.stream().filter(w -> w.table().name.equals(name)).toList();
     Table table = own.isEmpty() ? null : own.get(0).table();
     if (table == null || !table.canBeSelected() || table.columns.size() > COLUMNS_MAX) {
       return null;
     }
     boolean hasKey =
-        ranges.scans.stream()
+        scans.stream()
                 .filter(scan -> scan.table == table && !scan.checksUniqueness)
                 .allMatch(SearchedWrite::isLookup)
             && change.where() != null;

@@ -143,7 +143,7 @@ public final class StatementRanges {
     StatementRanges ranges = find(sql, code, schema, exact != null);
     ranges.sequences = sequencesOf(code, schema);
     ranges.returnedRowid = ranges.findReturnedRowid(sql, schema);
-    ranges.searchedWrite = SearchedWrite.of(sql, ranges, code);
+    ranges.searchedWrite = SearchedWrite.of(sql, ranges.writes, ranges.scans, code);
     if (ranges.withPrefixes != null) {
       ranges.withPrefixes.searchedWrite = ranges.searchedWrite;
       ranges.withPrefixes.sequences = ranges.sequences;
