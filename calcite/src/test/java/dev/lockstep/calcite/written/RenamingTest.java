@@ -161,6 +161,16 @@ final class RenamingTest {
   }
 
   @Test
+  void wholeRowShowsTheNewName() throws Exception {
+    db.run("CREATE VIEW v AS SELECT row_to_json(u) AS j FROM u WHERE a = 2");
+
+    db.run("ALTER TABLE u RENAME a TO id");
+
+    assertThat(db.query("SELECT j ->> 'id', j ->> 'a' FROM v")).containsExactly("2 null");
+    assertThat(db.text("v")).endsWith("row_to_json(u) AS j FROM u WHERE id = 2");
+  }
+
+  @Test
   void renameThatWouldBreakAViewIsRefused() throws Exception {
     db.run("CREATE INDEX i ON t (b)");
     db.run("CREATE VIEW v AS SELECT x FROM t INDEXED BY i JOIN u USING (a) WHERE b > 0");

@@ -307,7 +307,7 @@ final class MentionRecorder {
     String alias = node.form() == Form.STAR ? node.qualifier() : node.name();
     Source source = alias == null || isInlining() ? null : scope.source(alias);
     if (source != null) {
-      addAll(source, node.span(), Way.POSITION);
+      addAll(source, node.span(), Way.ROW);
       if (node.form() == Form.COLUMN) {
         bareNames.add(new Mentions.BareName(node.span(), node.name(), null));
       }

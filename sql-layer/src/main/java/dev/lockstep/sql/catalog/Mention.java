@@ -53,7 +53,9 @@ public sealed interface Mention {
     STAR,
     /** Through USING, NATURAL or PIVOT, where its name also decides about other columns. */
     MATCH,
-    /** By its position: in a whole row, a list of aliases, or an INSERT without columns. */
+    /** As a part of a whole row, which shows its name when it becomes JSON. */
+    ROW,
+    /** By its position, in a list of aliases or an INSERT without columns. */
     POSITION
   }
 }

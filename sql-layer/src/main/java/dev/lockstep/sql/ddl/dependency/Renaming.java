@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Mention;
 import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.catalog.ObjectId;
@@ -13,6 +14,7 @@ import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
 /**
  * Renames a table or column. SQLite renames it in tables and indexes. But SQLite misses names in
  * views and triggers, and changes their meaning, so those are dropped before and created again
- * afterwards. Both forms of each are edited, and nothing is translated again: an expression that an
+ * afterwards. Both forms of each are edited, and not translated again: an expression that an
  * index serves stays the same.
  */
 final class Renaming {
@@ -47,6 +49,9 @@ final class Renaming {
 
   /** The new texts of all objects that may mention the table; null where one is lost. */
   private final Map<SchemaObject, String> writtenTexts = new LinkedHashMap<>();
+
+  /** The objects that show the column's name in a whole row, each with its dialect. */
+  private final Map<SchemaObject, ClientDialect> rowUsers = new HashMap<>();
 
   Renaming(Rename rename, TextChanges texts, Workspace workspace)
       throws StatementException, SQLException {
@@ -85,6 +90,26 @@ final class Renaming {
       }
     }
     recordTexts(renamed.schema());
+    translateRowUsers(renamed.schema());
+  }
+
+  /** The stored form of {@code to_jsonb(t)} has the columns' names as strings. */
+  private void translateRowUsers(Schema renamed) throws SQLException {
+    Overwrite overwrite = new Overwrite();
+    for (Map.Entry<SchemaObject, String> written : writtenTexts.entrySet()) {
+      ClientDialect dialect = rowUsers.get(written.getKey());
+      String text = written.getValue();
+      if (dialect != null && text != null) {
+        StoredDefinition object = renamed.object(written.getKey().id()).stored();
+        String stored = WrittenDialect.translated(object, text, dialect, workspace);
+        if (stored != null && !stored.equals(object.sql())) {
+          overwrite.set(object, Words.string(stored));
+          texts.supersede(object.sql());
+          texts.record(stored, text);
+        }
+      }
+    }
+    overwrite.addTo(workspace);
   }
 
   private void edit(SchemaObject object) throws StatementException, SQLException {
@@ -104,11 +129,16 @@ final class Renaming {
     }
   }
 
-  private String renamedText(SchemaObject object) throws SQLException {
+  private String renamedText(SchemaObject object) throws StatementException, SQLException {
     Mentions mentions = MentionBinder.ofDefinition(object, catalog);
     if (rename.column() != null
         && mentions.layout().doubtful().contains(SqlNames.lower(rename.column()))) {
       return null;
+    }
+    if (isViewOrTrigger(object)
+        && mentions.waysOf(rename.table(), rename.column()).contains(Mention.Way.ROW)
+        && !SqlTexts.hasGeneratedCode(object.writtenText())) {
+      rowUsers.put(object, WrittenDialect.of(object.stored(), object.writtenText(), workspace));
     }
     return new RenamedText(object.writtenText(), mentions, rename, catalog)
         .text(usesImpliedLabel(object, mentions));
