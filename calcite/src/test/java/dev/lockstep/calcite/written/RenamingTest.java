@@ -171,6 +171,15 @@ final class RenamingTest {
   }
 
   @Test
+  void stringsInAStringPreventNoDefinition() throws Exception {
+    db.run("CREATE VIEW v AS SELECT a, N'n' AS n, 'E''e'' $$d$$ N''n'' x''00''' AS s FROM t");
+
+    db.run("CREATE TABLE more (k INT); ALTER TABLE t RENAME a TO id");
+
+    assertThat(db.query("SELECT a, n FROM v WHERE a = 1")).containsExactly("1 n");
+  }
+
+  @Test
   void renameThatWouldBreakAViewIsRefused() throws Exception {
     db.run("CREATE INDEX i ON t (b)");
     db.run("CREATE VIEW v AS SELECT x FROM t INDEXED BY i JOIN u USING (a) WHERE b > 0");

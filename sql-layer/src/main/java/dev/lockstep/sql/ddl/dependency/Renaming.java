@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 /**
  * Renames a table or column. SQLite renames it in tables and indexes. But SQLite misses names in
  * views and triggers, and changes their meaning, so those are dropped before and created again
- * afterwards. Both forms of each are edited, and not translated again: an expression that an
- * index serves stays the same.
+ * afterwards. Both forms of each are edited, and not translated again: an expression that an index
+ * serves stays the same.
  */
 final class Renaming {
   private final Rename rename;

@@ -53,7 +53,10 @@ final class UsedNames {
     Words words = Words.of(sql);
     for (int i = 0; i < words.size(); i++) {
       if (words.is(i, SqlToken.Type.STRING)) {
-        addName(words.unquoted(i));
+        // A string with a prefix, such as N'a', keeps its quotes, and would be read for ever.
+        if (!words.unquoted(i).equals(words.text(i, i + 1))) {
+          addName(words.unquoted(i));
+        }
       } else if (words.tokens().get(i).isName()) {
         add(words.unquoted(i));
       }
