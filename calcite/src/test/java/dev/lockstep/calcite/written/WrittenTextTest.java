@@ -182,14 +182,24 @@ final class WrittenTextTest {
       strings = {
         "SELECT sql FROM sqlite_schema AS stored_schema",
         "WITH sqlite_schema AS (SELECT 1 AS sql) SELECT sql FROM sqlite_schema",
-        "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' AND"
-            + " type IN ('table', 'index', 'trigger') ORDER BY rowid",
         "SELECT (SELECT s.sql FROM sqlite_schema s WHERE s.type = 'table' AND s.name = t.name) FROM"
             + " pragma_table_list t"
       })
   void otherQueriesStayAsTheyAre(String query) throws Exception {
     db.run(SALE);
     assertThat(db.analyze(query).statements().get(0).sql()).isEqualTo(query);
+  }
+
+  @Test
+  void releasedReplicaGetsTheStoredForms() throws Exception {
+    db.run(SALE);
+    String query =
+        "SELECT type, name, tbl_name, sql FROM sqlite_schema%s WHERE name NOT GLOB 'sqlite_*' AND"
+            + " type IN ('table', 'index', 'trigger') ORDER BY rowid%s";
+    assertThat(db.query(query.formatted("", "")))
+        .isNotEmpty()
+        .noneMatch(row -> row.contains(SALE))
+        .isEqualTo(db.query(query.formatted(" AS stored_schema", " LIMIT 1000")));
   }
 
   @Test
