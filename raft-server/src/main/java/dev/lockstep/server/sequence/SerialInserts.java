@@ -7,8 +7,10 @@ import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.StepOutcome;
 import dev.lockstep.server.transaction.TransactionKeys;
+import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.facts.rows.SerialInsert.Keys;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
@@ -52,7 +54,7 @@ public final class SerialInserts {
 
   /** Finds the INSERTs of the planned request. May block. */
   public static SerialInserts of(Plan plan, ActiveTransaction active, ServedDatabase database)
-      throws SQLException {
+      throws SQLException, TransactionLostException, LockWaitException {
     SerialInserts found = new SerialInserts();
     if (!plan.writes()
         || active.definesSchema()
@@ -67,7 +69,11 @@ public final class SerialInserts {
     }
     found.targets.keySet().removeIf(table -> !active.keys().mayReserve(table));
     for (Target target : found.targets.values()) {
-      if (target.keys.mayBeNeeded() && target.keyDigest != 0) {
+      if (!target.keys.mayBeNeeded()) {
+        continue;
+      }
+      active.keys().completeFloor(target.table);
+      if (target.keyDigest != 0) {
         active.schema().dependOnKey(target.keyDigest);
       }
     }
@@ -164,13 +170,14 @@ public final class SerialInserts {
 
   /** Makes the transaction's further keys exceed those of this request, if it has succeeded. */
   public void noteResult(StepOutcome outcome, TransactionKeys own) {
-    if (!(outcome instanceof StepOutcome.Recorded step
-        && step.result() instanceof CommandResult.Executed)) {
+    if (!(outcome instanceof StepOutcome.Recorded step)) {
       return;
     }
+    boolean succeeded = step.result() instanceof CommandResult.Executed;
     targets.forEach(
-        (table, target) ->
-            own.raiseFloor(
-                table, Math.max(target.keys.greatestGiven(), own.greatestOfLastRun(table))));
+        (table, target) -> {
+          long greatest = Math.max(target.keys.greatestGiven(), own.greatestOfLastRun(table));
+          own.noteInserted(table, succeeded ? greatest : 0);
+        });
   }
 }

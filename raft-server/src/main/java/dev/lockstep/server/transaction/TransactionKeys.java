@@ -2,14 +2,18 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.StepNumbers;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -36,6 +40,12 @@ public final class TransactionKeys {
   /** The tables in which SQLite may have numbered rows of the first {@link #stepsSeen} steps. */
   private final Set<String> numberedBySqlite = new HashSet<>(0);
 
+  /** For each table, the position of the last step whose keys {@link #greatest} has taken in. */
+  private final Map<String, Integer> countedSteps = new HashMap<>(0);
+
+  /** The tables that may have greater keys, which an UPDATE or a trigger has stored. */
+  private final Set<String> withUncountedKeys = new HashSet<>(0);
+
   private boolean usesCounters;
   private int stepsSeen;
 
@@ -61,6 +71,10 @@ public final class TransactionKeys {
       ExecutedStep step = steps.list().get(stepsSeen);
       if (step.ranges != null) {
         numberedBySqlite.addAll(step.ranges.appendedTables());
+        step.ranges.ranges().stream()
+            .flatMap(statement -> statement.tablesWithNewKeys().stream())
+            .filter(changed -> countedSteps.getOrDefault(changed, -1) != step.position)
+            .forEach(withUncountedKeys::add);
       }
       for (StatementCommand statement : step.step.statements()) {
         usesCounters |= CounterUpdate.isUsedBy(statement.call().sql());
@@ -77,8 +91,34 @@ public final class TransactionKeys {
     return greatest.getOrDefault(table, 0L);
   }
 
-  public void raiseFloor(String table, long key) {
+  /** Notes the greatest key that the last step has inserted into a table. */
+  public void noteInserted(String table, long key) {
     greatest.merge(table, key, Math::max);
+    countedSteps.put(table, steps.count() - 1);
+  }
+
+  /**
+   * Reads the {@link #floor} from the table if a step may have stored keys without showing them.
+   * Call after {@link #mayReserve}.
+   */
+  public void completeFloor(String table) throws TransactionLostException, LockWaitException {
+    if (!withUncountedKeys.contains(table)) {
+      return;
+    }
+    try {
+      greatest.merge(table, session.run(List.of(), () -> readGreatestKey(table)), Math::max);
+      withUncountedKeys.remove(table);
+    } catch (Interrupted cancelled) {
+      // The request's step is cancelled too, and reports that.
+    }
+  }
+
+  private long readGreatestKey(String table)
+      throws SQLException, Interrupted, TransactionLostException {
+    session.validate();
+    session.replay(steps.neededBy(List.of(), Set.of(table)));
+    return Stepping.queryLong(
+        session.writer().prepare("SELECT ifnull(max(_rowid_), 0) FROM " + Words.name(table)));
   }
 
   /** Returns the greatest key that the step which has just run has drawn or given, or 0. */

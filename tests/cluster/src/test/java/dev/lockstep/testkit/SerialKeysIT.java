@@ -209,6 +209,33 @@ final class SerialKeysIT {
   }
 
   @Test
+  void keyThatAnUpdateHasMovedAdvancesTheCounter() throws SQLException {
+    String insert = "INSERT INTO person DEFAULT VALUES RETURNING id";
+    keys(ann, insert);
+    keys(ann, "UPDATE person SET id = id + 1");
+    keys(auto, "INSERT INTO \"Ticket\" DEFAULT VALUES");
+
+    assertThat(keys(ann, insert)).containsExactly(3L);
+    ann.commit();
+  }
+
+  @Test
+  void keyThatATriggerHasStoredAdvancesTheCounter() throws SQLException {
+    keys(
+        auto,
+        """
+        CREATE TABLE imported (id INT);
+        CREATE TRIGGER copies AFTER INSERT ON imported
+          BEGIN INSERT INTO person (id) VALUES (1); END
+        """);
+    keys(ann, "INSERT INTO imported VALUES (1)");
+
+    assertThat(keys(ann, "INSERT INTO person DEFAULT VALUES RETURNING id")).containsExactly(2L);
+    ann.commit();
+    keys(auto, "DROP TABLE imported");
+  }
+
+  @Test
   void keysFollowTheOrderOfAQuery() throws SQLException {
     keys(ann, "INSERT INTO person (logins) SELECT n FROM generate_series(1, 3) n ORDER BY -n");
 

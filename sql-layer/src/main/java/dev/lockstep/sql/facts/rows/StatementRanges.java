@@ -500,6 +500,14 @@ public final class StatementRanges {
     return isOpaque() || visibleRowids.contains(table);
   }
 
+  /** Returns the tables that may get a new key, by an insert or by an update of the key. */
+  public Set<String> tablesWithNewKeys() {
+    return writes.stream()
+        .filter(write -> write.kind() == Kind.INSERT)
+        .map(write -> write.table().name)
+        .collect(Collectors.toSet());
+  }
+
   /** Returns the tables in which the statement may generate a rowid, for any parameter values. */
   public Set<String> appendedTables() {
     return appendedTables;
