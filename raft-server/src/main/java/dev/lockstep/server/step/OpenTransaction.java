@@ -4,8 +4,13 @@ import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.Receipt;
+import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.StatementResult.RowSet;
+import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.query.PermittedWrites;
@@ -14,11 +19,13 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowLockedException;
+import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** An uncommitted read-write transaction of one connection. Thread-safe. */
@@ -100,6 +107,32 @@ final class OpenTransaction {
   Receipt receipt(Digest seen, long firstKey) {
     long low = firstKey == 0 ? seen.low() : HAS_KEY << RowidAllocator.KEY_BITS | firstKey;
     return new Receipt(start.clockMillis(), start.seed(), new Fingerprint(seen.high(), low));
+  }
+
+  /**
+   * Whether a replayed step has the result that the client's receipt stands for. A script does not
+   * say whether the client took the rows of RETURNING as a result or as generated keys, so both
+   * forms count.
+   */
+  boolean matchesReceipt(ScriptStep step, Recorded replayed, long firstKey) {
+    return receipt(replayed.seen(), firstKey).seen().equals(step.seen())
+        || (step.keys().wanted()
+            && replayed.result() instanceof CommandResult.Executed executed
+            && receipt(digestAsKeys(executed), firstKey).seen().equals(step.seen()));
+  }
+
+  private static Digest digestAsKeys(CommandResult.Executed executed) {
+    List<StatementResult> results =
+        executed.results().stream().map(OpenTransaction::asKeys).toList();
+    return new StepDigest().of(new CommandResult.Executed(results, executed.warning()));
+  }
+
+  private static StatementResult asKeys(StatementResult result) {
+    RowSet rows = result.rows();
+    return rows == null
+        ? result
+        : new StatementResult(
+            result.updateCounts(), new RowSet(true, rows.columns(), rows.batch(), rows.cursor()));
   }
 
   /**

@@ -236,8 +236,7 @@ final class StepAttempts {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
     return result instanceof Recorded recorded
-        && (isPlaceholder
-            || transaction.receipt(recorded.seen(), firstKey).seen().equals(step.seen()));
+        && (isPlaceholder || transaction.matchesReceipt(step, recorded, firstKey));
   }
 
   /**

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Consistency;
+import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowsDigest;
@@ -138,6 +140,34 @@ final class ResumedTransactionIT {
     assertThat(second.ask(resume(2, false))).isInstanceOf(ServerMessage.Done.class);
 
     assertThat(((Failure) step("SELECT 1")).kind()).isEqualTo(FailureKind.NOT_LEADER);
+  }
+
+  @Test
+  void resumesWritesWhoseReturningGaveKeysOrAResult() throws IOException {
+    for (Expectation expectation : List.of(Expectation.COUNT, Expectation.ANY)) {
+      for (String write :
+          List.of(
+              "INSERT INTO item (name) VALUES ('new') RETURNING *",
+              "UPDATE item SET name = name || '!' WHERE id < 3 RETURNING name")) {
+        assertThat(step(first.call(write).keys(GeneratedKeys.KEY).expecting(expectation)))
+            .isInstanceOf(Stepped.class);
+      }
+    }
+
+    assertThat(second.ask(resume(2, false))).isInstanceOf(Done.class);
+  }
+
+  @Test
+  void resumptionFailsIfGeneratedKeysHaveChanged() throws IOException {
+    step(
+        first
+            .call("UPDATE item SET id = id WHERE id = 1 RETURNING name")
+            .keys(GeneratedKeys.KEY)
+            .expecting(Expectation.COUNT));
+    second.openSession();
+    second.execute("UPDATE item SET name = 'other' WHERE id = 1");
+
+    isLost(second.ask(resume(2, false)));
   }
 
   /** The client takes the index to other nodes, so that its later reads do not go back in time. */
