@@ -19,6 +19,7 @@ import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -210,7 +211,10 @@ final class Committer {
     // Replicas cannot cancel a commit once it is in the log. If the statements are slow, or newer
     // data or a new schema may have made them slow, run them here first, where they can be
     // interrupted.
-    if (session.isLong() || steps.schema.isOutdated() || isAffected()) {
+    if (session.isLong()
+        || steps.schema.isOutdated()
+        || steps.schema.mayHaveOtherPlans()
+        || isAffected()) {
       validate();
     }
   }
@@ -240,6 +244,11 @@ final class Committer {
         List.of(),
         () -> {
           session.validate();
+          if (steps.schema.mayHaveOtherPlans()) {
+            BitSet all = new BitSet(steps.count());
+            all.set(0, steps.count());
+            session.replay(all);
+          }
           return null;
         });
   }

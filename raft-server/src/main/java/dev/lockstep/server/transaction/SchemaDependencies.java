@@ -38,6 +38,9 @@ final class SchemaDependencies {
 
   private boolean hasSteps;
 
+  /** The schema version under which the first step has run. */
+  private int firstVersion;
+
   /** The source of the request in progress; null for a write without a guard. */
   private QuerySource source;
 
@@ -61,6 +64,11 @@ final class SchemaDependencies {
   /** Whether the committed schema has changed since the steps were last validated. */
   boolean isOutdated() {
     return !validated.equals(writer.schema());
+  }
+
+  /** Whether DDL or new statistics may give a step another query plan than it has run with. */
+  boolean mayHaveOtherPlans() {
+    return hasSteps && firstVersion != writer.schema().version();
   }
 
   void noteValidated() {
@@ -140,6 +148,7 @@ final class SchemaDependencies {
 
   /** Gives a step the source of the planned request. A request can become several steps. */
   void record(ExecutedStep step) {
+    firstVersion = hasSteps ? firstVersion : validated.version();
     hasSteps = true;
     step.source = source == null ? null : source.copy(UnaryOperator.identity());
   }
