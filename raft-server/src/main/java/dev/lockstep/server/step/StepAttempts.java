@@ -47,7 +47,8 @@ import java.util.regex.Pattern;
  * or for sequence values, {@link StepRequests} makes another. Thread-safe.
  */
 final class StepAttempts {
-  private static final Pattern DO_WITH_LOCK = Pattern.compile("(?is)\\A(?=.*\\bDO\\b).*\\bLOCK\\b");
+  private static final Pattern DO = Pattern.compile("(?i)\\bDO\\b");
+  private static final Pattern LOCK = Pattern.compile("(?i)\\bLOCK\\b([^;]*+)");
 
   private final ServedDatabase database;
   private final StepPlanner planner;
@@ -106,9 +107,7 @@ final class StepAttempts {
           "could not serialize access: the transaction had to be resumed, and currval() may have"
               + " missed a number");
     }
-    if (mayLockTable(execute, plan)) {
-      active.statements().certifyQueries();
-    }
+    claimLockedTables(execute, plan, active);
     ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
       return new ServerMessage.Executed(
@@ -176,12 +175,16 @@ final class StepAttempts {
             receipt, null, Failures.failure((CommandResult.Failed) result.result()));
   }
 
-  /** The program of a DO block shows no trace of a LOCK TABLE. */
-  private static boolean mayLockTable(Execute execute, Plan plan) {
-    return plan.hasProgram()
-        && execute.calls().stream()
-            .map(StatementCall::sql)
-            .anyMatch(sql -> DO_WITH_LOCK.matcher(sql).find());
+  /** A translation lacks the tables of a LOCK TABLE, and that of a DO block any trace of it. */
+  private static void claimLockedTables(Execute execute, Plan plan, ActiveTransaction active) {
+    boolean sharesLock = plan.statements().stream().anyMatch(each -> each.analyzed().sharesLock());
+    for (StatementCall call : execute.calls()) {
+      if (sharesLock || (plan.hasProgram() && DO.matcher(call.sql()).find())) {
+        LOCK.matcher(call.sql())
+            .results()
+            .forEach(lock -> active.statements().claimTablesIn(lock.group(1)));
+      }
+    }
   }
 
   private static boolean readsCurrentValue(Plan plan) {
@@ -203,6 +206,7 @@ final class StepAttempts {
       if (plan.statements().isEmpty() || plan.isOfTheNode()) {
         return false;
       }
+      claimLockedTables(execute, plan, active);
       SerialInserts serial = SerialInserts.of(plan, active, database);
       List<StatementCommand> commands =
           plan.joinsSystemTables()
@@ -339,7 +343,7 @@ final class StepAttempts {
       result = LockingWriteSteps.take(commands.get(0), lock, choice, active);
     }
     if ((lock != null || keyed != null) && plan.statements().get(0).analyzed().sharesLock()) {
-      active.statements().certifyQueries();
+      active.statements().claimReads(commands);
     }
     if (result instanceof RowLocked locked) {
       throw OpenTransaction.refusal(locked.conflict());

@@ -32,6 +32,7 @@ public final class AutocommitLocks implements AutoCloseable {
   private final TransactionContext context;
   private final boolean waitsForRows;
   private final Supplier<ExecuteCommand> command;
+  private final Supplier<LockingClauses> clauses;
   private final ProposedWrites.Write write;
 
   /** Stands for the rows that the write cannot name, and so may pass. */
@@ -46,19 +47,27 @@ public final class AutocommitLocks implements AutoCloseable {
    * Begins a write. Does not block.
    *
    * @param command builds the write; any thread may call it
+   * @param clauses finds its locking clauses, likewise
    */
   public AutocommitLocks(
-      TransactionRegistry registry, boolean waitsForRows, Supplier<ExecuteCommand> command) {
+      TransactionRegistry registry,
+      boolean waitsForRows,
+      Supplier<ExecuteCommand> command,
+      Supplier<LockingClauses> clauses) {
     this.registry = registry;
     this.context = registry.context();
     this.waitsForRows = waitsForRows;
     this.command = command;
+    this.clauses = clauses;
     this.write =
         context.proposed.begin(waitsForRows ? Role.AUTOCOMMIT : Role.BYPASS, this::footprint);
   }
 
   private Footprint footprint() throws SQLException {
-    return Footprint.of(StepRanges.of(command.get().statements(), context::rangesOf));
+    Footprint predicted =
+        Footprint.of(StepRanges.of(command.get().statements(), context::rangesOf));
+    LockingClauses locking = clauses.get();
+    return locking.isEmpty() ? predicted : predicted.with(locking.among(predicted.reads()));
   }
 
   /**
@@ -110,7 +119,8 @@ public final class AutocommitLocks implements AutoCloseable {
     if (ranges.hasHiddenEffects()) {
       return RowWatch.Needs.UNKNOWN;
     }
-    DryRun run = DryRun.watched(registry, built, ranges, schemaVersion, limit);
+    LockingClauses.Search locked = clauses.get().search(context.analyzer);
+    DryRun run = DryRun.watched(registry, built, ranges, locked, schemaVersion, limit);
     return switch (run.verdict()) {
       case SHORT -> run.needs();
       case REFUSED -> RowWatch.Needs.UNKNOWN;

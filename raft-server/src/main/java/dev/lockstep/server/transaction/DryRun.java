@@ -73,18 +73,20 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
   public static DryRun of(
       TransactionRegistry registry, ExecuteCommand write, int schemaVersion, ValueLimit limit)
       throws TransactionLostException {
-    return watched(registry, write, null, schemaVersion, limit);
+    return watched(registry, write, null, null, schemaVersion, limit);
   }
 
   /**
    * Like {@link #of}, but also finds the row locks that the write needs.
    *
    * @param ranges the ranges of the write, or null to find none
+   * @param locked finds the rows of its locking clauses; null without {@code ranges}
    */
   static DryRun watched(
       TransactionRegistry registry,
       ExecuteCommand write,
       StepRanges ranges,
+      LockingClauses.Search locked,
       int schemaVersion,
       ValueLimit limit)
       throws TransactionLostException {
@@ -98,7 +100,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
         throw new TransactionLostException(SqlState.ADMIN_SHUTDOWN, "this node stops");
       }
       context.counters.count(TransactionCounters.Event.DRY_RUN);
-      return run(context, write, ranges, schemaVersion, limit);
+      return run(context, write, ranges, locked, schemaVersion, limit);
     } catch (SQLException e) {
       throw context.writerFailed(ReplicaFault.of(e));
     } catch (ReplicaFault e) {
@@ -114,6 +116,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
       TransactionContext context,
       ExecuteCommand write,
       StepRanges ranges,
+      LockingClauses.Search locked,
       int schemaVersion,
       ValueLimit limit)
       throws SQLException {
@@ -125,6 +128,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
             write.seed(),
             context.replica.sessions().valuesOf(write.session()));
     new SchemaDependencies(access, schemaVersion).guard(script);
+    script.observeParts(locked == null ? null : locked.on(writer));
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
     NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);
@@ -142,7 +146,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
                   access
                       .runner()
                       .runCommand(write.statements(), script, TransactionLimits.RESULT_BYTES_MAX));
-      needs = watch == null ? needs : needsOf(watch, result, ranges);
+      needs = watch == null ? needs : locked.addTo(needsOf(watch, result, ranges));
     } catch (TransactionAbortedException e) {
       result = e.result();
     } catch (Interrupted e) {

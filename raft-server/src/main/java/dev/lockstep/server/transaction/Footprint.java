@@ -13,12 +13,17 @@ import java.util.stream.Stream;
 
 /** The ranges in which a log entry may meet row locks. */
 record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
+  static final Footprint NONE = new Footprint(List.of(), List.of());
+
   /** More ranges than this are merged into their hulls. */
   private static final int RANGES_MAX = 1_024;
 
   /** Predicts the footprint of an autocommit write. */
   static Footprint of(StepRanges write) {
-    if (ScriptContext.containsDefinition(write.statements())) {
+    if (write.statements().stream().anyMatch(Footprint::isVacuum)) {
+      // Locks name their rows by rowids, which VACUUM may change.
+      return new Footprint(List.of(), List.of(KeyRange.EVERYTHING));
+    } else if (ScriptContext.containsDefinition(write.statements())) {
       return ofMigration(write.statements().stream());
     }
     List<KeyRange> changes = new ArrayList<>();
@@ -31,6 +36,10 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
     return new Footprint(write.reads(), changes);
   }
 
+  private static boolean isVacuum(StatementCommand statement) {
+    return statement.kind() == StatementCommand.Kind.VACUUM;
+  }
+
   /** Returns the footprint of a transaction's commit. */
   static Footprint of(ExecutedSteps steps) {
     return steps.definesSchema()
@@ -40,20 +49,30 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
 
   /** No ranges are known after DDL, so each name in a write counts as a table. */
   private static Footprint ofMigration(Stream<StatementCommand> statements) {
-    List<KeyRange> tables =
+    Stream<String> writes =
         statements
             .filter(statement -> statement.kind() == StatementCommand.Kind.CHANGE)
-            .map(statement -> statement.call().sql())
-            .distinct()
-            .flatMap(
-                sql ->
-                    SqlTokens.of(sql).stream()
-                        .filter(Footprint::isName)
-                        .map(name -> name.unquoted(sql)))
-            .distinct()
-            .map(KeyRange::wholeTable)
-            .toList();
-    return new Footprint(List.of(), tables);
+            .map(statement -> statement.call().sql());
+    return new Footprint(List.of(), tablesNamedIn(writes));
+  }
+
+  /** Returns a whole table for each name in the texts. */
+  static List<KeyRange> tablesNamedIn(Stream<String> texts) {
+    return texts
+        .distinct()
+        .flatMap(
+            sql ->
+                SqlTokens.of(sql).stream()
+                    .filter(Footprint::isName)
+                    .map(name -> name.unquoted(sql)))
+        .distinct()
+        .map(KeyRange::wholeTable)
+        .toList();
+  }
+
+  /** Adds rows that a locking clause names. They meet locks as changed rows do. */
+  Footprint with(List<KeyRange> locked) {
+    return new Footprint(reads, WriterWorkspace.concat(changes, locked));
   }
 
   private static boolean isName(SqlToken token) {

@@ -73,6 +73,7 @@ final class LockingCall {
     workspace.tryOut(trial, search);
     if (!search.isComplete) {
       // Certification protects the rows without locks, but it cannot refuse or skip locked ones.
+      locks.rows.claim(step.ranges().reads());
       return all.stream().allMatch(each -> each.lock.whenTaken() == RowLock.WhenTaken.WAIT)
           ? last.runIn(workspace, step)
           : ScriptSize.tooLarge("a statement locks at most " + RowFinder.ROWS_MAX + " rows");

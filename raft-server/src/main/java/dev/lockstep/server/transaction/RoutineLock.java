@@ -58,6 +58,10 @@ final class RoutineLock {
 
   /** Returns the query for the keys of the rows that an execution is about to lock. */
   StatementCommand keyQueryOf(StatementCommand part) {
+    return keyQueryOf(part, lock, keyQuery);
+  }
+
+  static StatementCommand keyQueryOf(StatementCommand part, RowLock lock, String keyQuery) {
     Object[] values = part.call().parameterRows().get(0);
     boolean isWrite = lock.write() != null;
     Object[] used = isWrite ? Arrays.copyOf(values, lock.write().queryParameterCount()) : values;

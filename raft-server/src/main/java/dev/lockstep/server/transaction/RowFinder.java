@@ -97,9 +97,14 @@ final class RowFinder {
 
   /** Narrows whole rows to the columns that the lock's strength protects. */
   private KeyRange columnsOf(KeyRange rows) {
+    return lock.isShared() || locks.rows.isReadCommitted() ? columnsOf(rows, lock) : rows;
+  }
+
+  /** Does the same for READ COMMITTED. */
+  static KeyRange columnsOf(KeyRange rows, RowLock lock) {
     return switch (lock.strength()) {
       case UPDATE, SHARE -> rows;
-      case NO_KEY_UPDATE -> locks.rows.isReadCommitted() ? rows.withoutKeyColumns() : rows;
+      case NO_KEY_UPDATE -> rows.withoutKeyColumns();
       case KEY_SHARE -> rows.withKeyColumns();
     };
   }

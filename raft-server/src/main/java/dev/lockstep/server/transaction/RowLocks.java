@@ -39,6 +39,12 @@ final class RowLocks {
   /** Whether the transaction has had locks at another leader, or relies on other means. */
   private boolean isDistrusted;
 
+  /**
+   * The rows that the client believes locked, although no writer at READ COMMITTED waits for them:
+   * those of LOCK TABLE, of a serializable FOR UPDATE, and of a clause that cannot name its rows.
+   */
+  private volatile Set<KeyRange> claims = new HashSet<>();
+
   // Guarded by this.
   private boolean isHolder;
   private boolean isClosed;
@@ -64,6 +70,21 @@ final class RowLocks {
   /** Makes the commit certify all steps, because they rely on more than these locks can promise. */
   void distrust() {
     isDistrusted = true;
+  }
+
+  /** Records {@link #claims}. Certification protects them, and the commit breaks their locks. */
+  void claim(List<KeyRange> unlocked) {
+    distrust();
+    unlocked.stream()
+        .filter(range -> range.table() != null)
+        .forEach(range -> claims.add(range.withAllColumns()));
+    if (claims.size() > ROWS_MAX) {
+      claims = new HashSet<>(KeyRange.hulls(List.copyOf(claims)));
+    }
+  }
+
+  List<KeyRange> claims() {
+    return List.copyOf(claims);
   }
 
   /** Records a write whose rows are unknown. */
@@ -152,10 +173,11 @@ final class RowLocks {
    * Before the commit of a transaction that has not waited for all its rows, breaks their locks.
    */
   void bypassOthers(ExecutedSteps steps) throws LockWaitException, SQLException {
-    if (isReadCommitted && !hasGaps) {
+    boolean hasWaited = isReadCommitted && !hasGaps;
+    if (hasWaited && claims.isEmpty()) {
       return;
     }
-    Footprint footprint = Footprint.of(steps);
+    Footprint footprint = (hasWaited ? Footprint.NONE : Footprint.of(steps)).with(claims());
     ProposedWrites.Write write = context.proposed.begin(LockOwner.Role.BYPASS, () -> footprint);
     ProposedWrites.Write former;
     synchronized (this) {
@@ -175,6 +197,7 @@ final class RowLocks {
   void close() {
     // An idle connection keeps its finished transaction in memory.
     rows = new HashSet<>();
+    claims = new HashSet<>();
     ProposedWrites.Write write;
     synchronized (this) {
       isClosed = true;

@@ -282,7 +282,8 @@ final class SnapshotWorkspace implements Workspace {
   private boolean move() throws SQLException, TransactionLostException {
     setCandidate(context.readers.take());
     if (!start.certifiesQueries() && steps.onlyPlainReads() && steps.dataSteps() > 0) {
-      // The earlier results matter only if a write follows, which validates them.
+      // The other results matter only if a write follows, which validates them.
+      checkClaimedRows();
       takeCandidate();
       return true;
     }
@@ -316,6 +317,23 @@ final class SnapshotWorkspace implements Workspace {
     steps.setValidAt(candidate.index());
     takeCandidate();
     return true;
+  }
+
+  /** Ends a reader if it would see that rows have changed which it believes locked. */
+  private void checkClaimedRows() throws SQLException, TransactionLostException {
+    BitSet readers = steps.dependencies().readersOf(locks.rows.claims());
+    for (int i = readers.nextSetBit(0); i >= 0; i = readers.nextSetBit(i + 1)) {
+      ExecutedStep step = steps.list().get(i);
+      if (mayHaveChanged(step) && !givesSameResult(step, candidate)) {
+        throw lose(steps.conflictOf(step));
+      }
+    }
+  }
+
+  private boolean mayHaveChanged(ExecutedStep query) throws SQLException {
+    return query.step.statements().stream().allMatch(StepRanges::isSelect)
+        && RangeIndex.anyMayOverlap(
+            query.reads, context.changesAfter(query.ranAt, steps.processorNanos()));
   }
 
   /** Whether the candidate may give a step another translation. */

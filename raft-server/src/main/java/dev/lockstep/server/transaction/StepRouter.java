@@ -14,6 +14,7 @@ import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
+import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.pipeline.statement.RowLock;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Admits each step of an {@link ActiveTransaction}, checks it against the size limits, and runs it
@@ -272,13 +274,24 @@ public final class StepRouter {
         return outcome;
       }
     }
-    certifyQueries();
+    claimReads(statements);
     return step(statements);
   }
 
-  /** Makes the commit certify all queries, whatever row locks the transaction has. */
-  public void certifyQueries() {
-    locks.rows.distrust();
+  /** Makes certification stand in for the locks of a FOR SHARE that cannot name its rows. */
+  public void claimReads(List<StatementCommand> statements) throws TransactionLostException {
+    try {
+      List<StatementCommand> withRows =
+          statements.stream().filter(each -> !each.call().sql().equals(Hints.NO_EFFECT)).toList();
+      locks.rows.claim(analyse(withRows).reads());
+    } catch (SQLException e) {
+      throw state.lose(e);
+    }
+  }
+
+  /** Makes certification stand in for a LOCK TABLE in the client's text. */
+  public void claimTablesIn(String sql) {
+    locks.rows.claim(Footprint.tablesNamedIn(Stream.of(sql)));
   }
 
   /**

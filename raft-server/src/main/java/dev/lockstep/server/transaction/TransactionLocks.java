@@ -260,6 +260,9 @@ final class TransactionLocks {
     }
     escalation.granted(locks);
     manager.keep(owner, found);
+    if (!rows.isReadCommitted()) {
+      rows.claim(found.stream().map(Lock::range).toList());
+    }
   }
 
   /** Waits until no other transaction has uncommitted changes in the range. */
@@ -413,8 +416,9 @@ final class TransactionLocks {
 
   /** Releases all locks. Called once, by any thread. */
   void close() {
-    manager.close(owner);
+    // The commit's bypass goes first, or it would break the locks of those who get the rows next.
     rows.close();
+    manager.close(owner);
     synchronized (this) {
       left = true;
       if (profile != null) {

@@ -10,6 +10,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.AutocommitLocks;
+import dev.lockstep.server.transaction.LockingClauses;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
@@ -43,7 +44,10 @@ public final class RowWaits {
     }
     AutocommitLocks locks =
         new AutocommitLocks(
-            database.transactions(), write.waitsForRows(), () -> command(write, plan, foreignKeys));
+            database.transactions(),
+            write.waitsForRows(),
+            () -> command(write, plan, foreignKeys),
+            () -> clausesOf(plan));
     request.outcome().releaseOnAnswer(locks::close);
     if (!mayWait(write)) {
       return;
@@ -60,6 +64,14 @@ public final class RowWaits {
       throw new RefusedException(
           Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
     }
+  }
+
+  private static LockingClauses clausesOf(Plan plan) {
+    boolean hasOthers =
+        plan.statements().stream()
+            .map(Plan.Statement::analyzed)
+            .anyMatch(each -> each.sharesLock() || (each.lock() != null && !each.writes()));
+    return new LockingClauses(plan.routineLocks(), hasOthers);
   }
 
   private ExecuteCommand command(Execute write, Plan plan, boolean foreignKeys) {

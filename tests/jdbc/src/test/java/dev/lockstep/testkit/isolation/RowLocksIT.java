@@ -75,6 +75,13 @@ final class RowLocksIT {
         CREATE TRIGGER noting AFTER UPDATE ON watched FOR EACH ROW EXECUTE FUNCTION noted();
         CREATE PROCEDURE see() LANGUAGE plpgsql
           AS $$ BEGIN UPDATE line SET seen = 1 WHERE seen = 0; END $$;
+        CREATE PROCEDURE book(which INT) LANGUAGE plpgsql AS $$ BEGIN
+          PERFORM 1 FROM item WHERE id = which FOR NO KEY UPDATE;
+          IF NOT EXISTS (SELECT 1 FROM line WHERE item = which) THEN
+            INSERT INTO line (item) VALUES (which);
+          END IF; END $$;
+        CREATE PROCEDURE attach() LANGUAGE plpgsql AS $$ BEGIN
+          PERFORM 1 FROM item WHERE id = 1 FOR SHARE; INSERT INTO line (item) VALUES (1); END $$;
         CREATE PROCEDURE bump(which INT) LANGUAGE plpgsql
           AS $$ BEGIN UPDATE item SET n = n + 1 WHERE id = which; END $$
         """);
@@ -501,6 +508,68 @@ final class RowLocksIT {
 
     assertThat(outcome(first, "commit")).isEqualTo("40001");
     assertThat(run(auto, CHILDREN)).isEqualTo("1");
+  }
+
+  @Test
+  void autocommitCallWaitsForTheRowOfItsForUpdate() throws Exception {
+    Connection first = withOnlyChild();
+    run(auto, "CALL book(2)");
+
+    Future<String> call = waiting(auto, "CALL book(1)");
+    first.commit();
+    call.get();
+
+    assertThat(run(auto, CHILDREN)).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          serializable   | true  | CALL book(1)
+          serializable   | false | CALL book(1)
+          serializable   | false | SELECT 1 FROM item WHERE id = 1 FOR UPDATE; %s
+          serializable   | false | SELECT 1 FROM item WHERE id = 1 FOR SHARE; %s
+          read_committed | true  | CALL attach()
+          read_committed | false | CALL attach()
+          read_committed | false | LOCK TABLE item; %s
+          read_committed | true  | VACUUM; %s
+          """)
+  void whatDoesNotWaitForTheLockBreaksIt(String level, boolean autoCommit, String statements)
+      throws SQLException {
+    String url = level.equals("serializable") ? SERIALIZABLE : NEW;
+    Connection passer = autoCommit ? connect(url) : begin(url);
+    List<String> parts = List.of(statements.formatted(CHILD).split("; "));
+    // A serializable FOR UPDATE would wait for the row, but keeps no writer from it.
+    int early = autoCommit ? 0 : 1;
+    for (String part : parts.subList(0, early)) {
+      run(passer, part);
+    }
+    Connection first = begin(NEW);
+    run(first, "UPDATE item SET n = 0 WHERE id = 1");
+    run(first, CHILDREN);
+
+    for (String part : parts.subList(early, parts.size())) {
+      run(passer, part);
+    }
+    if (!autoCommit) {
+      passer.commit();
+    }
+
+    assertThat(outcome(first, "commit")).isEqualTo("40001");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LOCK TABLE item, job", "DO $$ BEGIN LOCK item, job; END $$"})
+  void readerSeesNoChangeOfItsLockedTables(String lock) throws SQLException {
+    Connection reader = begin(NEW);
+    run(reader, lock);
+    run(reader, "SELECT sum(n) FROM item");
+
+    run(auto, "UPDATE item SET n = 9 WHERE id = 1; UPDATE job SET priority = 6");
+
+    assertThat(outcome(reader, "SELECT priority FROM job")).isEqualTo("40001");
   }
 
   @Test
