@@ -152,6 +152,11 @@ public final class LockManager {
     return true;
   }
 
+  /** Returns those of the locks that the owner does not have. */
+  public synchronized List<Lock> notHeld(LockOwner owner, List<Lock> locks) {
+    return locks.stream().filter(lock -> !owner.locks.contains(lock)).toList();
+  }
+
   /** Whether the owner would have to wait for another transaction to get these row locks. */
   public synchronized boolean isTaken(LockOwner owner, List<Lock> rows) {
     return rows.stream().anyMatch(row -> isTaken(owner, row));

@@ -135,7 +135,9 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
     CommandResult result;
     RowWatch.Needs needs = RowWatch.Needs.NONE;
     try (RowWatch watch =
-        ranges == null ? null : new RowWatch(ranges, writer, write.foreignKeys())) {
+        ranges == null
+            ? null
+            : new RowWatch(ranges, writer, write.foreignKeys(), context.readers, table -> false)) {
       access.begin(write, write.foreignKeys());
       writer.limitTime(timeIsOver);
       result =

@@ -76,7 +76,7 @@ final class PartialReplayWorkspace extends WriterWorkspace {
     ChangeCapture capture = connection.capture();
     StepRanges ranges = step.ranges();
     boolean inPlace = true;
-    try (RowWatch watch = watch(ranges)) {
+    try (RowWatch watch = session.watch(ranges)) {
       capture.begin(ranges.ranges().get(0), ranges.parameterRows());
       // This write may have to be undone. A savepoint is needed for that only if the open SQLite
       // transaction contains earlier requests that must be kept. Otherwise it is cheaper to roll

@@ -92,6 +92,11 @@ final class RowLocks {
     hasGaps = true;
   }
 
+  /** Whether a {@link RowWatch} finds the locks of this step. */
+  boolean watches(StepRanges step) {
+    return isReadCommitted && step.writes() && !step.hasHiddenEffects();
+  }
+
   /** Call before a step that may lock rows, without the write connection. May block. */
   void prepare() throws SQLException {
     synchronized (this) {
@@ -138,6 +143,16 @@ final class RowLocks {
       }
     }
     manager.keep(owner, kept);
+  }
+
+  /**
+   * Locks the rows of a write that has run again on other data, and so may have picked others. It
+   * cannot wait any more, so the commit breaks the locks that are in its way.
+   */
+  void follow(RowWatch.Needs needs) {
+    List<Lock> more = manager.notHeld(owner, needs.kept());
+    hasGaps |= manager.isTaken(owner, more);
+    keep(new RowWatch.Needs(more, List.of(), needs.isExact()));
   }
 
   /** Locks what a serializable write has changed, so that FOR UPDATE cannot take it. */

@@ -5,11 +5,13 @@ import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RowCapture;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Watches one run of a write at READ COMMITTED, and tells which row locks it needs. Confined to the
@@ -36,11 +38,25 @@ final class RowWatch implements AutoCloseable {
 
   private final RowCapture capture;
   private final boolean foreignKeys;
+  private final SnapshotReaders readers;
+  private final Predicate<String> hasOwnRows;
+
+  /** Shows the rows as they are committed; null until it is needed. */
+  private SnapshotReader committed;
 
   /**
    * Starts watching a write that has no {@linkplain StepRanges#hasHiddenEffects hidden effects}.
+   *
+   * @param hasOwnRows whether earlier steps have let SQLite choose rowids in a table
    */
-  RowWatch(StepRanges write, SqliteWriter writer, boolean foreignKeys) {
+  RowWatch(
+      StepRanges write,
+      SqliteWriter writer,
+      boolean foreignKeys,
+      SnapshotReaders readers,
+      Predicate<String> hasOwnRows) {
+    this.readers = readers;
+    this.hasOwnRows = hasOwnRows;
     this.capture = new RowCapture(writer, write.ranges(), write.appendedTables());
     this.foreignKeys = foreignKeys;
   }
@@ -67,16 +83,39 @@ final class RowWatch implements AutoCloseable {
             .anyMatch(count -> count == 0);
   }
 
-  private static List<Lock> locksOf(RowCapture.Rows rows) {
+  private List<Lock> locksOf(RowCapture.Rows rows) throws SQLException {
     List<Lock> locks = new ArrayList<>();
-    rows.changed().forEach(row -> locks.add(new Lock(LockMode.CHANGED_ROW, row)));
-    rows.parents().forEach(row -> locks.add(new Lock(LockMode.SHARED_ROW, row)));
+    addStored(LockMode.CHANGED_ROW, rows.changed(), locks);
+    addStored(LockMode.SHARED_ROW, rows.parents(), locks);
     rows.newKeys().forEach(key -> locks.add(Lock.newKey(key)));
     return locks;
   }
 
+  /** SQLite gives the new rows of all open transactions the same rowids, so they get no locks. */
+  private void addStored(LockMode mode, List<KeyRange> rows, List<Lock> locks) throws SQLException {
+    for (KeyRange row : rows) {
+      boolean mayBeOwn = row.namesRow() && hasOwnRows.test(row.table());
+      if (!mayBeOwn || !row.rowAlone().select("1", 1, committed()).isEmpty()) {
+        locks.add(new Lock(mode, row));
+      }
+    }
+  }
+
+  private ScriptConnection committed() throws SQLException {
+    if (committed == null) {
+      committed = readers.take();
+    }
+    return committed.connection();
+  }
+
   @Override
   public void close() {
-    capture.close();
+    try {
+      capture.close();
+    } finally {
+      if (committed != null) {
+        readers.giveBack(committed);
+      }
+    }
   }
 }

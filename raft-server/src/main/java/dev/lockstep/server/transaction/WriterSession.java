@@ -394,13 +394,22 @@ final class WriterSession {
       postponement.forbid();
       BitSet all = new BitSet(steps.count());
       all.set(0, steps.count());
-      runMissing(all, false);
+      runMissing(all, false, writesAffectedUpTo(latest));
     } else if (!renewOrPostpone(latest)) {
       return;
     }
     postponement.end();
     steps.setValidAt(latest);
     steps.schema.noteValidated();
+  }
+
+  /** Returns the steps of a long transaction whose row locks others' commits may have outdated. */
+  private BitSet writesAffectedUpTo(long latest) throws SQLException {
+    return !locks.rows.isReadCommitted() || steps.definesSchema() || hasOtherDefinitions()
+        ? new BitSet(0)
+        : steps
+            .dependencies()
+            .readersOf(context.applied.between(steps.validAt(), latest, context::knownRangesOf));
   }
 
   /** Reruns the steps that others' commits affect. Returns false if that is postponed. */
@@ -427,7 +436,7 @@ final class WriterSession {
     if (!ran.isEmpty()) {
       restart();
     }
-    runMissing(stale, true);
+    runMissing(stale, true, steps.dependencies().readersOf(changes));
     return true;
   }
 
@@ -437,13 +446,14 @@ final class WriterSession {
   }
 
   /** Reruns a step, and finds its key ranges anew. */
-  private void renew(int number, ExecutedStep step)
+  private CommandResult renew(int number, ExecutedStep step)
       throws SQLException, Interrupted, TransactionLostException {
     if (step.ranges != null && step.ranges.isCall()) {
       try (CallCapture call = capture(step.ranges)) {
-        step.renew(call.effectsOf(runAgain(number, step)));
+        CommandResult result = runAgain(number, step);
+        step.renew(call.effectsOf(result));
+        return result;
       }
-      return;
     }
     ChangeCapture capture = access.connection().capture();
     boolean captures = step.ranges != null && step.ranges.canCapture();
@@ -453,13 +463,22 @@ final class WriterSession {
       } else if (step.ranges != null && step.ranges.needsLookups()) {
         step.reads = step.ranges.reads(writer());
       }
-      if (runAgain(number, step) instanceof CommandResult.Executed && captures) {
+      CommandResult result = runAgain(number, step);
+      if (result instanceof CommandResult.Executed && captures) {
         capture.afterRun();
         step.renew(capture.finish(false));
       }
+      return result;
     } finally {
       capture.abort();
     }
+  }
+
+  /** Starts watching the rows of a write at READ COMMITTED. Returns null for any other step. */
+  RowWatch watch(StepRanges step) {
+    return step != null && locks.rows.watches(step)
+        ? new RowWatch(step, writer(), start.foreignKeys(), context.readers, steps::hasAppendedTo)
+        : null;
   }
 
   /** Begins to record what a program touches. */
@@ -475,11 +494,14 @@ final class WriterSession {
     StepDependencies dependencies = steps.dependencies();
     keepsAllWrites |= replayCost > 2 * steps.cost() && context.policy.isCostly(replayCost);
     if (keepsAllWrites) {
-      runMissing(dependencies.effectiveSteps(), false);
+      runMissing(dependencies.effectiveSteps(), false, new BitSet(0));
     } else if (!writes.isEmpty()) {
       BitSet needed = dependencies.withTheirNeeds(writes, ran);
       boolean isInOrder = ran.isEmpty() || followsOnRan(needed);
-      runMissing(isInOrder ? needed : dependencies.withTheirNeeds(writes, new BitSet(0)), false);
+      runMissing(
+          isInOrder ? needed : dependencies.withTheirNeeds(writes, new BitSet(0)),
+          false,
+          new BitSet(0));
     }
   }
 
@@ -494,8 +516,9 @@ final class WriterSession {
    * Runs those of the steps that are not in place, in their order.
    *
    * @param renews whether to find their key ranges anew, because they may now touch other rows
+   * @param affected the steps whose data has changed, and whose rows must be locked anew
    */
-  private void runMissing(BitSet needed, boolean renews)
+  private void runMissing(BitSet needed, boolean renews, BitSet affected)
       throws SQLException, Interrupted, TransactionLostException {
     if (!followsOnRan(needed)) {
       restart();
@@ -510,11 +533,14 @@ final class WriterSession {
     long began = System.nanoTime();
     for (int i = missing.nextSetBit(0); i >= 0; i = missing.nextSetBit(i + 1)) {
       ExecutedStep step = steps.list().get(i);
+      try (RowWatch watch = affected.get(i) ? watch(step.ranges) : null) {
+        CommandResult result = renews ? renew(i, step) : runAgain(i, step);
+        if (watch != null) {
+          locks.rows.follow(watch.needs(result, List.of(), step.ranges.coarseChanges()));
+        }
+      }
       if (renews) {
-        renew(i, step);
         dependencies.renew(step);
-      } else {
-        runAgain(i, step);
       }
     }
     long cost = steps.costOf(missing);

@@ -11,7 +11,6 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.keys.KeyedStep;
-import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.policy.SqlShape;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
@@ -22,7 +21,6 @@ import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -116,7 +114,7 @@ abstract class WriterWorkspace implements Workspace {
       locks.lockReads(SqlShape.of(step.sql()), reads);
       locks.lockWrite(ranges, List.of(), List.of(), observed);
     }
-    if (watchesRows(ranges)) {
+    if (locks.rows.watches(ranges)) {
       return runWatched(step, concat(reads, observed), changes, needs);
     }
     List<KeyRange> pins = pinsOf(ranges, changes);
@@ -139,7 +137,7 @@ abstract class WriterWorkspace implements Workspace {
       throws SQLException, TransactionAbortedException, Interrupted, LockWaitException {
     SessionValues before = session.script().values();
     context.writer.connection().savepoint();
-    try (RowWatch watch = watch(step.ranges())) {
+    try (RowWatch watch = session.watch(step.ranges())) {
       Run run = execute(step, step.ranges(), reads);
       rethrowFromHook(run.result());
       RowWatch.Needs rows = rowsOf(watch, run, reads, changes);
@@ -157,52 +155,13 @@ abstract class WriterWorkspace implements Workspace {
     }
   }
 
-  private boolean watchesRows(StepRanges step) {
-    return locks.rows.isReadCommitted() && step.writes() && !step.hasHiddenEffects();
-  }
-
-  /** Starts watching the rows of a write at READ COMMITTED. Returns null for any other step. */
-  RowWatch watch(StepRanges step) {
-    return watchesRows(step)
-        ? new RowWatch(step, session.writer(), session.enforcesForeignKeys())
-        : null;
-  }
-
   /** Returns the row locks that a run needs. Call before it is undone. */
   RowWatch.Needs rowsOf(RowWatch watch, Run run, List<KeyRange> reads, List<KeyRange> changes)
       throws SQLException {
     if (watch == null || run.taken == null) {
       return RowWatch.Needs.NONE;
     }
-    RowWatch.Needs needs = watch.needs(run.result, reads, changes);
-    if (needs.all().stream().noneMatch(this::mayBeOwnRow)) {
-      return needs;
-    }
-    SnapshotReader committed = context.readers.take();
-    try {
-      return new RowWatch.Needs(
-          withoutOwnRows(needs.kept(), committed),
-          withoutOwnRows(needs.awaited(), committed),
-          needs.isExact());
-    } finally {
-      context.readers.giveBack(committed);
-    }
-  }
-
-  /** SQLite gives the new rows of all open transactions the same rowids, so they get no locks. */
-  private boolean mayBeOwnRow(Lock lock) {
-    return !lock.isNewKey() && lock.range().namesRow() && steps.hasAppendedTo(lock.range().table());
-  }
-
-  private List<Lock> withoutOwnRows(List<Lock> rows, SnapshotReader committed) throws SQLException {
-    List<Lock> stored = new ArrayList<>(rows.size());
-    for (Lock row : rows) {
-      if (!mayBeOwnRow(row)
-          || !row.range().rowAlone().select("1", 1, committed.connection()).isEmpty()) {
-        stored.add(row);
-      }
-    }
-    return stored;
+    return watch.needs(run.result, reads, changes);
   }
 
   /**
@@ -215,7 +174,7 @@ abstract class WriterWorkspace implements Workspace {
     SessionValues before = session.script().values();
     connection.savepoint();
     try (CallCapture capture = session.capture(step.ranges());
-        RowWatch watch = watch(step.ranges())) {
+        RowWatch watch = session.watch(step.ranges())) {
       Run run = execute(step, step.ranges(), List.of());
       rethrowFromHook(run.result());
       if (run.taken != null) {

@@ -82,6 +82,10 @@ final class RowLocksIT {
           END IF; END $$;
         CREATE PROCEDURE attach() LANGUAGE plpgsql AS $$ BEGIN
           PERFORM 1 FROM item WHERE id = 1 FOR SHARE; INSERT INTO line (item) VALUES (1); END $$;
+        CREATE PROCEDURE urgent() LANGUAGE plpgsql AS $$ DECLARE which INT; BEGIN
+          SELECT id INTO which FROM item ORDER BY n, id DESC LIMIT 1;
+          UPDATE item SET name = NULL WHERE id = which; INSERT INTO line (item) VALUES (which);
+          END $$;
         CREATE PROCEDURE bump(which INT) LANGUAGE plpgsql
           AS $$ BEGIN UPDATE item SET n = n + 1 WHERE id = which; END $$
         """);
@@ -570,6 +574,20 @@ final class RowLocksIT {
     run(auto, "UPDATE item SET n = 9 WHERE id = 1; UPDATE job SET priority = 6");
 
     assertThat(outcome(reader, "SELECT priority FROM job")).isEqualTo("40001");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {NEW, RELEASED})
+  void callThatPicksAnotherRowAtItsCommitBreaksItsLock(String dialect) throws SQLException {
+    Connection caller = begin(dialect);
+    run(caller, "CALL urgent()");
+    run(auto, "UPDATE item SET n = 0 WHERE id = 1");
+    Connection first = withOnlyChild();
+
+    caller.commit();
+
+    assertThat(outcome(first, "commit")).isEqualTo("40001");
+    assertThat(run(auto, CHILDREN)).isEqualTo("1");
   }
 
   @Test
