@@ -57,7 +57,7 @@ final class RowWatch implements AutoCloseable {
       Predicate<String> hasOwnRows) {
     this.readers = readers;
     this.hasOwnRows = hasOwnRows;
-    this.capture = new RowCapture(writer, write.ranges(), write.appendedTables());
+    this.capture = new RowCapture(writer, write.ranges(), write.appendedTables(), this::committed);
     this.foreignKeys = foreignKeys;
   }
 

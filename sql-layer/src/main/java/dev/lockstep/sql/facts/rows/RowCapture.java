@@ -57,7 +57,13 @@ public final class RowCapture implements AutoCloseable {
     }
   }
 
+  /** Opens a connection that shows the rows as they are committed. */
+  public interface Committed {
+    ScriptConnection get() throws SQLException;
+  }
+
   private final SqliteWriter writer;
+  private final Committed committed;
   private final SQLiteUpdateListener hook = this::onUpdate;
   private final Map<String, Written> tables = new LinkedHashMap<>();
   private final Set<KeyRange> changed = new LinkedHashSet<>();
@@ -71,8 +77,13 @@ public final class RowCapture implements AutoCloseable {
    * @param writes the statements that will run, none of which may be opaque
    * @param appendedTables the tables in which SQLite may choose their rowids
    */
-  public RowCapture(SqliteWriter writer, List<StatementRanges> writes, Set<String> appendedTables) {
+  public RowCapture(
+      SqliteWriter writer,
+      List<StatementRanges> writes,
+      Set<String> appendedTables,
+      Committed committed) {
     this.writer = writer;
+    this.committed = committed;
     for (StatementRanges write : writes) {
       (write.parts() == null ? List.of(write) : write.parts().values()).forEach(this::expect);
     }
@@ -196,9 +207,12 @@ public final class RowCapture implements AutoCloseable {
       throws SQLException {
     for (Table.ForeignKey key : keys) {
       if (columns == Table.ALL || (key.bits() & columns) != 0) {
-        references
-            .computeIfAbsent(key, absent -> new LinkedHashSet<>())
-            .addAll(Lookups.firstRow(table, key.columns(), row, writer));
+        List<List<Object>> values = Lookups.firstRow(table, key.columns(), row, writer);
+        // Mappers set all columns. The stored row already keeps its parent from being deleted.
+        if (columns == Table.ALL
+            || !values.equals(Lookups.firstRow(table, key.columns(), row, committed.get()))) {
+          references.computeIfAbsent(key, absent -> new LinkedHashSet<>()).addAll(values);
+        }
       }
     }
   }

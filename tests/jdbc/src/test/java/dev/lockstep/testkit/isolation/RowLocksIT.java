@@ -434,6 +434,21 @@ final class RowLocksIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyANewValueOfAForeignKeyLocksItsParent(boolean autoCommit) throws Exception {
+    run(auto, CHILD);
+    Connection holder = begin(NEW);
+    run(holder, "SELECT 1 FROM item WHERE id IN (1, 2) FOR UPDATE");
+    Connection mapper = autoCommit ? connect(NEW) : begin(NEW);
+
+    assertThat(run(mapper, "UPDATE line SET item = 1, seen = 1")).isEqualTo("1");
+    Future<String> move = waiting(mapper, "UPDATE line SET item = 2, seen = 1");
+    holder.commit();
+
+    assertThat(move.get()).isEqualTo("1");
+  }
+
   @Test
   void largeBatchLocksItsParents() throws Exception {
     Connection holder = begin(NEW);
