@@ -14,9 +14,11 @@ import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.transaction.StepOutcome.Recorded;
 import dev.lockstep.sql.facts.rows.SearchedWrite;
 import dev.lockstep.sql.facts.rows.StatementRanges;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -222,7 +224,8 @@ final class FoundRows {
         searches.put(part.getKey(), new Search(write));
       }
     }
-    if (searches.isEmpty()) {
+    // The commit repeats a program's queries. Its writes must agree with what those find then.
+    if (searches.isEmpty() || hasQuery(step)) {
       return workspace.run(step);
     }
     workspace.prepare(step.ranges(), step.ranges().reads());
@@ -253,6 +256,21 @@ final class FoundRows {
       uncertified.rewriteLast(restricted.sql(), step.sql(), step.ranges());
     }
     return outcome;
+  }
+
+  private static boolean hasQuery(NewStep call) {
+    Map<String, StatementRanges> parts = call.ranges().ranges().get(0).parts();
+    List<String> withoutProbes = new ArrayList<>();
+    RoutineProgram.parse(call.sql())
+        .mapSql(
+            part -> {
+              withoutProbes.add(part.text());
+              return part;
+            });
+    return withoutProbes.stream()
+        .filter(Subqueries::areIn)
+        .map(parts::get)
+        .anyMatch(part -> part == null || (part.searchedWrite() == null && !part.usesNoTable()));
   }
 
   /** Queries the rows before each execution of a program's writes. */

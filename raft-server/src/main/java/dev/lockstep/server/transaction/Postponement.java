@@ -3,7 +3,6 @@ package dev.lockstep.server.transaction;
 import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.command.CommandResult;
-import java.util.regex.Pattern;
 
 /**
  * Says whether a step may run although the earlier steps of its transaction are not validated. A
@@ -14,9 +13,6 @@ import java.util.regex.Pattern;
  * state. The commit always validates. Confined to the thread that runs the transaction.
  */
 final class Postponement {
-  /** Finds a subquery of a table. A false match only costs time. */
-  private static final Pattern READS_TABLE = Pattern.compile("(?i)\\bFROM\\b\\s*+[^(]");
-
   private final boolean isReadCommitted;
   private boolean isBlindInsert;
   private boolean isForbidden;
@@ -35,7 +31,7 @@ final class Postponement {
   static boolean isBlind(NewStep step) {
     StepRanges insert = step.ranges();
     return insert.canCapture()
-        && !READS_TABLE.matcher(step.sql()).find()
+        && !Subqueries.areIn(step.sql())
         && insert.parameterRows().size() == 1
         && insert.appendedTables().isEmpty()
         && Iterables.all(insert.reads(), read -> read.isOneRow() || read.isCounter());

@@ -86,6 +86,9 @@ final class RowLocksIT {
           SELECT id INTO which FROM item ORDER BY n, id DESC LIMIT 1;
           UPDATE item SET name = NULL WHERE id = which; INSERT INTO line (item) VALUES (which);
           END $$;
+        CREATE PROCEDURE bill() LANGUAGE plpgsql AS $$ DECLARE due INT; BEGIN
+          SELECT count(*) INTO due FROM line WHERE seen = 0;
+          UPDATE line SET seen = 1 WHERE seen = 0; INSERT INTO note VALUES ('bill', due); END $$;
         CREATE PROCEDURE bump(which INT) LANGUAGE plpgsql
           AS $$ BEGIN UPDATE item SET n = n + 1 WHERE id = which; END $$
         """);
@@ -311,6 +314,19 @@ final class RowLocksIT {
     user.commit();
 
     assertThat(run(auto, "SELECT count(*) FROM " + table + " WHERE n = 0")).isEqualTo("1");
+  }
+
+  @Test
+  void routineWritesTheRowsThatItHasCounted() throws SQLException {
+    run(auto, CHILD);
+    Connection user = begin(NEW);
+    run(user, "CALL bill()");
+
+    run(auto, CHILD);
+    user.commit();
+
+    assertThat(run(auto, "SELECT n FROM note WHERE body = 'bill'"))
+        .isEqualTo(run(auto, "SELECT sum(seen) FROM line"));
   }
 
   @Test

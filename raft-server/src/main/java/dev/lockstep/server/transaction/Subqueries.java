@@ -1,0 +1,34 @@
+package dev.lockstep.server.transaction;
+
+import com.google.common.collect.Iterables;
+import dev.lockstep.sql.facts.rows.StatementRanges;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Tells from SQL texts whether they query tables. A false match is always on the safe side. */
+final class Subqueries {
+  private static final Pattern FROM_TABLE =
+      Pattern.compile("(?i)(?<!\\bDELETE )\\bFROM\\b\\s*+[^(]");
+  private static final Pattern LIMIT = Pattern.compile("(?i)\\bLIMIT\\b");
+
+  private Subqueries() {}
+
+  /** Whether the SQL may have a query or subquery of a table. */
+  static boolean areIn(String sql) {
+    return FROM_TABLE.matcher(sql).find();
+  }
+
+  /** Whether other rows may decide which rows the statements change or lock. */
+  static boolean pickRowsOf(StepRanges write) {
+    for (int i = 0; i < write.ranges().size(); i++) {
+      Map<String, StatementRanges> parts = write.ranges().get(i).parts();
+      Set<String> texts =
+          parts == null ? Set.of(write.statements().get(i).call().sql()) : parts.keySet();
+      if (Iterables.any(texts, sql -> areIn(sql) || LIMIT.matcher(sql).find())) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
