@@ -2,6 +2,7 @@ package dev.lockstep.server.lock;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
@@ -42,6 +43,15 @@ public final class LockOwner {
    * Whether {@link #unused} may have row locks. Written by the owner's thread, or while it waits.
    */
   volatile boolean hasUnusedRows;
+
+  /** Completes when the latest seal ends. */
+  CompletableFuture<Void> unsealed = CompletableFuture.completedFuture(null);
+
+  /** Completes when the owner is closed. */
+  final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  /** The transactions that this write {@linkplain LockManager#skirt skirts}, or the reverse. */
+  final Set<LockOwner> skirting = new HashSet<>(0);
 
   final Set<Lock> locks = new HashSet<>();
 

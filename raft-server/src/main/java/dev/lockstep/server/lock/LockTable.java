@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -94,6 +95,22 @@ final class LockTable {
         != null) {
       added.owner.broken = true;
     }
+  }
+
+  /** Returns the transactions at READ COMMITTED whose stored rows meet one of these locks. */
+  Set<LockOwner> holdersOf(List<Lock> locks) {
+    Set<LockOwner> holders = new HashSet<>();
+    for (Lock lock : locks) {
+      rowLocks.find(
+          lock,
+          held -> {
+            if (held.owner.role == Role.READ_COMMITTED && !held.lock.isNewKey()) {
+              holders.add(held.owner);
+            }
+            return false;
+          });
+    }
+    return holders;
   }
 
   /** A new key keeps only the same key out, and certification finds that among many. */

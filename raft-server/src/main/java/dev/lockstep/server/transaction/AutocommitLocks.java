@@ -8,6 +8,8 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.RangeIndex;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,9 @@ import java.util.function.Supplier;
  * <p>At READ COMMITTED the write locks its {@link Footprint}, so that no transaction takes a row in
  * it. If a transaction already has one, a {@link DryRun} shows which rows the write really needs.
  * If those are taken, it lets go of the footprint, waits for them, and begins anew.
+ *
+ * <p>The dry run holds only if no entry before the write changes what it reads. Otherwise a
+ * subquery or routine may pick another row, so the write breaks the locks in its footprint.
  *
  * <p>Confined to the thread that runs the write, except for {@link #close}.
  */
@@ -37,6 +42,12 @@ public final class AutocommitLocks implements AutoCloseable {
 
   /** Stands for the rows that the write cannot name, and so may pass. */
   private volatile ProposedWrites.Write bypass;
+
+  /** What a dry run has read, and a log index at or before its state. */
+  private record Premise(List<KeyRange> reads, long index) {}
+
+  /** Null unless the write relies on a dry run to pick no locked row. */
+  private volatile Premise premise;
 
   private volatile boolean isClosed;
   private boolean hadTurn;
@@ -98,13 +109,20 @@ public final class AutocommitLocks implements AutoCloseable {
     if (passesRows) {
       return endOf(bypass().bypass());
     }
-    RowWatch.Needs needs = findNeeds(schemaVersion, limit);
+    long index = context.replica.appliedIndex();
+    ExecuteCommand built = command.get();
+    StepRanges ranges = StepRanges.of(built.statements(), context::rangesOf);
+    RowWatch.Needs needs = findNeeds(built, ranges, schemaVersion, limit);
     if (needs == null) {
       return AT_ONCE;
     }
     passesRows = !needs.isExact();
     if (!passesRows && !locks.isTaken(owner, needs.all())) {
-      return null;
+      if (!Subqueries.pickRowsOf(ranges)) {
+        return null;
+      }
+      premise = new Premise(ranges.reads(), index);
+      return locks.skirt(owner, predictedNeeds().kept());
     }
     locks.release(owner, mode -> true);
     LockRequest rows = locks.acquire(owner, needs.all());
@@ -112,10 +130,9 @@ public final class AutocommitLocks implements AutoCloseable {
   }
 
   /** Returns null if the dry run must be repeated. */
-  private RowWatch.Needs findNeeds(int schemaVersion, ValueLimit limit)
+  private RowWatch.Needs findNeeds(
+      ExecuteCommand built, StepRanges ranges, int schemaVersion, ValueLimit limit)
       throws SQLException, TransactionLostException {
-    ExecuteCommand built = command.get();
-    StepRanges ranges = StepRanges.of(built.statements(), context::rangesOf);
     if (ranges.hasHiddenEffects()) {
       return RowWatch.Needs.UNKNOWN;
     }
@@ -146,6 +163,23 @@ public final class AutocommitLocks implements AutoCloseable {
 
   private static CompletableFuture<?> endOf(LockRequest request) {
     return request == null ? null : request.outcome();
+  }
+
+  /** Call before {@link #close} if the write has been applied. Thread-safe; never blocks. */
+  public void appliedAt(long index) {
+    Premise known = premise;
+    if (known != null && !holds(known, index - 1)) {
+      context.locks.strayed(write.owner());
+    }
+  }
+
+  private boolean holds(Premise known, long index) {
+    try {
+      return !RangeIndex.anyMayOverlap(
+          known.reads(), context.applied.between(known.index(), index, context::knownRangesOf));
+    } catch (SQLException e) {
+      return false;
+    }
   }
 
   /** Releases the locks. Idempotent and thread-safe; never blocks. */

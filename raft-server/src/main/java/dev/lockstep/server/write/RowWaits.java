@@ -1,6 +1,7 @@
 package dev.lockstep.server.write;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.query.ClientTraits;
@@ -48,7 +49,7 @@ public final class RowWaits {
             write.waitsForRows(),
             () -> command(write, plan, foreignKeys),
             () -> clausesOf(plan));
-    request.outcome().releaseOnAnswer(locks::close);
+    request.outcome().releaseOnAnswer(() -> release(locks, request.outcome().given()));
     if (!mayWait(write)) {
       return;
     } else if (!mayBlock) {
@@ -63,6 +64,14 @@ public final class RowWaits {
       database.replica().readFailed(e);
       throw new RefusedException(
           Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
+    }
+  }
+
+  private static void release(AutocommitLocks locks, ServerMessage answer) {
+    try (locks) {
+      if (answer instanceof ServerMessage.Executed executed) {
+        locks.appliedAt(executed.appliedIndex());
+      }
     }
   }
 
