@@ -8,20 +8,24 @@ import dev.lockstep.server.command.CommandResult;
  * Says whether a step may run although the earlier steps of its transaction are not validated. A
  * job would otherwise run them all again whenever others' changes might concern them.
  *
- * <p>Such a step can see a newer state than the earlier ones did. READ COMMITTED allows that. At
- * SERIALIZABLE only a {@linkplain #isBlind blind insert} may, because it shows nothing of the
- * state. The commit always validates. Confined to the thread that runs the transaction.
+ * <p>Such a step can see a newer state than the earlier ones did. READ COMMITTED allows that, but
+ * if it certifies its queries, only to a step that returns no rows. At SERIALIZABLE only a
+ * {@linkplain #isBlind blind insert} may, because it shows nothing of the state. The commit always
+ * validates. Confined to the thread that runs the transaction.
  */
 final class Postponement {
   private final boolean isReadCommitted;
+  private final boolean certifiesQueries;
+  private boolean returnsRows;
   private boolean isBlindInsert;
   private boolean isForbidden;
 
   /** Whether the last step on the writer has left the validation to a later one. */
   private boolean isPending;
 
-  Postponement(Isolation isolation) {
-    this.isReadCommitted = isolation != Isolation.SERIALIZABLE;
+  Postponement(TransactionStart start) {
+    this.isReadCommitted = start.isolation() != Isolation.SERIALIZABLE;
+    this.certifiesQueries = start.certifiesQueries();
   }
 
   /**
@@ -50,8 +54,18 @@ final class Postponement {
     isForbidden = true;
   }
 
+  /** Says whether the step in progress shows rows to the client. */
+  void setReturnsRows(boolean now) {
+    returnsRows = now;
+  }
+
   /** Whether the step in progress may postpone the validation. */
   boolean isAllowed() {
+    return isPossible() && (isBlindInsert || !certifiesQueries || !returnsRows);
+  }
+
+  /** Whether it may if it returns no rows. */
+  boolean isPossible() {
     return !isForbidden && (isReadCommitted || isBlindInsert);
   }
 

@@ -450,6 +450,7 @@ public final class StepRouter {
     if (staysShort() && step.ranges().hasHiddenEffects()) {
       session.becomeLong(LongReason.HIDDEN_EFFECTS);
     }
+    session.postponement.setReturnsRows(step.ranges().returnsRows());
     try {
       return session.run(
           step.statements(),
@@ -523,6 +524,7 @@ public final class StepRouter {
   <T> T inOwnState(List<StatementCommand> statements, WriterSession.Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
     state.check();
+    session.postponement.setReturnsRows(true);
     return session.run(
         statements,
         () -> {

@@ -106,7 +106,7 @@ final class WriterSession {
     this.locks = locks;
     this.longWork = longWork;
     this.priorityUntilNanos = state.beganNanos();
-    this.postponement = new Postponement(start.isolation());
+    this.postponement = new Postponement(start);
   }
 
   boolean isLong() {
@@ -226,7 +226,7 @@ final class WriterSession {
    */
   <T> T run(List<StatementCommand> statements, Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
-    locks.setLocksTables(isLong || !postponement.isAllowed());
+    locks.setLocksTables(isLong || !postponement.isPossible());
     locks.lockWriter(isLong || hasPriority);
     longWork.begin(statements);
     long began = System.nanoTime();
