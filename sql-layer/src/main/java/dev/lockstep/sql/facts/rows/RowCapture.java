@@ -165,7 +165,17 @@ public final class RowCapture implements AutoCloseable {
     if (now != null) {
       addKeys(
           table, now, columns, type == SQLiteUpdateListener.Type.INSERT && !written.choosesRowid);
+      addComputedKeys(table, rowid, columns);
       addReferences(KeyRange.of(table, byRowid, columns, false), table, columns, keys);
+    }
+  }
+
+  private void addComputedKeys(Table table, long rowid, long columns) throws SQLException {
+    for (ComputedKey key : table.computedKeys) {
+      KeyRange value = key.dependsOn(columns) ? key.of(rowid, writer) : null;
+      if (value != null) {
+        newKeys.add(value);
+      }
     }
   }
 

@@ -189,7 +189,7 @@ public final class Schema {
 
   private void readIndex(Table table, Row index) throws SQLException {
     List<Field> fields = new ArrayList<>();
-    int keyFields = 0;
+    List<String> collations = new ArrayList<>();
     boolean computed = index.number(2) != 0;
     for (Row row :
         query("SELECT cid, coll, \"desc\", \"key\" FROM pragma_index_xinfo(?)", index.text(0))) {
@@ -200,7 +200,7 @@ public final class Schema {
       Axis axis = new Axis(column, column == Table.ROWID ? "binary" : row.text(1));
       computed |= column == Table.EXPRESSION;
       if (row.number(3) != 0) {
-        keyFields++;
+        collations.add(axis.collation());
         table.indexed |= Table.bit(column);
         if (column != Table.EXPRESSION && !table.axes.contains(axis)) {
           table.axes.add(axis);
@@ -211,20 +211,20 @@ public final class Schema {
     long implied = computed ? columnsNamedIn(index.text(4), table) : 0;
     table.indexed |= implied;
     table.indexCount++;
+    int keyFields = collations.size();
+    String definition = (String) index.values().get(4);
+    String predicate = index.number(2) == 0 ? null : predicateOf(definition);
     boolean unique = index.number(1) != 0 && !computed;
     if (unique) {
       table.uniqueKeys.add(fields.stream().limit(keyFields).mapToInt(Field::axis).toArray());
+    } else if (index.number(1) != 0 && table.hasRowid && table.rowidName != null) {
+      table.computedKeys.add(
+          new ComputedKey(table, index.text(0), definition, collations, implied, predicate));
     }
     boolean holdsRows = !roots.containsKey(index.text(0));
     trees.put(
         roots.get(holdsRows ? table.name : index.text(0)),
-        new Tree(
-            table,
-            holdsRows,
-            fields,
-            unique ? keyFields : 0,
-            implied,
-            index.number(2) == 0 ? null : predicateOf((String) index.values().get(4))));
+        new Tree(table, holdsRows, fields, unique ? keyFields : 0, implied, predicate));
   }
 
   private static String predicateOf(String definition) {

@@ -62,6 +62,9 @@ final class Table {
    */
   final List<int[]> uniqueKeys = new ArrayList<>();
 
+  /** The unique keys that {@link #uniqueKeys} cannot describe. Only if the rowid has a name. */
+  final List<ComputedKey> computedKeys = new ArrayList<>(0);
+
   /** The foreign keys whose parent tables exist. */
   final List<ForeignKey> foreignKeys = new ArrayList<>(0);
 
