@@ -191,7 +191,8 @@ final class BatchApplier {
         format >= FirstFormat.UNCOUNTED_OPERATIONS ? applier.triggerDigest() : 0,
         format >= FirstFormat.WHOLE_TRIGGER_DIGEST ? applier.wholeDigest() : 0,
         settings.standardMode(),
-        applier.views());
+        applier.views(),
+        applier.definitions());
   }
 
   /** Users and rights as of the last commit. */

@@ -35,6 +35,7 @@ import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.legacy.OperationBudget;
 import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.Definitions;
 import dev.lockstep.server.state.LockCalls;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReplicaFault;
@@ -90,6 +91,7 @@ final class CommandApplier {
   private int wholeDigest;
 
   private Set<String> views = Set.of();
+  private Definitions definitions = Definitions.NONE;
 
   /** The log index up to which every transaction gets a savepoint, because of a recent conflict. */
   private long savepointsUntil;
@@ -287,6 +289,11 @@ final class CommandApplier {
     triggerDigest = connection.schema().triggerDigest();
     wholeDigest = connection.schema().wholeDigest();
     views = connection.schema().views();
+    definitions = connection.schema().definitions();
+  }
+
+  Definitions definitions() {
+    return definitions;
   }
 
   Set<String> views() {

@@ -1,6 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.Command;
+import dev.lockstep.server.state.Definitions;
 import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.Set;
 
@@ -15,4 +16,9 @@ import java.util.Set;
  * @param views the names of all views and virtual tables in lower case
  */
 public record SchemaStamp(
-    int version, int triggerDigest, int wholeDigest, boolean isStandard, Set<String> views) {}
+    int version,
+    int triggerDigest,
+    int wholeDigest,
+    boolean isStandard,
+    Set<String> views,
+    Definitions definitions) {}

@@ -1,12 +1,15 @@
 package dev.lockstep.server.state;
 
+import com.google.common.base.Strings;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -62,6 +65,30 @@ public final class StoredSchema {
   public int wholeDigest() throws SQLException {
     int digest = (31 * SqlMode.catalogDigest(writer.connection()) + triggerDigest()) << 1;
     return digest == 0 ? 2 : digest;
+  }
+
+  public Definitions definitions() throws SQLException {
+    Map<String, Definitions.Relation> relations = new HashMap<>();
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                """
+                SELECT lower(tbl_name), max(rowid) FILTER (WHERE type IN ('table', 'view')),
+                  max(type = 'view'), max(sql) FILTER (WHERE type IN ('table', 'view')),
+                  group_concat(sql, ';') FILTER (WHERE type IN ('index', 'trigger'))
+                FROM main.sqlite_schema GROUP BY 1
+                """)) {
+      while (rows.next()) {
+        relations.put(
+            rows.getString(1),
+            new Definitions.Relation(
+                rows.getLong(2),
+                rows.getBoolean(3),
+                Strings.nullToEmpty(rows.getString(4)),
+                Strings.nullToEmpty(rows.getString(5))));
+      }
+    }
+    return new Definitions(Map.copyOf(relations));
   }
 
   /** Returns the lower-case names of all views, and of virtual tables, which may read views. */

@@ -190,6 +190,7 @@ final class Committer {
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     if (uncertified.exist() && !uncertified.areAllowed()) {
       uncertified.certifyAll();
+      session.ranges.noteRestored();
       session.invalidate();
       validatedUnder = null;
     }

@@ -49,7 +49,7 @@ final class ExecutedStep {
   boolean isEmptySavepoint;
 
   /** The tables in which SQLite may assign rowids to rows that this request inserts. */
-  final Set<String> appendedTables;
+  Set<String> appendedTables;
 
   List<KeyRange> reads;
   List<KeyRange> changes = List.of();
@@ -118,6 +118,17 @@ final class ExecutedStep {
     reads = new ArrayList<>(effects.reads());
     if (!tableEnds.isEmpty() && ranges.exposesRowids()) {
       reads.addAll(tableEnds);
+    }
+  }
+
+  /** Replaces this request's key ranges with all that it may touch under another schema. */
+  void predict(StepRanges analysed) {
+    ranges = analysed;
+    reads = analysed.reads();
+    if (!isPlainQuery) {
+      appendedTables = analysed.appendedTables();
+      Stream<KeyRange> counters = changes.stream().filter(KeyRange::isCounter);
+      changes = Stream.concat(analysed.coarseChanges().stream(), counters).toList();
     }
   }
 

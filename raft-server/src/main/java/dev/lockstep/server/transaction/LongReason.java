@@ -7,8 +7,6 @@ enum LongReason {
   /** It updates the row of a sequence, which its SQL does not show. */
   SEQUENCE_ROW,
   FOREIGN_KEYS_OFF,
-  /** Another client's DDL has outdated its key ranges. */
-  SCHEMA_CHANGED,
   /** The key ranges of a similar transaction have proved wrong. */
   MISSED_DEPENDENCY,
   /** Its commit takes so long that the leader runs it first, where it can be interrupted. */

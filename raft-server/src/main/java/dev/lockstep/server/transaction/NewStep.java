@@ -57,6 +57,10 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
     return new NewStep(known, size, ifFailing, large, cost);
   }
 
+  NewStep with(StepRanges other) {
+    return new NewStep(other, bytes, ifFailing, large, cost);
+  }
+
   NewStep onlyIfFailing() {
     return new NewStep(ranges, bytes, true, large, cost);
   }

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,6 +38,7 @@ final class RowLocks {
 
   private volatile Set<Lock> rows = new HashSet<>();
   private int newKeys;
+  private final Set<String> tables = new HashSet<>(0);
 
   /** Whether a write has changed rows that it could not lock, or has not waited for a lock. */
   private boolean hasGaps;
@@ -92,7 +94,22 @@ final class RowLocks {
     return List.copyOf(claims);
   }
 
-  /** Records a write whose rows are unknown. */
+  /** Returns the tables in which the transaction has locked rows at READ COMMITTED. */
+  Set<String> tables() {
+    return tables;
+  }
+
+  /** Records that the transaction holds these locks. */
+  void noteLocked(List<Lock> locks) {
+    if (isReadCommitted) {
+      locks.stream()
+          .map(lock -> lock.range().table())
+          .filter(Objects::nonNull)
+          .forEach(tables::add);
+    }
+  }
+
+  /** Records that the locks miss some rows, as those of a write whose rows are unknown. */
   void noteGap() {
     hasGaps = true;
   }
@@ -147,6 +164,7 @@ final class RowLocks {
         hasGaps |= !lock.isNewKey() && !rows.contains(lock);
       }
     }
+    noteLocked(kept);
     manager.keep(owner, kept);
   }
 

@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
  * it:
  *
  * <ul>
- *   <li>Its key ranges hold for one version. Under another, all steps are replayed ({@link
- *       #isOutdated}).
+ *   <li>Its results were validated under one schema. Under other definitions, all steps must run
+ *       again ({@link #isOutdated}), and {@code RangeRenewal} corrects their key ranges.
  *   <li>Its statements were found deterministic under one version. Under another, they are checked
  *       again ({@link #guard}).
  *   <li>Its steps were translated for one version. Under another, they are translated again before
@@ -49,6 +49,9 @@ final class SchemaDependencies {
 
   /** Whether the last step that this request has translated again has changed its meaning. */
   private boolean hasLastTranslationDiffered;
+
+  /** Whether DDL has broken the transaction's row locks, so that all its steps are certified. */
+  private boolean hasBrokenLocks;
 
   SchemaDependencies(WriterAccess writer, int analysedVersion) {
     this.writer = writer;
@@ -98,13 +101,17 @@ final class SchemaDependencies {
     hasLastTranslationDiffered = differs;
   }
 
+  void noteBrokenLocks() {
+    hasBrokenLocks = true;
+  }
+
   /** Returns the part of DDL in the conflict that has just ended the transaction. */
   SchemaChange partInConflict() {
     if (hasLastTranslationDiffered || hasModeChanged()) {
       return SchemaChange.CAUSE;
     }
     int digest = writer.schema().wholeDigest();
-    return isOutdated() && (digest == 0 || digest != validated.wholeDigest())
+    return hasBrokenLocks || (isOutdated() && (digest == 0 || digest != validated.wholeDigest()))
         ? SchemaChange.POSSIBLE_CAUSE
         : SchemaChange.NONE;
   }

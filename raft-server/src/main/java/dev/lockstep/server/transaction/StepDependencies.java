@@ -50,9 +50,9 @@ final class StepDependencies {
   private final BitSet undone = new BitSet(0);
 
   // The indexes are filled when they are searched. Each holds the steps below its count.
-  private final StepIndex byChange = new StepIndex();
+  private StepIndex byChange = new StepIndex();
   private int byChangeCount;
-  private final StepIndex byRead = new StepIndex();
+  private StepIndex byRead = new StepIndex();
   private int byReadCount;
 
   StepDependencies(List<ExecutedStep> steps) {
@@ -91,6 +91,16 @@ final class StepDependencies {
   void renew(ExecutedStep step) {
     noteNeeds(step, neededBy(step.reads, step.position, Set.of()));
     note(step);
+  }
+
+  /** Drops the indexed ranges, since those of another schema would slow every search down. */
+  void clearIndexes() {
+    if (byChangeCount + byReadCount > 0) {
+      byChange = new StepIndex();
+      byRead = new StepIndex();
+      byChangeCount = 0;
+      byReadCount = 0;
+    }
   }
 
   /** Call after the last step, a query, was removed. */

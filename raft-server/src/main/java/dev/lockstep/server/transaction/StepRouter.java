@@ -213,8 +213,10 @@ public final class StepRouter {
         insert.atItsLargest(),
         false,
         step -> {
-          StepRanges withoutKeys = rangesOf(insert.withoutKeys());
-          WriterStep work = (workspace, same) -> workspace.runKeyed(same, insert, withoutKeys);
+          StepRanges withoutKeys = session.ranges.analyse(insert.withoutKeys());
+          WriterStep work =
+              (workspace, same) ->
+                  workspace.runKeyed(same, insert, session.ranges.current(withoutKeys));
           Postponement postponement = session.postponement;
           boolean isBlind = Postponement.isBlind(step);
           postponement.setBlindInsert(isBlind);
@@ -283,7 +285,7 @@ public final class StepRouter {
     try {
       List<StatementCommand> withRows =
           statements.stream().filter(each -> !each.call().sql().equals(Hints.NO_EFFECT)).toList();
-      locks.rows.claim(analyse(withRows).reads());
+      locks.rows.claim(session.ranges.analyse(withRows).reads());
     } catch (SQLException e) {
       throw state.lose(e);
     }
@@ -375,7 +377,7 @@ public final class StepRouter {
     StepOutcome outcome;
     locks.setLocksReads(false);
     try {
-      boolean mayUseSnapshot = steps.onlyPlainReads() || staysShort();
+      boolean mayUseSnapshot = steps.onlyPlainReads() || knowsOwnWrites();
       outcome =
           mayUseSnapshot && snapshot.runUncertified(query) instanceof StepOutcome answered
               ? answered
@@ -420,7 +422,12 @@ public final class StepRouter {
   }
 
   private boolean mayUseSnapshot() {
-    return steps.onlyPlainReads() ? snapshot.isFrozen() || !priority.claim() : staysShort();
+    return steps.onlyPlainReads() ? snapshot.isFrozen() || !priority.claim() : knowsOwnWrites();
+  }
+
+  /** Whether key ranges tell which of the transaction's writes a query needs. */
+  private boolean knowsOwnWrites() {
+    return staysShort() && !(steps.wrote() && session.ranges.isDue());
   }
 
   /**
@@ -435,8 +442,6 @@ public final class StepRouter {
       session.becomeLong(LongReason.FOREIGN_KEYS_OFF);
     } else if (!session.isLong() && context.policy.needsFullReplay(locks.profile())) {
       session.becomeLong(LongReason.MISSED_DEPENDENCY);
-    } else if (steps.wrote() && session.hasOutdatedRanges()) {
-      session.becomeLong(LongReason.SCHEMA_CHANGED);
     }
     return !session.isLong();
   }
@@ -455,8 +460,13 @@ public final class StepRouter {
       return session.run(
           step.statements(),
           () -> {
+            // DDL may have come since the step was analysed.
+            StepRanges ranges = session.ranges.current(step.ranges());
+            if (ranges.hasHiddenEffects()) {
+              session.becomeLong(LongReason.HIDDEN_EFFECTS);
+            }
             session.validate();
-            NewStep current = session.translated(step);
+            NewStep current = session.translated(step.with(ranges));
             if (current == null && step.ifFailing()) {
               return NO_LONGER_FAILS;
             } else if (current == null) {
@@ -484,25 +494,17 @@ public final class StepRouter {
 
   /**
    * Finds the key ranges of a step. They are unknown for a moment while DDL or new statistics are
-   * applied. That would make the transaction long for good, so a large one waits and asks again.
+   * applied. A write would then make the transaction long for good, and a query would replay all
+   * its writes. So these ask again under the writer's lock, which keeps DDL out.
    */
   private StepRanges rangesOf(List<StatementCommand> statements)
       throws SQLException, TransactionLostException, LockWaitException, Interrupted {
-    StepRanges ranges = analyse(statements);
-    if (session.isLong() || session.isCheap() || !steps.wrote() || !ranges.hasUnknownRanges()) {
+    StepRanges ranges = session.ranges.ofRequest(statements);
+    boolean matters = ranges.writes() || (steps.wrote() && !session.isCheap());
+    if (session.isLong() || !matters || !ranges.hasUnknownRanges()) {
       return ranges;
     }
-    // Entries are applied under the writer's lock.
-    session.run(statements, () -> null);
-    context.awaitAnalyzer();
-    return analyse(statements);
-  }
-
-  private StepRanges analyse(List<StatementCommand> statements) throws SQLException {
-    // The analyzer sees only the committed schema. After DDL in this transaction, treat the key
-    // ranges as unknown.
-    return StepRanges.of(
-        statements, steps.definesSchema() ? sql -> StatementRanges.OPAQUE : context::rangesOf);
+    return session.run(statements, () -> session.ranges.ofRequestOnWriter(statements));
   }
 
   /**

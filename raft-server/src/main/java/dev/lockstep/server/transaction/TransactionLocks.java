@@ -259,6 +259,7 @@ final class TransactionLocks {
       throw new RowLockedException(waits);
     }
     escalation.granted(locks);
+    rows.noteLocked(found);
     manager.keep(owner, found);
     if (!rows.isReadCommitted()) {
       rows.claim(found.stream().map(Lock::range).toList());

@@ -89,6 +89,7 @@ final class WriterSession {
   private boolean keepsAllWrites;
 
   final Postponement postponement;
+  final RangeRenewal ranges;
   final RunProgress progress = new RunProgress(System::nanoTime);
 
   WriterSession(
@@ -107,6 +108,7 @@ final class WriterSession {
     this.longWork = longWork;
     this.priorityUntilNanos = state.beganNanos();
     this.postponement = new Postponement(start);
+    this.ranges = new RangeRenewal(context, steps, locks.rows);
   }
 
   boolean isLong() {
@@ -126,11 +128,6 @@ final class WriterSession {
   /** Whether rerunning all of the transaction's statements would cost little. */
   boolean isCheap() {
     return TransactionPolicy.isCheap(steps.cost()) && !longWork.holdsLog();
-  }
-
-  /** Whether DDL has outdated the key ranges on which the step in progress must rely. */
-  boolean hasOutdatedRanges() {
-    return hasOtherDefinitions() && !postponement.isBlindInsert();
   }
 
   /** Whether the schema has changed since the last validation, and not only in its statistics. */
@@ -377,8 +374,8 @@ final class WriterSession {
    */
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
-    if (hasOutdatedRanges()) {
-      becomeLong(LongReason.SCHEMA_CHANGED);
+    if (!ranges.renew()) {
+      becomeLong(LongReason.HIDDEN_EFFECTS);
     }
     if (!access.isOpenFor(this)) {
       replayCost = 0;
@@ -392,9 +389,7 @@ final class WriterSession {
     }
     if (isLong) {
       postponement.forbid();
-      BitSet all = new BitSet(steps.count());
-      all.set(0, steps.count());
-      runMissing(all, false, writesAffectedUpTo(latest));
+      runMissing(allSteps(), false, writesAffectedUpTo(latest));
     } else if (!renewOrPostpone(latest)) {
       return;
     }
@@ -405,26 +400,20 @@ final class WriterSession {
 
   /** Returns the steps of a long transaction whose row locks others' commits may have outdated. */
   private BitSet writesAffectedUpTo(long latest) throws SQLException {
-    return !locks.rows.isReadCommitted() || steps.definesSchema() || hasOtherDefinitions()
+    return !locks.rows.isReadCommitted() || steps.definesSchema()
         ? new BitSet(0)
-        : steps
-            .dependencies()
-            .readersOf(context.applied.between(steps.validAt(), latest, context::knownRangesOf));
+        : steps.dependencies().readersOf(changesUpTo(latest));
   }
 
   /** Reruns the steps that others' commits affect. Returns false if that is postponed. */
   private boolean renewOrPostpone(long latest)
       throws SQLException, Interrupted, TransactionLostException {
-    if (postponement.continues() || hasOtherDefinitions()) {
-      postponement.begin();
+    if (postponement.continues()) {
       return false;
     }
-    if (steps.count() == 0 || steps.validAt() >= latest) {
-      return true;
-    }
-    List<KeyRange> changes =
-        context.applied.between(steps.validAt(), latest, context::knownRangesOf);
-    BitSet stale = steps.dependencies().toRenew(changes);
+    List<KeyRange> changes = changesUpTo(latest);
+    // After DDL, even a step that reads nothing must be translated again.
+    BitSet stale = hasOtherDefinitions() ? allSteps() : steps.dependencies().toRenew(changes);
     if (stale.isEmpty()) {
       return true;
     }
@@ -440,6 +429,19 @@ final class WriterSession {
     return true;
   }
 
+  private BitSet allSteps() {
+    BitSet all = new BitSet(steps.count());
+    all.set(0, steps.count());
+    return all;
+  }
+
+  /** Returns what others have changed since the last validation, up to a log index. */
+  private List<KeyRange> changesUpTo(long latest) throws SQLException {
+    return steps.count() == 0 || steps.validAt() >= latest
+        ? List.of()
+        : context.applied.between(steps.validAt(), latest, context::knownRangesOf);
+  }
+
   /** Like {@link SchemaDependencies#translated}, for the write connection. */
   NewStep translated(NewStep step) throws SQLException {
     return steps.schema.translated(step, writer().connection(), access.schema().version());
@@ -448,6 +450,8 @@ final class WriterSession {
   /** Reruns a step, and finds its key ranges anew. */
   private CommandResult renew(int number, ExecutedStep step)
       throws SQLException, Interrupted, TransactionLostException {
+    // Another translation has other ranges, so it must come before the capture.
+    translate(step);
     if (step.ranges != null && step.ranges.isCall()) {
       try (CallCapture call = capture(step.ranges)) {
         CommandResult result = runAgain(number, step);
@@ -558,10 +562,7 @@ final class WriterSession {
     if (writer.isStopRequested()) {
       throw new Interrupted();
     }
-    if (!steps.translate(step, writer.connection(), access.schema().version())) {
-      access.rollback();
-      throw conflictOf(step);
-    }
+    translate(step);
     script.setStatementsRun(step.firstStatement);
     script.fuel().fill(Fuel.afterRun(step.fuel));
     // Limit the number of SQLite bytecode operations for this rerun. Other transactions may have
@@ -595,6 +596,13 @@ final class WriterSession {
       missedDependency();
     }
     throw conflictOf(step);
+  }
+
+  private void translate(ExecutedStep step) throws SQLException, TransactionLostException {
+    if (!steps.translate(step, writer().connection(), access.schema().version())) {
+      access.rollback();
+      throw conflictOf(step);
+    }
   }
 
   private TransactionLostException conflictOf(ExecutedStep step) {

@@ -14,6 +14,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -219,6 +221,45 @@ final class UnrelatedDefinitionsIT {
 
     assertThat(value("SELECT balance FROM account")).isEqualTo(5 * deposits);
     assertThat(value("SELECT count(DISTINCT amount) FROM entry")).isEqualTo(deposits);
+  }
+
+  @Test
+  void jobStaysShortBesideAMigrationAndSmallWriters() throws Exception {
+    String leader = cluster.awaitLeader(TIMEOUT);
+    Map<String, String> longBefore = longTransactionsOn(leader);
+    CompletableFuture<Void> worked = new CompletableFuture<>();
+    Future<?> migrated =
+        inBackground(
+            () -> {
+              do {
+                execute(migration, "CREATE TABLE fresh (id INT REFERENCES apart)");
+                execute(migration, "DROP TABLE fresh");
+              } while (!worked.isDone());
+            });
+    Future<Integer> writer = clients.submit(() -> depositUntil(worked));
+    try {
+      for (int id = 1; id <= 150; id++) {
+        execute(user, "INSERT INTO apart VALUES (" + id + ")");
+        assertThat(value(user, "SELECT id FROM apart WHERE id = " + id)).isEqualTo(id);
+      }
+    } finally {
+      worked.complete(null);
+    }
+    migrated.get();
+    int deposits = writer.get();
+
+    assertThat(longTransactionsOn(leader)).isEqualTo(longBefore);
+    user.commit();
+    assertThat(value("SELECT count(*) FROM apart")).isEqualTo(150);
+    assertThat(value("SELECT balance FROM account")).isEqualTo(5 * deposits);
+  }
+
+  /** Counts long transactions by their reasons, except the trial runs of DDL and slow commits. */
+  private static Map<String, String> longTransactionsOn(String node) throws Exception {
+    Map<String, String> counts = new TreeMap<>(cluster.status(node).values());
+    counts.keySet().removeIf(name -> !name.matches("transactions\\.long\\.(?!trial|costly).*"));
+    assertThat(counts).isNotEmpty();
+    return counts;
   }
 
   private static int depositUntil(Future<?> end) throws SQLException {

@@ -1,0 +1,135 @@
+package dev.lockstep.server.transaction;
+
+import com.google.common.collect.Iterables;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.state.Definitions;
+import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.StatementRanges;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Keeps a transaction's key ranges true for the committed schema. After another client's DDL, the
+ * steps that it concerns are analysed again, and all others keep their ranges. No step runs for
+ * that: whether the results still hold is a matter of validation. Confined to the thread that runs
+ * the transaction.
+ */
+final class RangeRenewal {
+  private final TransactionContext context;
+  private final ExecutedSteps steps;
+  private final RowLocks rows;
+
+  /** The definitions for which the ranges of the executed steps hold. */
+  private Definitions followed;
+
+  /** Whether DDL has come since the first step. */
+  private boolean hasMetDefinition;
+
+  /** Whether any step may have ranges that are older than {@link #followed}. */
+  private boolean suspectsAll;
+
+  /** The schema version under which the request in progress was analysed. */
+  private int requestVersion;
+
+  RangeRenewal(TransactionContext context, ExecutedSteps steps, RowLocks rows) {
+    this.context = context;
+    this.steps = steps;
+    this.rows = rows;
+    this.followed = context.writer.schema().definitions();
+  }
+
+  /** Finds the ranges of a new request. They are unknown for a moment while DDL is applied. */
+  StepRanges ofRequest(List<StatementCommand> statements) throws SQLException {
+    requestVersion = context.writer.schema().version();
+    return analyse(statements);
+  }
+
+  /** Like {@link #ofRequest}, for a caller whose lock on the write connection keeps DDL out. */
+  StepRanges ofRequestOnWriter(List<StatementCommand> statements) throws SQLException {
+    context.awaitAnalyzer();
+    return ofRequest(statements);
+  }
+
+  /** Returns ranges of the request in progress as they are now. Call on the write connection. */
+  StepRanges current(StepRanges request) throws SQLException {
+    if (requestVersion == context.writer.schema().version()) {
+      return request;
+    }
+    context.awaitAnalyzer();
+    return analyse(request.statements());
+  }
+
+  StepRanges analyse(List<StatementCommand> statements) throws SQLException {
+    // The analyzer sees only the committed schema. After DDL in this transaction, treat the key
+    // ranges as unknown.
+    return StepRanges.of(
+        statements, steps.definesSchema() ? sql -> StatementRanges.OPAQUE : context::rangesOf);
+  }
+
+  /** Whether the executed steps may have other ranges than they had. */
+  boolean isDue() {
+    return suspectsAll || !followed.equals(context.writer.schema().definitions());
+  }
+
+  /** Call after steps have got back the ranges of their first runs. */
+  void noteRestored() {
+    suspectsAll = hasMetDefinition;
+  }
+
+  /**
+   * Brings the ranges of the executed steps up to date. Call on the write connection.
+   *
+   * @return false if ranges can no longer describe the effects of a write
+   */
+  boolean renew() throws SQLException, Interrupted {
+    Definitions now = context.writer.schema().definitions();
+    boolean areKnown = true;
+    if (steps.count() > 0 && isDue()) {
+      hasMetDefinition = true;
+      if (!Iterables.all(rows.tables(), table -> now.keepsRowsOf(table, followed))) {
+        // Others now name these rows differently, so their locks do not meet this transaction's.
+        rows.noteGap();
+        steps.schema.noteBrokenLocks();
+      }
+      areKnown = steps.definesSchema() || renewSteps(now.since(followed));
+    }
+    followed = now;
+    suspectsAll = false;
+    return areKnown;
+  }
+
+  private boolean renewSteps(Definitions.Difference difference) throws SQLException, Interrupted {
+    context.awaitAnalyzer();
+    boolean areKnown = true;
+    for (ExecutedStep step : steps.list()) {
+      boolean hasRanges = step.ranges != null || !step.reads.isEmpty();
+      if (hasRanges && (suspectsAll || concerns(difference, step))) {
+        if (context.writer.connection().writer().isStopRequested()) {
+          throw new Interrupted();
+        }
+        step.predict(analyse(step.step.statements()));
+        areKnown &= !step.ranges.hasHiddenEffects();
+        steps.dependencies().clearIndexes();
+        steps.dependencies().note(step);
+      }
+    }
+    return areKnown;
+  }
+
+  private static boolean concerns(Definitions.Difference difference, ExecutedStep step) {
+    Set<String> changed = difference.relations();
+    return Iterables.any(step.reads, read -> isAmong(read, changed))
+        || (step.ranges != null && Iterables.any(changed, table -> touches(step.ranges, table)))
+        || Iterables.any(step.step.statements(), each -> difference.isViewIn(each.call().sql()));
+  }
+
+  private static boolean touches(StepRanges step, String table) {
+    return Iterables.any(step.ranges(), statement -> statement.touches(table));
+  }
+
+  private static boolean isAmong(KeyRange range, Set<String> tables) {
+    return range.table() != null && tables.contains(range.table());
+  }
+}
