@@ -156,12 +156,19 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   /**
    * Ends the transaction with this clock and seed, which its client is about to resume. This node
    * may not have noticed that the old connection is lost, and the old locks would block the replay.
+   * Blocks while its commit is in the log, because the next holders of its rows must see that
+   * commit.
    */
   public void supersede(long clockMillis, long seed) {
     for (ActiveTransaction each : open.values()) {
       if (each.start.clockMillis() == clockMillis && each.start.seed() == seed) {
         // If the resumption is the outdated one, this SQLSTATE makes the client resume once more.
-        each.state().abort(SqlState.CANNOT_CONNECT_NOW, "was resumed on another connection");
+        each.state()
+            .endAfterCommit(
+                new TransactionLostException(
+                    SqlState.CANNOT_CONNECT_NOW,
+                    "the transaction was resumed on another connection"),
+                limits().turnMillisMax());
       }
     }
   }

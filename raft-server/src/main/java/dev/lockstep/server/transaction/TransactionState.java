@@ -2,9 +2,11 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -29,6 +31,7 @@ final class TransactionState {
 
   private final LongSupplier nanoTime;
   private final Runnable onEnd;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final long beganNanos;
   private volatile Phase phase = Phase.IDLE;
   private volatile long activeNanos;
@@ -100,8 +103,21 @@ final class TransactionState {
    * @param reason why the transaction was aborted, or null for a normal commit or rollback
    */
   void end(TransactionLostException reason) {
+    endUnlessIn(Phase.ENDED, reason);
+  }
+
+  /** Ends the transaction, but first waits for the outcome of a commit that is in the log. */
+  void endAfterCommit(TransactionLostException reason, long millisMax) {
+    endUnlessIn(Phase.COMMITTING, reason);
+    if (!isOver()) {
+      Blocking.await(ended, millisMax);
+      end(reason);
+    }
+  }
+
+  private void endUnlessIn(Phase spared, TransactionLostException reason) {
     synchronized (this) {
-      if (phase == Phase.ENDED) {
+      if (phase == Phase.ENDED || phase == spared) {
         return;
       }
       endReason =
@@ -112,6 +128,7 @@ final class TransactionState {
       phase = Phase.ENDED;
     }
     onEnd.run();
+    ended.complete(null);
   }
 
   /** Aborts the transaction, and returns {@code reason} for the caller to throw. */
