@@ -345,6 +345,7 @@ SELECT id FROM host WHERE ip = ANY (?::inet[]) ORDER BY id
 > 2
 > 7
 refused 0AL01: SELECT id FROM rule ORDER BY hosts
+refused 0AL01: SELECT count(*) OVER (ORDER BY ip RANGE 1 PRECEDING) FROM host
 
 -- Definitions
 CREATE TABLE lease (ip INET PRIMARY KEY REFERENCES host (ip) CHECK (ip << '10.0.0.0/8'), net CIDR GENERATED ALWAYS AS (network(set_masklen(ip, 24))) STORED)

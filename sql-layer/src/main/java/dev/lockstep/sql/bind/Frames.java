@@ -5,6 +5,7 @@ import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.BoundSelect;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.InetType;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -63,6 +64,6 @@ final class Frames {
   }
 
   private static boolean hasOtherUnits(SqlType type) {
-    return type.isMoment() || type.isInterval() || (type.is(Kind.DECIMAL) && type.scale() != 0);
+    return type.custom() instanceof InetType || type.isMoment() || type.isInterval() || (type.is(Kind.DECIMAL) && type.scale() != 0);
   }
 }
