@@ -12,6 +12,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the type in which values are compared, or among which an expression chooses. */
 public final class CommonTypes {
+  /** A text that is neither a column nor a literal. */
+  private record ComputedText() implements Typed {
+    @Override
+    public SqlType type() {
+      return SqlType.TEXT;
+    }
+
+    @Override
+    public @Nullable String column() {
+      return null;
+    }
+  }
+
   private CommonTypes() {}
 
   /** Refuses to compare the first operand with the others if their types do not allow it. */
@@ -62,10 +75,25 @@ public final class CommonTypes {
     return null;
   }
 
+  /**
+   * Whether a column of texts is among the values, and only {@linkplain Typed#isTextCast casts of
+   * texts} have a custom type. The column may be older than that type, so its values stay as they
+   * are.
+   */
+  public static boolean stayTexts(List<? extends Typed> values) {
+    return values.stream().anyMatch(value -> value.column() != null && value.type().isUntyped())
+        && values.stream().allMatch(value -> !value.is(Kind.CUSTOM) || value.isTextCast());
+  }
+
   /** Returns the type of a choice among alternatives: a CASE, a UNION or {@code coalesce}. */
   public static SqlType of(List<? extends Typed> alternatives) throws StatementException {
     SqlType custom = customAmong(alternatives);
-    if (custom != null) {
+    if (custom != null && stayTexts(alternatives)) {
+      return of(
+          alternatives.stream()
+              .<Typed>map(value -> value.isTextCast() ? new ComputedText() : value)
+              .toList());
+    } else if (custom != null) {
       return TypeFamily.of(custom).commonType(alternatives, custom);
     }
     SqlType common = widest(alternatives);

@@ -33,6 +33,11 @@ public interface Typed {
     return is(Form.STRING) || is(Form.PARAMETER);
   }
 
+  /** Whether this casts a text to a type whose casts once gave texts, as in {@code ?::inet}. */
+  default boolean isTextCast() {
+    return false;
+  }
+
   /** Whether this is {@code ARRAY[]} or {@code ARRAY[?, ?]}, whose elements have no type. */
   default boolean isArrayOfParameters() {
     return false;

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.bind.tree;
 
+import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -203,6 +204,14 @@ public final class Bound implements Typed {
   @Override
   public @Nullable String column() {
     return ungrouped().meaning instanceof Reference name ? name.column().label() : null;
+  }
+
+  @Override
+  public boolean isTextCast() {
+    return (is(Form.CAST) || is(Form.POSTFIX_CAST))
+        && type.custom() instanceof TypeDefinition target
+        && target.wasText()
+        && ungrouped().operand(0).type().isUntyped();
   }
 
   @Override

@@ -142,7 +142,8 @@ public final class Comparisons {
   /**
    * Converts alternatives, such as the branches of a CASE, to their {@link CommonTypes#of type}.
    */
-  public List<Operand> unify(List<Operand> alternatives) throws StatementException {
+  public List<Operand> unify(List<Operand> written) throws StatementException {
+    List<Operand> alternatives = TextCasts.undoBesideColumn(written, context);
     context.parameters().noteCastsBesideText(alternatives);
     SqlType custom = CommonTypes.customAmong(alternatives);
     List<Operand> converted =

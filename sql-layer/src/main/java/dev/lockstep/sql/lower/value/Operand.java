@@ -102,6 +102,11 @@ public record Operand(
   }
 
   @Override
+  public boolean isTextCast() {
+    return otherForms instanceof TextCasts.Uncast;
+  }
+
+  @Override
   public boolean isArrayOfParameters() {
     return node != null && node.isArrayOfParameters();
   }

@@ -3,8 +3,8 @@ package dev.lockstep.sql.lower.value;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.type.CommonTypes;
 import dev.lockstep.sql.type.SqlType;
-import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,11 +12,12 @@ import java.util.List;
  * Keeps the released meaning of casts beside older columns. Before a type such as INET existed, its
  * columns held unchecked texts, and applications wrote {@code ?::inet} to fill and search them. A
  * value in its normal form would not find those rows. So where such a cast is assigned to a column
- * of texts, or tested for equality with one, it still gives its operand as a text.
+ * of texts, tested for equality with one, or an alternative to one, it still gives its operand as a
+ * text.
  */
 public final class TextCasts {
   /** The operand of a cast to a type that {@linkplain TypeDefinition#wasText was a text}. */
-  private record Uncast(Operand text) implements Operand.OtherForms {}
+  record Uncast(Operand text) implements Operand.OtherForms {}
 
   private TextCasts() {}
 
@@ -39,12 +40,10 @@ public final class TextCasts {
     return value.marked(context.conversions().toText(cast.text).sql(), SqlType.TEXT);
   }
 
-  /** Returns the sides of a test for equality, as texts if only such casts have a custom type. */
+  /** Returns values that are tested for equality or chosen from, as texts if they stay texts. */
   static List<Operand> undoBesideColumn(List<Operand> sides, Context context)
       throws StatementException {
-    if (sides.stream().noneMatch(side -> side.column() != null && side.type().isUntyped())
-        || sides.stream()
-            .anyMatch(side -> side.is(Kind.CUSTOM) && !(side.otherForms() instanceof Uncast))) {
+    if (!CommonTypes.stayTexts(sides)) {
       return sides;
     }
     List<Operand> texts = new ArrayList<>();

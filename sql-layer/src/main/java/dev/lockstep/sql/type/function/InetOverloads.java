@@ -183,9 +183,9 @@ final class InetOverloads {
         call.sql(1));
   }
 
-  /** PostgreSQL has the aggregates only for INET. */
+  /** PostgreSQL has the aggregates only for INET. Older columns are ordered as addresses too. */
   private static SqlType typeOfExtreme(Application call) throws StatementException {
-    return call.name().matches("min|max") ? INET : CommonTypes.of(call.arguments());
+    return call.name().matches("min|max") || CommonTypes.stayTexts(call.arguments()) ? INET : CommonTypes.of(call.arguments());
   }
 
   private static Operand extreme(Call call) throws StatementException {

@@ -7,6 +7,7 @@ import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ final class ReleasedAddressesIT {
         sql.run("ALTER TABLE visit RENAME net TO network");
 
         valuesStayTexts(sql);
+        choicesKeepTheTexts(sql);
         castsStillFindAndWriteTexts(sql);
         alteredColumnHasTheType(sql);
       }
@@ -58,6 +60,27 @@ final class ReleasedAddressesIT {
 
     assertThat(sql.run("SELECT source FROM visit WHERE id < 4 AND source << '10.0.0.0/8'::cidr"))
         .containsExactlyInAnyOrder("10.0.0.10", "10.0.0.9/32");
+  }
+
+  private static void choicesKeepTheTexts(TypedSession sql) throws SQLException {
+    String texts = "SELECT source, imported FROM visit ORDER BY id";
+    List<String> before = sql.run(texts);
+
+    sql.run(
+        "UPDATE visit SET source = coalesce(nullif(?, '')::inet, source),"
+            + " imported = CASE WHEN id < 0 THEN ?::inet ELSE imported END",
+        "",
+        "::2");
+
+    assertThat(sql.run(texts)).isEqualTo(before);
+    assertThat(sql.run("SELECT id FROM visit WHERE source = coalesce(?::inet, source)", LOCAL))
+        .containsExactly("1");
+    assertThat(sql.run("SELECT nullif(source, ?::inet) FROM visit WHERE id = 4", LOCAL))
+        .containsExactly("unknown");
+    assertThat(sql.run("SELECT source FROM visit WHERE id = 4 UNION SELECT ?::inet", LOCAL))
+        .containsExactlyInAnyOrder("unknown", LOCAL);
+    assertThat(sql.run("SELECT least(source, '10.0.0.9'::inet) FROM visit WHERE id = 2"))
+        .containsExactly("10.0.0.9");
   }
 
   private static void castsStillFindAndWriteTexts(TypedSession sql) throws SQLException {
