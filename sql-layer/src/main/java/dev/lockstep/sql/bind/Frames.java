@@ -64,6 +64,9 @@ final class Frames {
   }
 
   private static boolean hasOtherUnits(SqlType type) {
-    return type.custom() instanceof InetType || type.isMoment() || type.isInterval() || (type.is(Kind.DECIMAL) && type.scale() != 0);
+    return type.custom() instanceof InetType
+        || type.isMoment()
+        || type.isInterval()
+        || (type.is(Kind.DECIMAL) && type.scale() != 0);
   }
 }

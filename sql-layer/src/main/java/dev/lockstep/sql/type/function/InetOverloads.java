@@ -185,7 +185,9 @@ final class InetOverloads {
 
   /** PostgreSQL has the aggregates only for INET. Older columns are ordered as addresses too. */
   private static SqlType typeOfExtreme(Application call) throws StatementException {
-    return call.name().matches("min|max") || CommonTypes.stayTexts(call.arguments()) ? INET : CommonTypes.of(call.arguments());
+    return call.name().matches("min|max") || CommonTypes.stayTexts(call.arguments())
+        ? INET
+        : CommonTypes.of(call.arguments());
   }
 
   private static Operand extreme(Call call) throws StatementException {
