@@ -33,8 +33,11 @@ public final class SearchedWrite {
   private static final Set<String> RANDOM_FUNCTIONS =
       Set.of("random", "randomblob", "gen_random_uuid", "nextval");
 
-  /** Raises "integer overflow". */
-  private static final String ERROR = "abs(-9223372036854775807 - 1)";
+  /**
+   * Raises "integer overflow" for any value of a column. SQLite would compute a constant before it
+   * has found a row.
+   */
+  private static final String ERROR = "abs(-9223372036854775807 - (typeof(%s) <> ''))";
 
   private final Table table;
   private final boolean keyIsRowid;
@@ -246,7 +249,13 @@ public final class SearchedWrite {
   /** Returns the write, which fails if it finds a row that is not among these. */
   public String failingBeyond(Collection<List<String>> rows) {
     return "%s%s AND CASE WHEN %s THEN 1 WHEN %s THEN %s END%s"
-        .formatted(head, condition, isAmong(identity, "+", rows), condition, ERROR, tail);
+        .formatted(
+            head,
+            condition,
+            isAmong(identity, "+", rows),
+            condition,
+            ERROR.formatted(key.get(0)),
+            tail);
   }
 
   /**

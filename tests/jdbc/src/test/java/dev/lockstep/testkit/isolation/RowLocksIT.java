@@ -668,6 +668,24 @@ final class RowLocksIT {
     assertThat(outcome(first, "commit")).isEqualTo("40001");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"DELETE FROM note", "DELETE FROM note WHERE 1 = 1", "UPDATE note SET n = 1"})
+  void certifiedWriteOfAnEmptyTableConflictsOnlyWithANewRow(String write) throws SQLException {
+    run(auto, "DELETE FROM note");
+    Connection user = begin(NEW);
+    run(user, write);
+    run(user, "LOCK TABLE line");
+    assertThat(outcome(user, "commit")).isEqualTo("ok");
+
+    run(user, write);
+    run(user, "LOCK TABLE line");
+    run(connect(SERIALIZABLE), "INSERT INTO note VALUES ('new', 0)");
+
+    assertThat(outcome(user, "commit")).isEqualTo("40001");
+    assertThat(run(auto, "SELECT n FROM note")).isEqualTo("0");
+  }
+
   @Test
   void rowidThatNamesAnotherRowGivesAConflict() throws SQLException {
     Connection user = begin(NEW);
