@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult.Done;
+import dev.lockstep.server.execute.TransactionLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -241,7 +242,18 @@ final class TransactionLocksTest extends TransactionFixture {
   @Test
   void idleTimeAndWholeTimeHaveALimit() throws Exception {
     TestTransaction idle = begin(alice, "SELECT 1");
-    TestTransaction busy = begin(bob);
+    TransactionLimits usual = TransactionLimits.DEFAULT;
+    TransactionLimits tenMinutes =
+        new TransactionLimits(
+            600_000,
+            usual.idleMillisMax(),
+            usual.turnMillisMax(),
+            usual.stepsMax(),
+            usual.scriptBytesMax(),
+            usual.resultBytesMax());
+    TestTransaction busy =
+        cluster.begin(
+            new TransactionStart(bob, 5_000, 1, TransactionMode.QUEUED, true, tenMinutes));
     busy.provisional.beginRequest();
 
     cluster.pass(300_001);
