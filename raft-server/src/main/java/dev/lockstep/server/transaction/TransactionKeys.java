@@ -37,8 +37,11 @@ public final class TransactionKeys {
   /** For each table, the keys that a long transaction has reserved for its later steps. */
   private final Map<String, NumberRange> spare = new HashMap<>(0);
 
-  /** The tables in which SQLite may have numbered rows of the first {@link #stepsSeen} steps. */
-  private final Set<String> numberedBySqlite = new HashSet<>(0);
+  /**
+   * The tables whose counters the first {@link #stepsSeen} steps may have used: by name, or because
+   * SQLite has numbered their rows.
+   */
+  private final Set<String> usedCounters = new HashSet<>(0);
 
   /** For each table, the position of the last step whose keys {@link #greatest} has taken in. */
   private final Map<String, Integer> countedSteps = new HashMap<>(0);
@@ -46,7 +49,7 @@ public final class TransactionKeys {
   /** The tables that may have greater keys, which an UPDATE or a trigger has stored. */
   private final Set<String> withUncountedKeys = new HashSet<>(0);
 
-  private boolean usesCounters;
+  private boolean mayUseAnyCounter;
   private int stepsSeen;
 
   TransactionKeys(
@@ -70,19 +73,24 @@ public final class TransactionKeys {
     for (; stepsSeen < steps.count(); stepsSeen++) {
       ExecutedStep step = steps.list().get(stepsSeen);
       if (step.ranges != null) {
-        numberedBySqlite.addAll(step.ranges.appendedTables());
+        usedCounters.addAll(step.ranges.appendedTables());
         step.ranges.ranges().stream()
             .flatMap(statement -> statement.tablesWithNewKeys().stream())
             .filter(changed -> countedSteps.getOrDefault(changed, -1) != step.position)
             .forEach(withUncountedKeys::add);
       }
       for (StatementCommand statement : step.step.statements()) {
-        usesCounters |= CounterUpdate.isUsedBy(statement.call().sql());
+        Set<String> named = CounterUpdate.tablesUsedBy(statement.call().sql());
+        if (named == null) {
+          mayUseAnyCounter = true;
+        } else {
+          usedCounters.addAll(named);
+        }
       }
     }
     return !steps.definesSchema()
-        && !usesCounters
-        && !numberedBySqlite.contains(table)
+        && !mayUseAnyCounter
+        && !usedCounters.contains(table)
         && !numbers.isRow(StepNumbers.keysOf(table));
   }
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A serial key that a client has seen is never given out again, however its row has got it. */
 @Tag("slow")
@@ -199,13 +200,49 @@ final class SerialKeysIT {
   @Test
   void reservationAvoidsTheKeysOfATransactionThatCannotReserve() throws SQLException {
     String insert = "INSERT INTO person DEFAULT VALUES RETURNING id";
-    keys(ann, "SELECT setval(pg_get_serial_sequence('\"Ticket\"', 'id'), 10)");
+    keys(ann, "SELECT count(*) FROM sqlite_sequence WHERE seq < 0");
 
     assertThat(keys(ann, insert)).containsExactly(1L);
     assertThat(keys(bob, insert)).containsExactly(2L);
     assertThat(keys(ann, insert)).containsExactly(3L);
     ann.commit();
     bob.commit();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT setval('person_id_seq', 10)",
+        "TRUNCATE person RESTART IDENTITY",
+        "SELECT last_value FROM person_id_seq",
+        "SELECT setval('person_id_seq', 10); INSERT INTO person DEFAULT VALUES"
+      })
+  void useOfOneCounterLeavesTheKeysOfOtherTablesReserved(String use) throws SQLException {
+    String insert = "INSERT INTO \"Ticket\" (mail) VALUES ('a') RETURNING id";
+    keys(ann, use);
+    List<Long> seen = new ArrayList<>(keys(ann, insert));
+    ann.rollback();
+    seen.addAll(keys(auto, insert));
+
+    keys(ann, use);
+    seen.addAll(keys(ann, insert));
+    seen.addAll(keys(ann, insert));
+    ann.commit();
+
+    assertThat(seen).doesNotHaveDuplicates();
+    assertThat(keys(auto, "SELECT id FROM \"Ticket\" ORDER BY id")).isEqualTo(seen.subList(1, 4));
+  }
+
+  @Test
+  void restartedCounterGivesItsOwnTableTheFirstKey() throws SQLException {
+    String insert = "INSERT INTO \"Ticket\" (mail) VALUES ('a') RETURNING id";
+    keys(auto, insert);
+
+    keys(ann, "TRUNCATE \"Ticket\" RESTART IDENTITY");
+    keys(ann, "INSERT INTO person DEFAULT VALUES");
+
+    assertThat(keys(ann, insert)).containsExactly(1L);
+    ann.commit();
   }
 
   @Test

@@ -2,6 +2,10 @@ package dev.lockstep.sql.runtime.stored;
 
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Builds and recognizes the SQL that uses a table's AUTOINCREMENT counter as a sequence. */
 public final class CounterUpdate {
@@ -15,11 +19,39 @@ public final class CounterUpdate {
 
   private static final long RESERVED_MAX = 1L << 62;
 
+  /**
+   * Finds each mention of {@link #TABLE} in lower-case SQL. Group 1 is the name of a table if the
+   * mention selects only its counter, as in the SQL that this class builds.
+   */
+  private static final Pattern MENTION =
+      Pattern.compile(
+          // The standard mode wraps the subquery of set() in a common table.
+          "(?:"
+              + Pattern.quote(SqlNames.lower(HEAD))
+              + "\\((?:with \\w+ \\(\\w+\\) as \\()?select rowid from )?"
+              + TABLE
+              + "(?: where (?:name|lower\\(name\\)) = '((?:[^']++|'')*+)'\\))?");
+
   private CounterUpdate() {}
 
   /** Whether SQL may read or set counters, as the translation of {@code setval()} does. */
   public static boolean isUsedBy(String sql) {
     return SqlNames.lower(sql).contains(TABLE);
+  }
+
+  /** Returns the lower-case names of the tables whose counters SQL uses, or null if any may be. */
+  public static Set<String> tablesUsedBy(String sql) {
+    if (!isUsedBy(sql)) {
+      return Set.of();
+    }
+    Set<String> tables = new HashSet<>();
+    for (Matcher mention = MENTION.matcher(SqlNames.lower(sql)); mention.find(); ) {
+      if (mention.group(1) == null) {
+        return null;
+      }
+      tables.add(mention.group(1).replace("''", "'"));
+    }
+    return tables;
   }
 
   /** Returns an expression for the number that precedes the table's next key. */
