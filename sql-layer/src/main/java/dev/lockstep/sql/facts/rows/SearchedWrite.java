@@ -51,6 +51,9 @@ public final class SearchedWrite {
   private final String tail;
   private final String search;
 
+  /** The FROM clause of the {@link #search}, or null if it has only the written table. */
+  private final String join;
+
   /** The condition without its parts that have subqueries, or null if it stays whole. */
   private final String ownCondition;
 
@@ -86,14 +89,14 @@ public final class SearchedWrite {
         change.from().isEmpty()
             ? ""
             : ", " + sql.substring(change.from().get(0).span().start(), start);
+    String from = "FROM main." + name + " AS " + alias + joined;
+    join = joined.isEmpty() ? null : from;
     search =
-        "%sSELECT %s FROM %s AS %s%s WHERE %s"
+        "%sSELECT %s %s WHERE %s"
             .formatted(
                 sql.substring(0, shape.tokens().get(shape.verb()).start()),
                 String.join(", ", identity),
-                "main." + name,
-                alias,
-                joined,
+                from,
                 condition);
     boolean asksOthers = where != null && hasSubquery(where);
     ownCondition = asksOthers && joined.isEmpty() ? withoutSubqueries(where, sql) : null;
@@ -248,14 +251,16 @@ public final class SearchedWrite {
 
   /** Returns the write, which fails if it finds a row that is not among these. */
   public String failingBeyond(Collection<List<String>> rows) {
+    String isListed = isAmong(identity, "+", rows);
+    // In a join, SQLite replaces a column by the constant that it must equal. It may then take the
+    // condition for true before it has found the row, so a second search confirms that row.
+    String isFound =
+        join == null
+            ? condition
+            : "%s AND EXISTS (SELECT 1 %s WHERE %s AND NOT (%s))"
+                .formatted(condition, join, condition, isListed);
     return "%s%s AND CASE WHEN %s THEN 1 WHEN %s THEN %s END%s"
-        .formatted(
-            head,
-            condition,
-            isAmong(identity, "+", rows),
-            condition,
-            ERROR.formatted(key.get(0)),
-            tail);
+        .formatted(head, condition, isListed, isFound, ERROR.formatted(key.get(0)), tail);
   }
 
   /**

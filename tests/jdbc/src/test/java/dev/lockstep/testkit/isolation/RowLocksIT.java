@@ -686,6 +686,23 @@ final class RowLocksIT {
     assertThat(run(auto, "SELECT n FROM note")).isEqualTo("0");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"job.id = 2", "job.id = 1 AND priority = 9"})
+  void certifiedJoinThatFindsNothingConflictsOnlyWithANewRow(String condition) throws SQLException {
+    String write = "UPDATE job SET priority = n FROM item WHERE item.id = 1 AND " + condition;
+    Connection user = begin(NEW);
+    run(user, write);
+    run(user, "LOCK TABLE line");
+    assertThat(outcome(user, "commit")).isEqualTo("ok");
+
+    run(user, write);
+    run(user, "LOCK TABLE line");
+    run(connect(SERIALIZABLE), "UPDATE job SET priority = 9; INSERT INTO job VALUES (2, 9)");
+
+    assertThat(outcome(user, "commit")).isEqualTo("40001");
+    assertThat(run(auto, "SELECT max(priority) FROM job")).isEqualTo("9");
+  }
+
   @Test
   void rowidThatNamesAnotherRowGivesAConflict() throws SQLException {
     Connection user = begin(NEW);
