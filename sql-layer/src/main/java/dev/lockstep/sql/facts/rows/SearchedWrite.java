@@ -59,8 +59,13 @@ public final class SearchedWrite {
 
   private final boolean isByKey;
 
+  /** The shape has the tokens of the written statement, with numbered parameters. */
   private SearchedWrite(
-      StatementShape shape, StatementTree.SearchedChange change, Table table, boolean hasKey) {
+      StatementShape written,
+      StatementShape shape,
+      StatementTree.SearchedChange change,
+      Table table,
+      boolean hasKey) {
     String sql = shape.sql();
     String name = Table.quoted(change.target().table());
     String alias = change.target().alias() == null ? name : Table.quoted(change.target().alias());
@@ -77,14 +82,17 @@ public final class SearchedWrite {
     }
 
     Expression where = change.where();
-    int end = where == null ? endOfAssignments(shape) : where.span().end();
+    int last = where == null ? endOfAssignments(shape) : where.span().endToken(shape.tokens()) - 1;
     int start =
         where == null
-            ? end
+            ? shape.tokens().get(last).end()
             : shape.tokens().get(where.span().firstToken(shape.tokens()) - 1).start();
     head = sql.substring(0, start) + " WHERE ";
     condition = where == null ? "1" : "(" + where.span().in(sql) + ")";
-    tail = " " + sql.substring(end);
+    // RETURNING stays as written, since a parameter's number would become part of a label.
+    // A named parameter needs its number, or SQLite would take it for a further one.
+    StatementShape ending = hasNamedParameter(written) ? shape : written;
+    tail = " " + ending.sql().substring(ending.tokens().get(last).end());
     String joined =
         change.from().isEmpty()
             ? ""
@@ -131,7 +139,13 @@ public final class SearchedWrite {
                 .filter(scan -> scan.table == table && !scan.checksUniqueness)
                 .allMatch(SearchedWrite::isLookup)
             && change.where() != null;
-    return new SearchedWrite(shape, change, table, hasKey);
+    return new SearchedWrite(written, shape, change, table, hasKey);
+  }
+
+  private static boolean hasNamedParameter(StatementShape shape) {
+    return shape.tokens().stream()
+        .filter(token -> token.type() == SqlToken.Type.VARIABLE)
+        .anyMatch(token -> shape.sql().charAt(token.start()) != '?');
   }
 
   private static boolean isLookup(Scan scan) {
@@ -168,6 +182,7 @@ public final class SearchedWrite {
     return (hasSubquery(node) ? "(1 OR (%s))" : "(%s)").formatted(node.span().in(sql));
   }
 
+  /** Returns the index of the last token before RETURNING or the end. */
   private static int endOfAssignments(StatementShape shape) {
     List<SqlToken> tokens = shape.tokens();
     int last = shape.verb();
@@ -176,7 +191,7 @@ public final class SearchedWrite {
         && !shape.isSymbol(last + 1, ';')) {
       last++;
     }
-    return tokens.get(last).end();
+    return last;
   }
 
   /** Returns the axes of the first unique key without NULLs, or else of the undeclared rowid. */

@@ -703,6 +703,20 @@ final class RowLocksIT {
     assertThat(run(auto, "SELECT max(priority) FROM job")).isEqualTo("9");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"n = ?", "id = -?"})
+  void writeThatReturnsAParameterCommits(String condition) throws SQLException {
+    Connection user = begin(NEW);
+    try (PreparedStatement write =
+        user.prepareStatement("UPDATE item SET n = 0 WHERE " + condition + " RETURNING ?")) {
+      write.setInt(1, 10);
+      write.setString(2, "label");
+      write.execute();
+    }
+
+    assertThat(outcome(user, "commit")).isEqualTo("ok");
+  }
+
   @Test
   void rowidThatNamesAnotherRowGivesAConflict() throws SQLException {
     Connection user = begin(NEW);
